@@ -81,7 +81,7 @@ def record(release: str, folder: Path, scratch: Path) -> None:
     """Run the scenario with a release, and write what it has stored into a folder."""
     source = released.check_out(scratch / "source", release)
     with (
-        start(Options(install=False)) as cluster,
+        start(Options(install=False, commands=True)) as cluster,
         FaultProxy(cluster) as proxy,
         shop_page() as page,
     ):
@@ -93,6 +93,8 @@ def record(release: str, folder: Path, scratch: Path) -> None:
             cluster.service_account_kubeconfig(NAMESPACE, SERVICE_ACCOUNT)
         )
         settings = _SETTINGS | page.as_proxy | {"KUBECONFIG": str(kubeconfig)}
+        with released.operator(cluster, release, **_SETTINGS):  # The proxy passes no WebSocket.
+            scenario.listed_command(users)
         answers = _record_databases(users, settings, folder, scratch)
         with released.operator(cluster, release, **settings) as operator:
             team = scenario.knowledge(users, "configmap")
@@ -105,7 +107,6 @@ def record(release: str, folder: Path, scratch: Path) -> None:
             scenario.held_object(users)
             scenario.object_held_against_client_side_apply(users)
             scenario.chat_links(users, scratch)
-            scenario.listed_command(users)
             scenario.url_checks(users)
             scenario.interrupted_waits(users)
             scenario.copies_of_config_maps(users)

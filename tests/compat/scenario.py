@@ -244,7 +244,8 @@ def listed_command(users: Users) -> None:
     users.run(team, "admin", "setup", "--allow", "exec")
     apply_policy(team, approvedCommands=[["echo", "hello"]])
     users.propose(team, "listed", "kubectl exec deployment/web -- echo hello")
-    team.when("listed", lambda status: status.get("completedOn"), "to be complete")
+    status = team.when("listed", lambda status: status.get("completedOn"), "to be complete")
+    assert status["phase"] == "Succeeded", status["message"]
 
 
 def url_checks(users: Users) -> None:

@@ -70,7 +70,7 @@ class Upgrade:
 def upgrade(request: pytest.FixtureRequest) -> Iterator[Upgrade]:
     """A cluster of its own, because all releases have used the same names."""
     written = {key_of(each): each for each in made_recent(stored("objects", request.param))}
-    with start(Options()) as cluster, shop_page() as page:
+    with start(Options(commands=True)) as cluster, shop_page() as page:
         page.broken_hosts = {"harmful.example", "sleeping.example"}
         install_relay(cluster, ROOT)
         restore(cluster, written.values())
@@ -561,7 +561,7 @@ def test_a_listed_command_keeps_its_output_and_its_policy_still_lists_it(upgrade
     team = upgrade.team("commands")
     old = upgrade.written["ApprovalRequest commands/listed"]["status"]
     assert old["approval"]["listedCommand"]
-    assert old["result"]["command"] == {"exitCode": 0, "stdout": "hello\n"}
+    assert old["result"]["command"] == {"exitCode": 0, "stdout": "hello\n", "altered": False}
     assert list(missing(old, team.request("listed")["status"])) == []
     assert "echo hello" in People(team).run("agent", "history", "--commands").out
     again = People(team).run("agent", "exec", "deployment/web", "--", "echo", "hello")

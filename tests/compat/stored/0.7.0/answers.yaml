@@ -4,7 +4,7 @@ configmap:
     items:
     - apiVersion: countersign.dev/v1alpha1
       kind: ApprovalRequest
-      metadata: {creationTimestamp: '2027-01-01T09:01:30Z', generation: 2, name: denied, namespace: configmap, resourceVersion: '712', uid: 27754853-a71c-4459-8e4c-3eebc609e1e3}
+      metadata: {creationTimestamp: '2027-01-01T09:41:56Z', generation: 2, name: denied, namespace: configmap, resourceVersion: '760', uid: 0b6f52fd-31e7-498b-9ac1-6d0d72cf64be}
       spec:
         action: kubectl scale deployment/web --replicas=2
         cancelled: false
@@ -16,15 +16,15 @@ configmap:
         - comment: Not today.
           decision: Deny
           groups: [sre]
-          plan: sha256:86472861a78d38c0d1241b0cc382b9ac75194f2957ce861e31842dd91adea5dd
+          plan: sha256:05114de152d2a6dfcab424a232ab9e942dbfb9101fb24958dc39a6a8d2e5a745
           signer: bob
         verify: {enabled: true, timeout: 5m}
       status:
         completedOn: '2027-01-01'
         conditions:
-        - {lastTransitionTime: '2027-01-01T09:01:30.405339Z', message: Scale Deployment configmap/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-        - {lastTransitionTime: '2027-01-01T09:01:30.405339Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'False', type: Approved}
-        - {lastTransitionTime: '2027-01-01T09:01:31.633043Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'True', type: Finished}
+        - {lastTransitionTime: '2027-01-01T09:41:56.595392Z', message: Scale Deployment configmap/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+        - {lastTransitionTime: '2027-01-01T09:41:56.595392Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'False', type: Approved}
+        - {lastTransitionTime: '2027-01-01T09:41:58.437066Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'True', type: Finished}
         message: 'Denied by bob: Not today.'
         missingSignatures: []
         operation: Scale
@@ -37,8 +37,8 @@ configmap:
             pods: 0
             services: []
             workloads: []
-          digest: sha256:86472861a78d38c0d1241b0cc382b9ac75194f2957ce861e31842dd91adea5dd
-          plannedAt: '2027-01-01T09:01:30.405339Z'
+          digest: sha256:05114de152d2a6dfcab424a232ab9e942dbfb9101fb24958dc39a6a8d2e5a745
+          plannedAt: '2027-01-01T09:41:56.595392Z'
           revision: 1
           riskReasons: [the number of replicas changes]
           steps:
@@ -58,7 +58,7 @@ configmap:
             serverWarnings: []
             state: 1 of 1 replicas are ready.
             summary: Scale Deployment configmap/web from 1 to 2 replicas
-            target: {apiVersion: apps/v1, executed: 19ec645b-8f79-49a3-b87a-1a81029da525, kind: Deployment, name: web, namespace: configmap, resourceVersion: '688', uid: 9a338279-2235-48ad-9c2f-b577f1fa3d6e}
+            target: {apiVersion: apps/v1, executed: bd508c9b-dae8-42ef-b60a-81bd693a9276, kind: Deployment, name: web, namespace: configmap, resourceVersion: '738', uid: 41a8636e-b6fb-4283-ad52-8e89638ab1af}
             undo:
               scale: {replicas: 1}
               target: {kind: Deployment, name: web, namespace: configmap}
@@ -72,20 +72,20 @@ configmap:
         signed: 0/1
         target: Deployment/web
         timeline:
-        - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:01:30.000000Z', title: Proposed, type: propose}
-        - {actor: countersign, actorRole: planner, description: Scale Deployment configmap/web from 1 to 2 replicas, status: success, time: '2027-01-01T09:01:30.405339Z', title: Planned, type: plan}
+        - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:41:56.000000Z', title: Proposed, type: propose}
+        - {actor: countersign, actorRole: planner, description: Scale Deployment configmap/web from 1 to 2 replicas, status: success, time: '2027-01-01T09:41:56.595392Z', title: Planned, type: plan}
         - actor: bob
           actorRole: signer
           description: 'Denied by bob: Not today.'
           signers: [bob]
           status: success
-          time: '2027-01-01T09:01:31.633043Z'
+          time: '2027-01-01T09:41:58.437066Z'
           title: Denied
           type: decide
-        uid: 27754853-a71c-4459-8e4c-3eebc609e1e3
+        uid: 0b6f52fd-31e7-498b-9ac1-6d0d72cf64be
     - apiVersion: countersign.dev/v1alpha1
       kind: ApprovalRequest
-      metadata: {creationTimestamp: '2027-01-01T09:01:26Z', generation: 2, name: failed, namespace: configmap, resourceVersion: '707', uid: 211ec962-8028-4437-972b-cef8501b4f9b}
+      metadata: {creationTimestamp: '2027-01-01T09:41:52Z', generation: 2, name: failed, namespace: configmap, resourceVersion: '755', uid: 7eed3d50-f2e8-47d1-bc38-6768f659a741}
       spec:
         action: kubectl scale deployment/cart --replicas=2
         cancelled: false
@@ -98,26 +98,26 @@ configmap:
         - comment: Go ahead.
           decision: Approve
           groups: [sre]
-          plan: sha256:21ae974ada8d2dcb3b422172d332075d54eec6a78e7896cf1c7ada871b29471b
+          plan: sha256:ce75d5b0313a9836eb2cece08685438ca98f675fb33906020286fd3291a7b291
           signer: alice
         verify: {enabled: true, timeout: 5m}
       status:
         approval:
           mode: Signatures
           signers: [alice]
-        approvedAt: '2027-01-01T09:01:28.452456Z'
+        approvedAt: '2027-01-01T09:41:54.437579Z'
         attempts:
-        - {error: injected, finishedAt: '2027-01-01T09:01:28.585973Z', startedAt: '2027-01-01T09:01:28.490983Z', transient: false}
+        - {error: injected, finishedAt: '2027-01-01T09:41:54.581769Z', startedAt: '2027-01-01T09:41:54.473836Z', transient: false}
         completedOn: '2027-01-01'
         conditions:
-        - {lastTransitionTime: '2027-01-01T09:01:26.402649Z', message: Scale Deployment configmap/cart from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-        - {lastTransitionTime: '2027-01-01T09:01:28.452456Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-        - {lastTransitionTime: '2027-01-01T09:01:28.586690Z', message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.', observedGeneration: 2, reason: Blocked, status: 'False', type: Executed}
-        - {lastTransitionTime: '2027-01-01T09:01:28.586690Z', message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.', observedGeneration: 2, reason: Failed, status: 'True', type: Finished}
-        - {lastTransitionTime: '2027-01-01T09:01:28.607626Z', message: 'ConfigMap countersign-system/countersign-knowledge-07, key 211ec962-8028-4437-972b-cef8501b4f9b', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+        - {lastTransitionTime: '2027-01-01T09:41:52.815258Z', message: Scale Deployment configmap/cart from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+        - {lastTransitionTime: '2027-01-01T09:41:54.437579Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+        - {lastTransitionTime: '2027-01-01T09:41:54.582184Z', message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.', observedGeneration: 2, reason: Blocked, status: 'False', type: Executed}
+        - {lastTransitionTime: '2027-01-01T09:41:54.582184Z', message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.', observedGeneration: 2, reason: Failed, status: 'True', type: Finished}
+        - {lastTransitionTime: '2027-01-01T09:41:54.603289Z', message: 'ConfigMap countersign-system/countersign-knowledge-01, key 7eed3d50-f2e8-47d1-bc38-6768f659a741', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
         effects:
-          knowledge: {since: '2027-01-01T09:01:28.607626Z', state: Done}
-        knowledge: {entry: 211ec962-8028-4437-972b-cef8501b4f9b, location: 'ConfigMap countersign-system/countersign-knowledge-07, key 211ec962-8028-4437-972b-cef8501b4f9b', store: configmap}
+          knowledge: {since: '2027-01-01T09:41:54.603289Z', state: Done}
+        knowledge: {entry: 7eed3d50-f2e8-47d1-bc38-6768f659a741, location: 'ConfigMap countersign-system/countersign-knowledge-01, key 7eed3d50-f2e8-47d1-bc38-6768f659a741', store: configmap}
         message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.'
         missingSignatures: []
         operation: Scale
@@ -130,8 +130,8 @@ configmap:
             pods: 0
             services: []
             workloads: []
-          digest: sha256:21ae974ada8d2dcb3b422172d332075d54eec6a78e7896cf1c7ada871b29471b
-          plannedAt: '2027-01-01T09:01:26.402649Z'
+          digest: sha256:ce75d5b0313a9836eb2cece08685438ca98f675fb33906020286fd3291a7b291
+          plannedAt: '2027-01-01T09:41:52.815258Z'
           revision: 1
           riskReasons: [the number of replicas changes]
           steps:
@@ -151,7 +151,7 @@ configmap:
             serverWarnings: []
             state: 1 of 1 replicas are ready.
             summary: Scale Deployment configmap/cart from 1 to 2 replicas
-            target: {apiVersion: apps/v1, kind: Deployment, name: cart, namespace: configmap, resourceVersion: '651', uid: abf97f2f-3df0-4be7-867c-1c7affccb4bf}
+            target: {apiVersion: apps/v1, kind: Deployment, name: cart, namespace: configmap, resourceVersion: '700', uid: b92ad4a4-de2f-49cc-b0d6-9383827839b5}
             undo:
               scale: {replicas: 1}
               target: {kind: Deployment, name: cart, namespace: configmap}
@@ -163,7 +163,7 @@ configmap:
         requiredSignatures: 1
         result:
           changed: false
-          durationMilliseconds: 95
+          durationMilliseconds: 108
           message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.'
           note: {cause: 'The API server rejected the change: injected.', happened: The action failed., needsAttention: false, state: Nothing was changed.}
           podSpecs: {Deployment configmap/cart: 884a14fd2268fb6b}
@@ -172,21 +172,21 @@ configmap:
         signed: 1/1
         target: Deployment/cart
         timeline:
-        - {actor: agent, actorRole: requester, description: Sale at noon., status: success, time: '2027-01-01T09:01:26.000000Z', title: Proposed, type: propose}
-        - {actor: countersign, actorRole: planner, description: Scale Deployment configmap/cart from 1 to 2 replicas, status: success, time: '2027-01-01T09:01:26.402649Z', title: Planned, type: plan}
+        - {actor: agent, actorRole: requester, description: Sale at noon., status: success, time: '2027-01-01T09:41:52.000000Z', title: Proposed, type: propose}
+        - {actor: countersign, actorRole: planner, description: Scale Deployment configmap/cart from 1 to 2 replicas, status: success, time: '2027-01-01T09:41:52.815258Z', title: Planned, type: plan}
         - actor: alice
           actorRole: signer
           description: Approved by alice.
           signers: [alice]
           status: success
-          time: '2027-01-01T09:01:28.452456Z'
+          time: '2027-01-01T09:41:54.437579Z'
           title: Approved
           type: sign
-        - {actor: countersign, actorRole: executor, description: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.', status: error, time: '2027-01-01T09:01:28.586690Z', title: Failed, type: exec}
-        uid: 211ec962-8028-4437-972b-cef8501b4f9b
+        - {actor: countersign, actorRole: executor, description: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.', status: error, time: '2027-01-01T09:41:54.582184Z', title: Failed, type: exec}
+        uid: 7eed3d50-f2e8-47d1-bc38-6768f659a741
         workloads:
         - baseline:
-            at: '2027-01-01T09:01:28.492628Z'
+            at: '2027-01-01T09:41:54.477011Z'
             desired: 1
             failingPods: []
             idleNeighbors: ''
@@ -202,7 +202,7 @@ configmap:
           readyChanges: []
     - apiVersion: countersign.dev/v1alpha1
       kind: ApprovalRequest
-      metadata: {creationTimestamp: '2027-01-01T09:01:21Z', generation: 2, name: repair, namespace: configmap, resourceVersion: '697', uid: 19ec645b-8f79-49a3-b87a-1a81029da525}
+      metadata: {creationTimestamp: '2027-01-01T09:41:48Z', generation: 2, name: repair, namespace: configmap, resourceVersion: '746', uid: bd508c9b-dae8-42ef-b60a-81bd693a9276}
       spec:
         action: kubectl rollout restart deployment/web
         cancelled: false
@@ -216,30 +216,30 @@ configmap:
         - comment: Go ahead.
           decision: Approve
           groups: [sre]
-          plan: sha256:5098c533bc1f269794c56a0de19933dc489b4d7c9b30ae08302a27699188f91e
+          plan: sha256:d4d65257149c446fd1c4f8362b87ed03a6d009ee8776f475e9cc19590e4d5ddd
           signer: alice
         verify: {enabled: true, timeout: 5m}
       status:
         approval:
           mode: Signatures
           signers: [alice]
-        approvedAt: '2027-01-01T09:01:23.166341Z'
+        approvedAt: '2027-01-01T09:41:50.344659Z'
         attempts:
-        - {finishedAt: '2027-01-01T09:01:23.565567Z', startedAt: '2027-01-01T09:01:23.202765Z'}
+        - {finishedAt: '2027-01-01T09:41:50.742799Z', startedAt: '2027-01-01T09:41:50.381407Z'}
         completedOn: '2027-01-01'
         conditions:
-        - {lastTransitionTime: '2027-01-01T09:01:21.148053Z', message: Restart Deployment configmap/web (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-        - {lastTransitionTime: '2027-01-01T09:01:23.166341Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-        - {lastTransitionTime: '2027-01-01T09:01:23.570789Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-        - {lastTransitionTime: '2027-01-01T09:01:23.570789Z', message: 'Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
-        - {lastTransitionTime: '2027-01-01T09:01:23.570789Z', message: 'Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
-        - {lastTransitionTime: '2027-01-01T09:01:23.816201Z', message: 'ConfigMap countersign-system/countersign-knowledge-30, key 19ec645b-8f79-49a3-b87a-1a81029da525', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+        - {lastTransitionTime: '2027-01-01T09:41:48.643615Z', message: Restart Deployment configmap/web (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+        - {lastTransitionTime: '2027-01-01T09:41:50.344659Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+        - {lastTransitionTime: '2027-01-01T09:41:50.747814Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+        - {lastTransitionTime: '2027-01-01T09:41:50.747814Z', message: 'Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
+        - {lastTransitionTime: '2027-01-01T09:41:50.747814Z', message: 'Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
+        - {lastTransitionTime: '2027-01-01T09:41:50.935037Z', message: 'ConfigMap countersign-system/countersign-knowledge-21, key bd508c9b-dae8-42ef-b60a-81bd693a9276', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
         effects:
-          incident: {message: 'Incident inc-1: Resolved.', since: '2027-01-01T09:01:23.763527Z', state: Done}
-          knowledge: {since: '2027-01-01T09:01:23.649522Z', state: Done}
-          learning: {message: 'Playbook kube-pod-oom-killed-restart-rollout-d5a02bf22c: 1 of 1 succeeded.', since: '2027-01-01T09:01:23.816201Z', state: Done}
-          playbook: {message: 'Playbook kube-pod-oom-killed-restart-rollout-d5a02bf22c: created as Draft.', since: '2027-01-01T09:01:23.797594Z', state: Done}
-        knowledge: {entry: 19ec645b-8f79-49a3-b87a-1a81029da525, location: 'ConfigMap countersign-system/countersign-knowledge-30, key 19ec645b-8f79-49a3-b87a-1a81029da525', store: configmap}
+          incident: {message: 'Incident inc-1: Resolved.', since: '2027-01-01T09:41:50.891832Z', state: Done}
+          knowledge: {since: '2027-01-01T09:41:50.820245Z', state: Done}
+          learning: {message: 'Playbook kube-pod-oom-killed-restart-rollout-d5a02bf22c: 1 of 1 succeeded.', since: '2027-01-01T09:41:50.935037Z', state: Done}
+          playbook: {message: 'Playbook kube-pod-oom-killed-restart-rollout-d5a02bf22c: created as Draft.', since: '2027-01-01T09:41:50.916945Z', state: Done}
+        knowledge: {entry: bd508c9b-dae8-42ef-b60a-81bd693a9276, location: 'ConfigMap countersign-system/countersign-knowledge-21, key bd508c9b-dae8-42ef-b60a-81bd693a9276', store: configmap}
         message: 'Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.'
         missingSignatures: []
         operation: RestartRollout
@@ -253,8 +253,8 @@ configmap:
             pods: 1
             services: []
             workloads: ['Deployment configmap/web: 1 pod']
-          digest: sha256:5098c533bc1f269794c56a0de19933dc489b4d7c9b30ae08302a27699188f91e
-          plannedAt: '2027-01-01T09:01:21.148053Z'
+          digest: sha256:d4d65257149c446fd1c4f8362b87ed03a6d009ee8776f475e9cc19590e4d5ddd
+          plannedAt: '2027-01-01T09:41:48.643615Z'
           revision: 1
           riskReasons: [pods may be replaced]
           steps:
@@ -273,7 +273,7 @@ configmap:
             serverWarnings: []
             state: 1 of 1 replicas are ready.
             summary: Restart Deployment configmap/web (1 pod)
-            target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: configmap, resourceVersion: '650', uid: 9a338279-2235-48ad-9c2f-b577f1fa3d6e}
+            target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: configmap, resourceVersion: '698', uid: 41a8636e-b6fb-4283-ad52-8e89638ab1af}
           summary: Restart Deployment configmap/web (1 pod)
           warnings: []
         policies:
@@ -281,7 +281,7 @@ configmap:
         requiredSignatures: 1
         result:
           changed: true
-          durationMilliseconds: 363
+          durationMilliseconds: 361
           message: 'Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.'
           note: {needsAttention: false, state: Done; 1 of 1 replicas are available. Only readiness was checked.}
           podSpecs: {Deployment configmap/web: 884a14fd2268fb6b}
@@ -290,21 +290,21 @@ configmap:
         signed: 1/1
         target: Deployment/web
         timeline:
-        - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2027-01-01T09:01:21.000000Z', title: Proposed, type: propose}
-        - {actor: countersign, actorRole: planner, description: Restart Deployment configmap/web (1 pod), status: success, time: '2027-01-01T09:01:21.148053Z', title: Planned, type: plan}
+        - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2027-01-01T09:41:48.000000Z', title: Proposed, type: propose}
+        - {actor: countersign, actorRole: planner, description: Restart Deployment configmap/web (1 pod), status: success, time: '2027-01-01T09:41:48.643615Z', title: Planned, type: plan}
         - actor: alice
           actorRole: signer
           description: Approved by alice.
           signers: [alice]
           status: success
-          time: '2027-01-01T09:01:23.166341Z'
+          time: '2027-01-01T09:41:50.344659Z'
           title: Approved
           type: sign
-        - {actor: countersign, actorRole: executor, description: 'Deployment/web @ configmap, 363 ms. Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', status: success, time: '2027-01-01T09:01:23.570789Z', title: Executed, type: exec}
-        uid: 19ec645b-8f79-49a3-b87a-1a81029da525
+        - {actor: countersign, actorRole: executor, description: 'Deployment/web @ configmap, 361 ms. Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', status: success, time: '2027-01-01T09:41:50.747814Z', title: Executed, type: exec}
+        uid: bd508c9b-dae8-42ef-b60a-81bd693a9276
         workloads:
         - baseline:
-            at: '2027-01-01T09:01:23.228206Z'
+            at: '2027-01-01T09:41:50.409774Z'
             desired: 1
             failingPods: []
             idleNeighbors: ''
@@ -342,16 +342,16 @@ configmap:
 
       - **Incident ID**: none
 
-      - **Approval ID**: configmap/failed (211ec962-8028-4437-972b-cef8501b4f9b)
+      - **Approval ID**: configmap/failed (7eed3d50-f2e8-47d1-bc38-6768f659a741)
 
 
       ## Description
 
 
       Sale at noon.'
-    createdAt: '2027-01-01T09:01:28.587630Z'
+    createdAt: '2027-01-01T09:41:54.582694Z'
     createdBy: approval_execution
-    id: 211ec962-8028-4437-972b-cef8501b4f9b
+    id: 7eed3d50-f2e8-47d1-bc38-6768f659a741
     namespace: configmap
     request: failed
     source: AI_EXTRACTED
@@ -381,33 +381,33 @@ configmap:
 
       - **Incident ID**: inc-1
 
-      - **Approval ID**: configmap/repair (19ec645b-8f79-49a3-b87a-1a81029da525)
+      - **Approval ID**: configmap/repair (bd508c9b-dae8-42ef-b60a-81bd693a9276)
 
 
       ## Description
 
 
       Memory grows. 記憶體不足.'
-    createdAt: '2027-01-01T09:01:23.580225Z'
+    createdAt: '2027-01-01T09:41:50.757150Z'
     createdBy: approval_execution
-    id: 19ec645b-8f79-49a3-b87a-1a81029da525
+    id: bd508c9b-dae8-42ef-b60a-81bd693a9276
     namespace: configmap
     relatedIncident: inc-1
     request: repair
     source: AI_EXTRACTED
     tags: [human_approved, success, memory, execution]
     timeline:
-    - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2027-01-01T09:01:21.000000Z', title: Proposed, type: propose}
-    - {actor: countersign, actorRole: planner, description: Restart Deployment configmap/web (1 pod), status: success, time: '2027-01-01T09:01:21.148053Z', title: Planned, type: plan}
+    - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2027-01-01T09:41:48.000000Z', title: Proposed, type: propose}
+    - {actor: countersign, actorRole: planner, description: Restart Deployment configmap/web (1 pod), status: success, time: '2027-01-01T09:41:48.643615Z', title: Planned, type: plan}
     - actor: alice
       actorRole: signer
       description: Approved by alice.
       signers: [alice]
       status: success
-      time: '2027-01-01T09:01:23.166341Z'
+      time: '2027-01-01T09:41:50.344659Z'
       title: Approved
       type: sign
-    - {actor: countersign, actorRole: executor, description: 'Deployment/web @ configmap, 363 ms. Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', status: success, time: '2027-01-01T09:01:23.570789Z', title: Executed, type: exec}
+    - {actor: countersign, actorRole: executor, description: 'Deployment/web @ configmap, 361 ms. Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', status: success, time: '2027-01-01T09:41:50.747814Z', title: Executed, type: exec}
     title: '[Human-approved repair] KubePodOOMKilled: kubectl rollout restart deployment/web'
     type: INCIDENT_CASE
   search memroy grows -n configmap -o json:
@@ -433,16 +433,16 @@ configmap:
 
       - **Incident ID**: inc-1
 
-      - **Approval ID**: configmap/repair (19ec645b-8f79-49a3-b87a-1a81029da525)
+      - **Approval ID**: configmap/repair (bd508c9b-dae8-42ef-b60a-81bd693a9276)
 
 
       ## Description
 
 
       Memory grows. 記憶體不足.'
-    createdAt: '2027-01-01T09:01:23.580225Z'
+    createdAt: '2027-01-01T09:41:50.757150Z'
     createdBy: approval_execution
-    id: 19ec645b-8f79-49a3-b87a-1a81029da525
+    id: bd508c9b-dae8-42ef-b60a-81bd693a9276
     namespace: configmap
     relatedIncident: inc-1
     request: repair
@@ -478,9 +478,9 @@ configmap:
 
 
       kubectl rollout restart deployment/web'
-    createdAt: '2027-01-01T09:01:23.686615Z'
+    createdAt: '2027-01-01T09:41:50.852674Z'
     createdBy: approval_execution
-    id: 55c1ca90-87eb-4cc3-8372-abeeb937853a
+    id: 30c76f42-5446-44f1-9993-377a8e1cd14a
     namespace: configmap
     relatedIncident: inc-1
     request: repair
@@ -510,16 +510,16 @@ configmap:
 
       - **Incident ID**: inc-1
 
-      - **Approval ID**: configmap/repair (19ec645b-8f79-49a3-b87a-1a81029da525)
+      - **Approval ID**: configmap/repair (bd508c9b-dae8-42ef-b60a-81bd693a9276)
 
 
       ## Description
 
 
       Memory grows. 記憶體不足.'
-    createdAt: '2027-01-01T09:01:23.580225Z'
+    createdAt: '2027-01-01T09:41:50.757150Z'
     createdBy: approval_execution
-    id: 19ec645b-8f79-49a3-b87a-1a81029da525
+    id: bd508c9b-dae8-42ef-b60a-81bd693a9276
     namespace: configmap
     relatedIncident: inc-1
     request: repair
@@ -533,7 +533,7 @@ postgresql:
     items:
     - apiVersion: countersign.dev/v1alpha1
       kind: ApprovalRequest
-      metadata: {creationTimestamp: '2027-01-01T09:00:55Z', generation: 2, name: denied, namespace: postgresql, resourceVersion: '598', uid: 2a8bcb3d-742c-4f2e-8c32-827a0e00d5f0}
+      metadata: {creationTimestamp: '2027-01-01T09:41:18Z', generation: 2, name: denied, namespace: postgresql, resourceVersion: '645', uid: 44b0b16b-a58a-4079-884b-13224ab3be94}
       spec:
         action: kubectl scale deployment/web --replicas=2
         cancelled: false
@@ -545,15 +545,15 @@ postgresql:
         - comment: Not today.
           decision: Deny
           groups: [sre]
-          plan: sha256:0a123eb894e7b8fee14297368e9f50a89d82b9bbde42554f47be9c2e66b72d35
+          plan: sha256:884593e272c391f746a00bd72ba0260ec16da9b22481c0301360c181f4c1bb80
           signer: bob
         verify: {enabled: true, timeout: 5m}
       status:
         completedOn: '2027-01-01'
         conditions:
-        - {lastTransitionTime: '2027-01-01T09:00:55.067752Z', message: Scale Deployment postgresql/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-        - {lastTransitionTime: '2027-01-01T09:00:55.067752Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'False', type: Approved}
-        - {lastTransitionTime: '2027-01-01T09:00:57.261216Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'True', type: Finished}
+        - {lastTransitionTime: '2027-01-01T09:41:18.972585Z', message: Scale Deployment postgresql/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+        - {lastTransitionTime: '2027-01-01T09:41:18.972585Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'False', type: Approved}
+        - {lastTransitionTime: '2027-01-01T09:41:20.435962Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'True', type: Finished}
         message: 'Denied by bob: Not today.'
         missingSignatures: []
         operation: Scale
@@ -566,8 +566,8 @@ postgresql:
             pods: 0
             services: []
             workloads: []
-          digest: sha256:0a123eb894e7b8fee14297368e9f50a89d82b9bbde42554f47be9c2e66b72d35
-          plannedAt: '2027-01-01T09:00:55.067752Z'
+          digest: sha256:884593e272c391f746a00bd72ba0260ec16da9b22481c0301360c181f4c1bb80
+          plannedAt: '2027-01-01T09:41:18.972585Z'
           revision: 1
           riskReasons: [the number of replicas changes]
           steps:
@@ -587,7 +587,7 @@ postgresql:
             serverWarnings: []
             state: 1 of 1 replicas are ready.
             summary: Scale Deployment postgresql/web from 1 to 2 replicas
-            target: {apiVersion: apps/v1, executed: 3ed79feb-98b3-46b7-a790-96f0900e43ac, kind: Deployment, name: web, namespace: postgresql, resourceVersion: '576', uid: db14cf09-2090-4ebb-8f50-6fb57207cf02}
+            target: {apiVersion: apps/v1, executed: 4e574f85-9d2c-4d55-96ef-81ef554551c9, kind: Deployment, name: web, namespace: postgresql, resourceVersion: '625', uid: 472cca2a-c900-40d4-9bf7-f807528eecfb}
             undo:
               scale: {replicas: 1}
               target: {kind: Deployment, name: web, namespace: postgresql}
@@ -601,20 +601,20 @@ postgresql:
         signed: 0/1
         target: Deployment/web
         timeline:
-        - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:00:55.000000Z', title: Proposed, type: propose}
-        - {actor: countersign, actorRole: planner, description: Scale Deployment postgresql/web from 1 to 2 replicas, status: success, time: '2027-01-01T09:00:55.067752Z', title: Planned, type: plan}
+        - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:41:18.000000Z', title: Proposed, type: propose}
+        - {actor: countersign, actorRole: planner, description: Scale Deployment postgresql/web from 1 to 2 replicas, status: success, time: '2027-01-01T09:41:18.972585Z', title: Planned, type: plan}
         - actor: bob
           actorRole: signer
           description: 'Denied by bob: Not today.'
           signers: [bob]
           status: success
-          time: '2027-01-01T09:00:57.261216Z'
+          time: '2027-01-01T09:41:20.435962Z'
           title: Denied
           type: decide
-        uid: 2a8bcb3d-742c-4f2e-8c32-827a0e00d5f0
+        uid: 44b0b16b-a58a-4079-884b-13224ab3be94
     - apiVersion: countersign.dev/v1alpha1
       kind: ApprovalRequest
-      metadata: {creationTimestamp: '2027-01-01T09:00:50Z', generation: 2, name: failed, namespace: postgresql, resourceVersion: '589', uid: 3bcbe2b9-e44a-4870-9689-b14c951728f7}
+      metadata: {creationTimestamp: '2027-01-01T09:41:15Z', generation: 2, name: failed, namespace: postgresql, resourceVersion: '638', uid: 3b5d5463-0386-45e1-b8c7-5a8e87fe2560}
       spec:
         action: kubectl scale deployment/cart --replicas=2
         cancelled: false
@@ -627,26 +627,26 @@ postgresql:
         - comment: Go ahead.
           decision: Approve
           groups: [sre]
-          plan: sha256:f7bbf18afb87ab25cc860202333879458aaf295ec3be2b0cf1ed6b79607a98b6
+          plan: sha256:fdeb4c3cab32c3834830a82054ece6d8eb1968a390f3bfb5613a0047b75b92ed
           signer: alice
         verify: {enabled: true, timeout: 5m}
       status:
         approval:
           mode: Signatures
           signers: [alice]
-        approvedAt: '2027-01-01T09:00:52.573244Z'
+        approvedAt: '2027-01-01T09:41:17.096823Z'
         attempts:
-        - {error: injected, finishedAt: '2027-01-01T09:00:52.710208Z', startedAt: '2027-01-01T09:00:52.601454Z', transient: false}
+        - {error: injected, finishedAt: '2027-01-01T09:41:17.251473Z', startedAt: '2027-01-01T09:41:17.136640Z', transient: false}
         completedOn: '2027-01-01'
         conditions:
-        - {lastTransitionTime: '2027-01-01T09:00:50.364497Z', message: Scale Deployment postgresql/cart from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-        - {lastTransitionTime: '2027-01-01T09:00:52.573244Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-        - {lastTransitionTime: '2027-01-01T09:00:52.710788Z', message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.', observedGeneration: 2, reason: Blocked, status: 'False', type: Executed}
-        - {lastTransitionTime: '2027-01-01T09:00:52.710788Z', message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.', observedGeneration: 2, reason: Failed, status: 'True', type: Finished}
-        - {lastTransitionTime: '2027-01-01T09:00:52.764540Z', message: 'table countersign_knowledge, id 3bcbe2b9-e44a-4870-9689-b14c951728f7', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+        - {lastTransitionTime: '2027-01-01T09:41:15.574773Z', message: Scale Deployment postgresql/cart from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+        - {lastTransitionTime: '2027-01-01T09:41:17.096823Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+        - {lastTransitionTime: '2027-01-01T09:41:17.251833Z', message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.', observedGeneration: 2, reason: Blocked, status: 'False', type: Executed}
+        - {lastTransitionTime: '2027-01-01T09:41:17.251833Z', message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.', observedGeneration: 2, reason: Failed, status: 'True', type: Finished}
+        - {lastTransitionTime: '2027-01-01T09:41:17.302583Z', message: 'table countersign_knowledge, id 3b5d5463-0386-45e1-b8c7-5a8e87fe2560', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
         effects:
-          knowledge: {since: '2027-01-01T09:00:52.764540Z', state: Done}
-        knowledge: {entry: 3bcbe2b9-e44a-4870-9689-b14c951728f7, location: 'table countersign_knowledge, id 3bcbe2b9-e44a-4870-9689-b14c951728f7', store: sql}
+          knowledge: {since: '2027-01-01T09:41:17.302583Z', state: Done}
+        knowledge: {entry: 3b5d5463-0386-45e1-b8c7-5a8e87fe2560, location: 'table countersign_knowledge, id 3b5d5463-0386-45e1-b8c7-5a8e87fe2560', store: sql}
         message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.'
         missingSignatures: []
         operation: Scale
@@ -659,8 +659,8 @@ postgresql:
             pods: 0
             services: []
             workloads: []
-          digest: sha256:f7bbf18afb87ab25cc860202333879458aaf295ec3be2b0cf1ed6b79607a98b6
-          plannedAt: '2027-01-01T09:00:50.364497Z'
+          digest: sha256:fdeb4c3cab32c3834830a82054ece6d8eb1968a390f3bfb5613a0047b75b92ed
+          plannedAt: '2027-01-01T09:41:15.574773Z'
           revision: 1
           riskReasons: [the number of replicas changes]
           steps:
@@ -680,7 +680,7 @@ postgresql:
             serverWarnings: []
             state: 1 of 1 replicas are ready.
             summary: Scale Deployment postgresql/cart from 1 to 2 replicas
-            target: {apiVersion: apps/v1, kind: Deployment, name: cart, namespace: postgresql, resourceVersion: '536', uid: ab69dd69-ac68-4603-85b1-c483cad8d100}
+            target: {apiVersion: apps/v1, kind: Deployment, name: cart, namespace: postgresql, resourceVersion: '587', uid: 22731b73-807b-4a00-9e8c-06b30d0eedca}
             undo:
               scale: {replicas: 1}
               target: {kind: Deployment, name: cart, namespace: postgresql}
@@ -692,7 +692,7 @@ postgresql:
         requiredSignatures: 1
         result:
           changed: false
-          durationMilliseconds: 109
+          durationMilliseconds: 115
           message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.'
           note: {cause: 'The API server rejected the change: injected.', happened: The action failed., needsAttention: false, state: Nothing was changed.}
           podSpecs: {Deployment postgresql/cart: 884a14fd2268fb6b}
@@ -701,21 +701,21 @@ postgresql:
         signed: 1/1
         target: Deployment/cart
         timeline:
-        - {actor: agent, actorRole: requester, description: Sale at noon., status: success, time: '2027-01-01T09:00:50.000000Z', title: Proposed, type: propose}
-        - {actor: countersign, actorRole: planner, description: Scale Deployment postgresql/cart from 1 to 2 replicas, status: success, time: '2027-01-01T09:00:50.364497Z', title: Planned, type: plan}
+        - {actor: agent, actorRole: requester, description: Sale at noon., status: success, time: '2027-01-01T09:41:15.000000Z', title: Proposed, type: propose}
+        - {actor: countersign, actorRole: planner, description: Scale Deployment postgresql/cart from 1 to 2 replicas, status: success, time: '2027-01-01T09:41:15.574773Z', title: Planned, type: plan}
         - actor: alice
           actorRole: signer
           description: Approved by alice.
           signers: [alice]
           status: success
-          time: '2027-01-01T09:00:52.573244Z'
+          time: '2027-01-01T09:41:17.096823Z'
           title: Approved
           type: sign
-        - {actor: countersign, actorRole: executor, description: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.', status: error, time: '2027-01-01T09:00:52.710788Z', title: Failed, type: exec}
-        uid: 3bcbe2b9-e44a-4870-9689-b14c951728f7
+        - {actor: countersign, actorRole: executor, description: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.', status: error, time: '2027-01-01T09:41:17.251833Z', title: Failed, type: exec}
+        uid: 3b5d5463-0386-45e1-b8c7-5a8e87fe2560
         workloads:
         - baseline:
-            at: '2027-01-01T09:00:52.603348Z'
+            at: '2027-01-01T09:41:17.137820Z'
             desired: 1
             failingPods: []
             idleNeighbors: ''
@@ -731,7 +731,7 @@ postgresql:
           readyChanges: []
     - apiVersion: countersign.dev/v1alpha1
       kind: ApprovalRequest
-      metadata: {creationTimestamp: '2027-01-01T09:00:45Z', generation: 2, name: repair, namespace: postgresql, resourceVersion: '582', uid: 3ed79feb-98b3-46b7-a790-96f0900e43ac}
+      metadata: {creationTimestamp: '2027-01-01T09:41:11Z', generation: 2, name: repair, namespace: postgresql, resourceVersion: '631', uid: 4e574f85-9d2c-4d55-96ef-81ef554551c9}
       spec:
         action: kubectl rollout restart deployment/web
         cancelled: false
@@ -745,30 +745,30 @@ postgresql:
         - comment: Go ahead.
           decision: Approve
           groups: [sre]
-          plan: sha256:376acdae4b2d4a7d40812f32c6ba94fb63aaaf216d1ef4ecb809e37a25dd47ea
+          plan: sha256:94535c3ba650399afadf6cd2e7508b6491cf9536394c70a55b05c091a1ef3060
           signer: alice
         verify: {enabled: true, timeout: 5m}
       status:
         approval:
           mode: Signatures
           signers: [alice]
-        approvedAt: '2027-01-01T09:00:47.692732Z'
+        approvedAt: '2027-01-01T09:41:13.572972Z'
         attempts:
-        - {finishedAt: '2027-01-01T09:00:48.010686Z', startedAt: '2027-01-01T09:00:47.735380Z'}
+        - {finishedAt: '2027-01-01T09:41:13.943240Z', startedAt: '2027-01-01T09:41:13.618771Z'}
         completedOn: '2027-01-01'
         conditions:
-        - {lastTransitionTime: '2027-01-01T09:00:45.902814Z', message: Restart Deployment postgresql/web (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-        - {lastTransitionTime: '2027-01-01T09:00:47.692732Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-        - {lastTransitionTime: '2027-01-01T09:00:48.015324Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-        - {lastTransitionTime: '2027-01-01T09:00:48.015324Z', message: 'Restart Deployment postgresql/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
-        - {lastTransitionTime: '2027-01-01T09:00:48.015324Z', message: 'Restart Deployment postgresql/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
-        - {lastTransitionTime: '2027-01-01T09:00:48.333826Z', message: 'table countersign_knowledge, id 3ed79feb-98b3-46b7-a790-96f0900e43ac', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+        - {lastTransitionTime: '2027-01-01T09:41:11.912938Z', message: Restart Deployment postgresql/web (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+        - {lastTransitionTime: '2027-01-01T09:41:13.572972Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+        - {lastTransitionTime: '2027-01-01T09:41:13.945646Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+        - {lastTransitionTime: '2027-01-01T09:41:13.945646Z', message: 'Restart Deployment postgresql/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
+        - {lastTransitionTime: '2027-01-01T09:41:13.945646Z', message: 'Restart Deployment postgresql/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
+        - {lastTransitionTime: '2027-01-01T09:41:14.185016Z', message: 'table countersign_knowledge, id 4e574f85-9d2c-4d55-96ef-81ef554551c9', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
         effects:
-          incident: {message: 'Incident inc-1: Resolved.', since: '2027-01-01T09:00:48.265113Z', state: Done}
-          knowledge: {since: '2027-01-01T09:00:48.130602Z', state: Done}
-          learning: {message: 'Playbook kube-pod-oom-killed-restart-rollout-0ae062d024: 1 of 1 succeeded.', since: '2027-01-01T09:00:48.333826Z', state: Done}
-          playbook: {message: 'Playbook kube-pod-oom-killed-restart-rollout-0ae062d024: created as Draft.', since: '2027-01-01T09:00:48.303828Z', state: Done}
-        knowledge: {entry: 3ed79feb-98b3-46b7-a790-96f0900e43ac, location: 'table countersign_knowledge, id 3ed79feb-98b3-46b7-a790-96f0900e43ac', store: sql}
+          incident: {message: 'Incident inc-1: Resolved.', since: '2027-01-01T09:41:14.111688Z', state: Done}
+          knowledge: {since: '2027-01-01T09:41:14.018802Z', state: Done}
+          learning: {message: 'Playbook kube-pod-oom-killed-restart-rollout-0ae062d024: 1 of 1 succeeded.', since: '2027-01-01T09:41:14.185016Z', state: Done}
+          playbook: {message: 'Playbook kube-pod-oom-killed-restart-rollout-0ae062d024: created as Draft.', since: '2027-01-01T09:41:14.156619Z', state: Done}
+        knowledge: {entry: 4e574f85-9d2c-4d55-96ef-81ef554551c9, location: 'table countersign_knowledge, id 4e574f85-9d2c-4d55-96ef-81ef554551c9', store: sql}
         message: 'Restart Deployment postgresql/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.'
         missingSignatures: []
         operation: RestartRollout
@@ -782,8 +782,8 @@ postgresql:
             pods: 1
             services: []
             workloads: ['Deployment postgresql/web: 1 pod']
-          digest: sha256:376acdae4b2d4a7d40812f32c6ba94fb63aaaf216d1ef4ecb809e37a25dd47ea
-          plannedAt: '2027-01-01T09:00:45.902814Z'
+          digest: sha256:94535c3ba650399afadf6cd2e7508b6491cf9536394c70a55b05c091a1ef3060
+          plannedAt: '2027-01-01T09:41:11.912938Z'
           revision: 1
           riskReasons: [pods may be replaced]
           steps:
@@ -802,7 +802,7 @@ postgresql:
             serverWarnings: []
             state: 1 of 1 replicas are ready.
             summary: Restart Deployment postgresql/web (1 pod)
-            target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: postgresql, resourceVersion: '535', uid: db14cf09-2090-4ebb-8f50-6fb57207cf02}
+            target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: postgresql, resourceVersion: '586', uid: 472cca2a-c900-40d4-9bf7-f807528eecfb}
           summary: Restart Deployment postgresql/web (1 pod)
           warnings: []
         policies:
@@ -810,7 +810,7 @@ postgresql:
         requiredSignatures: 1
         result:
           changed: true
-          durationMilliseconds: 275
+          durationMilliseconds: 324
           message: 'Restart Deployment postgresql/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.'
           note: {needsAttention: false, state: Done; 1 of 1 replicas are available. Only readiness was checked.}
           podSpecs: {Deployment postgresql/web: 884a14fd2268fb6b}
@@ -819,21 +819,21 @@ postgresql:
         signed: 1/1
         target: Deployment/web
         timeline:
-        - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2027-01-01T09:00:45.000000Z', title: Proposed, type: propose}
-        - {actor: countersign, actorRole: planner, description: Restart Deployment postgresql/web (1 pod), status: success, time: '2027-01-01T09:00:45.902814Z', title: Planned, type: plan}
+        - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2027-01-01T09:41:11.000000Z', title: Proposed, type: propose}
+        - {actor: countersign, actorRole: planner, description: Restart Deployment postgresql/web (1 pod), status: success, time: '2027-01-01T09:41:11.912938Z', title: Planned, type: plan}
         - actor: alice
           actorRole: signer
           description: Approved by alice.
           signers: [alice]
           status: success
-          time: '2027-01-01T09:00:47.692732Z'
+          time: '2027-01-01T09:41:13.572972Z'
           title: Approved
           type: sign
-        - {actor: countersign, actorRole: executor, description: 'Deployment/web @ postgresql, 275 ms. Restart Deployment postgresql/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', status: success, time: '2027-01-01T09:00:48.015324Z', title: Executed, type: exec}
-        uid: 3ed79feb-98b3-46b7-a790-96f0900e43ac
+        - {actor: countersign, actorRole: executor, description: 'Deployment/web @ postgresql, 324 ms. Restart Deployment postgresql/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', status: success, time: '2027-01-01T09:41:13.945646Z', title: Executed, type: exec}
+        uid: 4e574f85-9d2c-4d55-96ef-81ef554551c9
         workloads:
         - baseline:
-            at: '2027-01-01T09:00:47.751548Z'
+            at: '2027-01-01T09:41:13.646557Z'
             desired: 1
             failingPods: []
             idleNeighbors: ''
@@ -871,16 +871,16 @@ postgresql:
 
       - **Incident ID**: none
 
-      - **Approval ID**: postgresql/failed (3bcbe2b9-e44a-4870-9689-b14c951728f7)
+      - **Approval ID**: postgresql/failed (3b5d5463-0386-45e1-b8c7-5a8e87fe2560)
 
 
       ## Description
 
 
       Sale at noon.'
-    createdAt: '2027-01-01T09:00:52.711634Z'
+    createdAt: '2027-01-01T09:41:17.254174Z'
     createdBy: approval_execution
-    id: 3bcbe2b9-e44a-4870-9689-b14c951728f7
+    id: 3b5d5463-0386-45e1-b8c7-5a8e87fe2560
     namespace: postgresql
     request: failed
     source: AI_EXTRACTED
@@ -910,33 +910,33 @@ postgresql:
 
       - **Incident ID**: inc-1
 
-      - **Approval ID**: postgresql/repair (3ed79feb-98b3-46b7-a790-96f0900e43ac)
+      - **Approval ID**: postgresql/repair (4e574f85-9d2c-4d55-96ef-81ef554551c9)
 
 
       ## Description
 
 
       Memory grows. 記憶體不足.'
-    createdAt: '2027-01-01T09:00:48.021528Z'
+    createdAt: '2027-01-01T09:41:13.948931Z'
     createdBy: approval_execution
-    id: 3ed79feb-98b3-46b7-a790-96f0900e43ac
+    id: 4e574f85-9d2c-4d55-96ef-81ef554551c9
     namespace: postgresql
     relatedIncident: inc-1
     request: repair
     source: AI_EXTRACTED
     tags: [human_approved, success, memory, execution]
     timeline:
-    - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2027-01-01T09:00:45.000000Z', title: Proposed, type: propose}
-    - {actor: countersign, actorRole: planner, description: Restart Deployment postgresql/web (1 pod), status: success, time: '2027-01-01T09:00:45.902814Z', title: Planned, type: plan}
+    - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2027-01-01T09:41:11.000000Z', title: Proposed, type: propose}
+    - {actor: countersign, actorRole: planner, description: Restart Deployment postgresql/web (1 pod), status: success, time: '2027-01-01T09:41:11.912938Z', title: Planned, type: plan}
     - actor: alice
       actorRole: signer
       description: Approved by alice.
       signers: [alice]
       status: success
-      time: '2027-01-01T09:00:47.692732Z'
+      time: '2027-01-01T09:41:13.572972Z'
       title: Approved
       type: sign
-    - {actor: countersign, actorRole: executor, description: 'Deployment/web @ postgresql, 275 ms. Restart Deployment postgresql/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', status: success, time: '2027-01-01T09:00:48.015324Z', title: Executed, type: exec}
+    - {actor: countersign, actorRole: executor, description: 'Deployment/web @ postgresql, 324 ms. Restart Deployment postgresql/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', status: success, time: '2027-01-01T09:41:13.945646Z', title: Executed, type: exec}
     title: '[Human-approved repair] KubePodOOMKilled: kubectl rollout restart deployment/web'
     type: INCIDENT_CASE
   search memroy grows -n postgresql -o json:
@@ -962,16 +962,16 @@ postgresql:
 
       - **Incident ID**: inc-1
 
-      - **Approval ID**: postgresql/repair (3ed79feb-98b3-46b7-a790-96f0900e43ac)
+      - **Approval ID**: postgresql/repair (4e574f85-9d2c-4d55-96ef-81ef554551c9)
 
 
       ## Description
 
 
       Memory grows. 記憶體不足.'
-    createdAt: '2027-01-01T09:00:48.021528Z'
+    createdAt: '2027-01-01T09:41:13.948931Z'
     createdBy: approval_execution
-    id: 3ed79feb-98b3-46b7-a790-96f0900e43ac
+    id: 4e574f85-9d2c-4d55-96ef-81ef554551c9
     namespace: postgresql
     relatedIncident: inc-1
     request: repair
@@ -1007,9 +1007,9 @@ postgresql:
 
 
       kubectl rollout restart deployment/web'
-    createdAt: '2027-01-01T09:00:48.167508Z'
+    createdAt: '2027-01-01T09:41:14.053004Z'
     createdBy: approval_execution
-    id: 2478f88b-24bd-429d-a19b-c7d040f59386
+    id: d8945e1d-35f1-46e0-84f1-38d52e629d12
     namespace: postgresql
     relatedIncident: inc-1
     request: repair
@@ -1039,16 +1039,16 @@ postgresql:
 
       - **Incident ID**: inc-1
 
-      - **Approval ID**: postgresql/repair (3ed79feb-98b3-46b7-a790-96f0900e43ac)
+      - **Approval ID**: postgresql/repair (4e574f85-9d2c-4d55-96ef-81ef554551c9)
 
 
       ## Description
 
 
       Memory grows. 記憶體不足.'
-    createdAt: '2027-01-01T09:00:48.021528Z'
+    createdAt: '2027-01-01T09:41:13.948931Z'
     createdBy: approval_execution
-    id: 3ed79feb-98b3-46b7-a790-96f0900e43ac
+    id: 4e574f85-9d2c-4d55-96ef-81ef554551c9
     namespace: postgresql
     relatedIncident: inc-1
     request: repair
@@ -1062,7 +1062,7 @@ sqlite:
     items:
     - apiVersion: countersign.dev/v1alpha1
       kind: ApprovalRequest
-      metadata: {creationTimestamp: '2027-01-01T09:00:16Z', generation: 2, name: denied, namespace: sqlite, resourceVersion: '484', uid: f27a7c4e-705a-49e3-85e2-1ddccc7734ca}
+      metadata: {creationTimestamp: '2027-01-01T09:40:44Z', generation: 2, name: denied, namespace: sqlite, resourceVersion: '531', uid: 9f334e20-85c1-4abe-9c80-65603c1a1544}
       spec:
         action: kubectl scale deployment/web --replicas=2
         cancelled: false
@@ -1074,15 +1074,15 @@ sqlite:
         - comment: Not today.
           decision: Deny
           groups: [sre]
-          plan: sha256:22bef80d9c60eb22208295e6168feec0f13760859cecbd7011b0c8841e7f4063
+          plan: sha256:5f97657661e87bf87490032bc37883e7e89595773b9e1f6567a92573646c6e04
           signer: bob
         verify: {enabled: true, timeout: 5m}
       status:
         completedOn: '2027-01-01'
         conditions:
-        - {lastTransitionTime: '2027-01-01T09:00:16.137894Z', message: Scale Deployment sqlite/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-        - {lastTransitionTime: '2027-01-01T09:00:16.137894Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'False', type: Approved}
-        - {lastTransitionTime: '2027-01-01T09:00:17.542005Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'True', type: Finished}
+        - {lastTransitionTime: '2027-01-01T09:40:44.225979Z', message: Scale Deployment sqlite/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+        - {lastTransitionTime: '2027-01-01T09:40:44.225979Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'False', type: Approved}
+        - {lastTransitionTime: '2027-01-01T09:40:45.573849Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'True', type: Finished}
         message: 'Denied by bob: Not today.'
         missingSignatures: []
         operation: Scale
@@ -1095,8 +1095,8 @@ sqlite:
             pods: 0
             services: []
             workloads: []
-          digest: sha256:22bef80d9c60eb22208295e6168feec0f13760859cecbd7011b0c8841e7f4063
-          plannedAt: '2027-01-01T09:00:16.137894Z'
+          digest: sha256:5f97657661e87bf87490032bc37883e7e89595773b9e1f6567a92573646c6e04
+          plannedAt: '2027-01-01T09:40:44.225979Z'
           revision: 1
           riskReasons: [the number of replicas changes]
           steps:
@@ -1116,7 +1116,7 @@ sqlite:
             serverWarnings: []
             state: 1 of 1 replicas are ready.
             summary: Scale Deployment sqlite/web from 1 to 2 replicas
-            target: {apiVersion: apps/v1, executed: 7c4c7e48-a907-47ba-a85f-7a880063a6bd, kind: Deployment, name: web, namespace: sqlite, resourceVersion: '462', uid: aca5cd73-9265-4921-9c79-5d7ed0c8386c}
+            target: {apiVersion: apps/v1, executed: 01ff3bd5-6b5e-4d75-9eb9-b27e9f46be2d, kind: Deployment, name: web, namespace: sqlite, resourceVersion: '512', uid: e982779b-0117-460f-9f6e-200a9ea540d0}
             undo:
               scale: {replicas: 1}
               target: {kind: Deployment, name: web, namespace: sqlite}
@@ -1130,20 +1130,20 @@ sqlite:
         signed: 0/1
         target: Deployment/web
         timeline:
-        - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:00:16.000000Z', title: Proposed, type: propose}
-        - {actor: countersign, actorRole: planner, description: Scale Deployment sqlite/web from 1 to 2 replicas, status: success, time: '2027-01-01T09:00:16.137894Z', title: Planned, type: plan}
+        - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:40:44.000000Z', title: Proposed, type: propose}
+        - {actor: countersign, actorRole: planner, description: Scale Deployment sqlite/web from 1 to 2 replicas, status: success, time: '2027-01-01T09:40:44.225979Z', title: Planned, type: plan}
         - actor: bob
           actorRole: signer
           description: 'Denied by bob: Not today.'
           signers: [bob]
           status: success
-          time: '2027-01-01T09:00:17.542005Z'
+          time: '2027-01-01T09:40:45.573849Z'
           title: Denied
           type: decide
-        uid: f27a7c4e-705a-49e3-85e2-1ddccc7734ca
+        uid: 9f334e20-85c1-4abe-9c80-65603c1a1544
     - apiVersion: countersign.dev/v1alpha1
       kind: ApprovalRequest
-      metadata: {creationTimestamp: '2027-01-01T09:00:12Z', generation: 2, name: failed, namespace: sqlite, resourceVersion: '479', uid: b39e7eec-76f7-45da-9c74-72bfb0c76d25}
+      metadata: {creationTimestamp: '2027-01-01T09:40:41Z', generation: 2, name: failed, namespace: sqlite, resourceVersion: '526', uid: 9849b87d-ada7-44a3-9b0b-b220522f77a6}
       spec:
         action: kubectl scale deployment/cart --replicas=2
         cancelled: false
@@ -1156,26 +1156,26 @@ sqlite:
         - comment: Go ahead.
           decision: Approve
           groups: [sre]
-          plan: sha256:2a9ef35e6e1c6eb3b0301ce6e5ede5756bb9c79bb33c816a518167589cba6157
+          plan: sha256:d8dd20e686bad91480aa52fcf39bf5c509593672c952636d2912a0226666e3e7
           signer: alice
         verify: {enabled: true, timeout: 5m}
       status:
         approval:
           mode: Signatures
           signers: [alice]
-        approvedAt: '2027-01-01T09:00:14.145774Z'
+        approvedAt: '2027-01-01T09:40:42.677847Z'
         attempts:
-        - {error: injected, finishedAt: '2027-01-01T09:00:14.273111Z', startedAt: '2027-01-01T09:00:14.174902Z', transient: false}
+        - {error: injected, finishedAt: '2027-01-01T09:40:42.808072Z', startedAt: '2027-01-01T09:40:42.716832Z', transient: false}
         completedOn: '2027-01-01'
         conditions:
-        - {lastTransitionTime: '2027-01-01T09:00:12.712260Z', message: Scale Deployment sqlite/cart from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-        - {lastTransitionTime: '2027-01-01T09:00:14.145774Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-        - {lastTransitionTime: '2027-01-01T09:00:14.274203Z', message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.', observedGeneration: 2, reason: Blocked, status: 'False', type: Executed}
-        - {lastTransitionTime: '2027-01-01T09:00:14.274203Z', message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.', observedGeneration: 2, reason: Failed, status: 'True', type: Finished}
-        - {lastTransitionTime: '2027-01-01T09:00:14.308237Z', message: 'table countersign_knowledge, id b39e7eec-76f7-45da-9c74-72bfb0c76d25', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+        - {lastTransitionTime: '2027-01-01T09:40:41.179249Z', message: Scale Deployment sqlite/cart from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+        - {lastTransitionTime: '2027-01-01T09:40:42.677847Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+        - {lastTransitionTime: '2027-01-01T09:40:42.808431Z', message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.', observedGeneration: 2, reason: Blocked, status: 'False', type: Executed}
+        - {lastTransitionTime: '2027-01-01T09:40:42.808431Z', message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.', observedGeneration: 2, reason: Failed, status: 'True', type: Finished}
+        - {lastTransitionTime: '2027-01-01T09:40:42.853608Z', message: 'table countersign_knowledge, id 9849b87d-ada7-44a3-9b0b-b220522f77a6', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
         effects:
-          knowledge: {since: '2027-01-01T09:00:14.308237Z', state: Done}
-        knowledge: {entry: b39e7eec-76f7-45da-9c74-72bfb0c76d25, location: 'table countersign_knowledge, id b39e7eec-76f7-45da-9c74-72bfb0c76d25', store: sql}
+          knowledge: {since: '2027-01-01T09:40:42.853608Z', state: Done}
+        knowledge: {entry: 9849b87d-ada7-44a3-9b0b-b220522f77a6, location: 'table countersign_knowledge, id 9849b87d-ada7-44a3-9b0b-b220522f77a6', store: sql}
         message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.'
         missingSignatures: []
         operation: Scale
@@ -1188,8 +1188,8 @@ sqlite:
             pods: 0
             services: []
             workloads: []
-          digest: sha256:2a9ef35e6e1c6eb3b0301ce6e5ede5756bb9c79bb33c816a518167589cba6157
-          plannedAt: '2027-01-01T09:00:12.712260Z'
+          digest: sha256:d8dd20e686bad91480aa52fcf39bf5c509593672c952636d2912a0226666e3e7
+          plannedAt: '2027-01-01T09:40:41.179249Z'
           revision: 1
           riskReasons: [the number of replicas changes]
           steps:
@@ -1209,7 +1209,7 @@ sqlite:
             serverWarnings: []
             state: 1 of 1 replicas are ready.
             summary: Scale Deployment sqlite/cart from 1 to 2 replicas
-            target: {apiVersion: apps/v1, kind: Deployment, name: cart, namespace: sqlite, resourceVersion: '423', uid: 11113b3b-b778-4820-b1b2-904c7b17265d}
+            target: {apiVersion: apps/v1, kind: Deployment, name: cart, namespace: sqlite, resourceVersion: '476', uid: 77918630-5ad6-438d-a170-5f53da914cdd}
             undo:
               scale: {replicas: 1}
               target: {kind: Deployment, name: cart, namespace: sqlite}
@@ -1221,7 +1221,7 @@ sqlite:
         requiredSignatures: 1
         result:
           changed: false
-          durationMilliseconds: 98
+          durationMilliseconds: 91
           message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.'
           note: {cause: 'The API server rejected the change: injected.', happened: The action failed., needsAttention: false, state: Nothing was changed.}
           podSpecs: {Deployment sqlite/cart: 884a14fd2268fb6b}
@@ -1230,21 +1230,21 @@ sqlite:
         signed: 1/1
         target: Deployment/cart
         timeline:
-        - {actor: agent, actorRole: requester, description: Sale at noon., status: success, time: '2027-01-01T09:00:12.000000Z', title: Proposed, type: propose}
-        - {actor: countersign, actorRole: planner, description: Scale Deployment sqlite/cart from 1 to 2 replicas, status: success, time: '2027-01-01T09:00:12.712260Z', title: Planned, type: plan}
+        - {actor: agent, actorRole: requester, description: Sale at noon., status: success, time: '2027-01-01T09:40:41.000000Z', title: Proposed, type: propose}
+        - {actor: countersign, actorRole: planner, description: Scale Deployment sqlite/cart from 1 to 2 replicas, status: success, time: '2027-01-01T09:40:41.179249Z', title: Planned, type: plan}
         - actor: alice
           actorRole: signer
           description: Approved by alice.
           signers: [alice]
           status: success
-          time: '2027-01-01T09:00:14.145774Z'
+          time: '2027-01-01T09:40:42.677847Z'
           title: Approved
           type: sign
-        - {actor: countersign, actorRole: executor, description: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.', status: error, time: '2027-01-01T09:00:14.274203Z', title: Failed, type: exec}
-        uid: b39e7eec-76f7-45da-9c74-72bfb0c76d25
+        - {actor: countersign, actorRole: executor, description: 'Nothing was changed. The action failed. Cause: The API server rejected the change: injected.', status: error, time: '2027-01-01T09:40:42.808431Z', title: Failed, type: exec}
+        uid: 9849b87d-ada7-44a3-9b0b-b220522f77a6
         workloads:
         - baseline:
-            at: '2027-01-01T09:00:14.176508Z'
+            at: '2027-01-01T09:40:42.718883Z'
             desired: 1
             failingPods: []
             idleNeighbors: ''
@@ -1260,7 +1260,7 @@ sqlite:
           readyChanges: []
     - apiVersion: countersign.dev/v1alpha1
       kind: ApprovalRequest
-      metadata: {creationTimestamp: '2027-01-01T09:00:06Z', generation: 2, name: repair, namespace: sqlite, resourceVersion: '468', uid: 7c4c7e48-a907-47ba-a85f-7a880063a6bd}
+      metadata: {creationTimestamp: '2027-01-01T09:40:37Z', generation: 2, name: repair, namespace: sqlite, resourceVersion: '518', uid: 01ff3bd5-6b5e-4d75-9eb9-b27e9f46be2d}
       spec:
         action: kubectl rollout restart deployment/web
         cancelled: false
@@ -1274,30 +1274,30 @@ sqlite:
         - comment: Go ahead.
           decision: Approve
           groups: [sre]
-          plan: sha256:588f7697fe22a05a3270d51d7e5c12ff3c4e94e77f0d4cf40abf655566dc3f88
+          plan: sha256:95c3d756327865701d576dad065045c308c883e3d57beb3b3d81c6fddce36ef4
           signer: alice
         verify: {enabled: true, timeout: 5m}
       status:
         approval:
           mode: Signatures
           signers: [alice]
-        approvedAt: '2027-01-01T09:00:09.262474Z'
+        approvedAt: '2027-01-01T09:40:38.939107Z'
         attempts:
-        - {finishedAt: '2027-01-01T09:00:09.825967Z', startedAt: '2027-01-01T09:00:09.357539Z'}
+        - {finishedAt: '2027-01-01T09:40:39.257818Z', startedAt: '2027-01-01T09:40:38.984453Z'}
         completedOn: '2027-01-01'
         conditions:
-        - {lastTransitionTime: '2027-01-01T09:00:06.747637Z', message: Restart Deployment sqlite/web (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-        - {lastTransitionTime: '2027-01-01T09:00:09.262474Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-        - {lastTransitionTime: '2027-01-01T09:00:09.828835Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-        - {lastTransitionTime: '2027-01-01T09:00:09.828835Z', message: 'Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
-        - {lastTransitionTime: '2027-01-01T09:00:09.828835Z', message: 'Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
-        - {lastTransitionTime: '2027-01-01T09:00:10.203684Z', message: 'table countersign_knowledge, id 7c4c7e48-a907-47ba-a85f-7a880063a6bd', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+        - {lastTransitionTime: '2027-01-01T09:40:37.176325Z', message: Restart Deployment sqlite/web (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+        - {lastTransitionTime: '2027-01-01T09:40:38.939107Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+        - {lastTransitionTime: '2027-01-01T09:40:39.259987Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+        - {lastTransitionTime: '2027-01-01T09:40:39.259987Z', message: 'Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
+        - {lastTransitionTime: '2027-01-01T09:40:39.259987Z', message: 'Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
+        - {lastTransitionTime: '2027-01-01T09:40:39.491110Z', message: 'table countersign_knowledge, id 01ff3bd5-6b5e-4d75-9eb9-b27e9f46be2d', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
         effects:
-          incident: {message: 'Incident inc-1: Resolved.', since: '2027-01-01T09:00:10.087704Z', state: Done}
-          knowledge: {since: '2027-01-01T09:00:09.919529Z', state: Done}
-          learning: {message: 'Playbook kube-pod-oom-killed-restart-rollout-d7b497e676: 1 of 1 succeeded.', since: '2027-01-01T09:00:10.203684Z', state: Done}
-          playbook: {message: 'Playbook kube-pod-oom-killed-restart-rollout-d7b497e676: created as Draft.', since: '2027-01-01T09:00:10.140007Z', state: Done}
-        knowledge: {entry: 7c4c7e48-a907-47ba-a85f-7a880063a6bd, location: 'table countersign_knowledge, id 7c4c7e48-a907-47ba-a85f-7a880063a6bd', store: sql}
+          incident: {message: 'Incident inc-1: Resolved.', since: '2027-01-01T09:40:39.430135Z', state: Done}
+          knowledge: {since: '2027-01-01T09:40:39.333551Z', state: Done}
+          learning: {message: 'Playbook kube-pod-oom-killed-restart-rollout-d7b497e676: 1 of 1 succeeded.', since: '2027-01-01T09:40:39.491110Z', state: Done}
+          playbook: {message: 'Playbook kube-pod-oom-killed-restart-rollout-d7b497e676: created as Draft.', since: '2027-01-01T09:40:39.455447Z', state: Done}
+        knowledge: {entry: 01ff3bd5-6b5e-4d75-9eb9-b27e9f46be2d, location: 'table countersign_knowledge, id 01ff3bd5-6b5e-4d75-9eb9-b27e9f46be2d', store: sql}
         message: 'Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.'
         missingSignatures: []
         operation: RestartRollout
@@ -1311,8 +1311,8 @@ sqlite:
             pods: 1
             services: []
             workloads: ['Deployment sqlite/web: 1 pod']
-          digest: sha256:588f7697fe22a05a3270d51d7e5c12ff3c4e94e77f0d4cf40abf655566dc3f88
-          plannedAt: '2027-01-01T09:00:06.747637Z'
+          digest: sha256:95c3d756327865701d576dad065045c308c883e3d57beb3b3d81c6fddce36ef4
+          plannedAt: '2027-01-01T09:40:37.176325Z'
           revision: 1
           riskReasons: [pods may be replaced]
           steps:
@@ -1331,7 +1331,7 @@ sqlite:
             serverWarnings: []
             state: 1 of 1 replicas are ready.
             summary: Restart Deployment sqlite/web (1 pod)
-            target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: sqlite, resourceVersion: '422', uid: aca5cd73-9265-4921-9c79-5d7ed0c8386c}
+            target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: sqlite, resourceVersion: '475', uid: e982779b-0117-460f-9f6e-200a9ea540d0}
           summary: Restart Deployment sqlite/web (1 pod)
           warnings: []
         policies:
@@ -1339,7 +1339,7 @@ sqlite:
         requiredSignatures: 1
         result:
           changed: true
-          durationMilliseconds: 468
+          durationMilliseconds: 273
           message: 'Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.'
           note: {needsAttention: false, state: Done; 1 of 1 replicas are available. Only readiness was checked.}
           podSpecs: {Deployment sqlite/web: 884a14fd2268fb6b}
@@ -1348,21 +1348,21 @@ sqlite:
         signed: 1/1
         target: Deployment/web
         timeline:
-        - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2027-01-01T09:00:06.000000Z', title: Proposed, type: propose}
-        - {actor: countersign, actorRole: planner, description: Restart Deployment sqlite/web (1 pod), status: success, time: '2027-01-01T09:00:06.747637Z', title: Planned, type: plan}
+        - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2027-01-01T09:40:37.000000Z', title: Proposed, type: propose}
+        - {actor: countersign, actorRole: planner, description: Restart Deployment sqlite/web (1 pod), status: success, time: '2027-01-01T09:40:37.176325Z', title: Planned, type: plan}
         - actor: alice
           actorRole: signer
           description: Approved by alice.
           signers: [alice]
           status: success
-          time: '2027-01-01T09:00:09.262474Z'
+          time: '2027-01-01T09:40:38.939107Z'
           title: Approved
           type: sign
-        - {actor: countersign, actorRole: executor, description: 'Deployment/web @ sqlite, 468 ms. Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', status: success, time: '2027-01-01T09:00:09.828835Z', title: Executed, type: exec}
-        uid: 7c4c7e48-a907-47ba-a85f-7a880063a6bd
+        - {actor: countersign, actorRole: executor, description: 'Deployment/web @ sqlite, 273 ms. Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', status: success, time: '2027-01-01T09:40:39.259987Z', title: Executed, type: exec}
+        uid: 01ff3bd5-6b5e-4d75-9eb9-b27e9f46be2d
         workloads:
         - baseline:
-            at: '2027-01-01T09:00:09.375109Z'
+            at: '2027-01-01T09:40:39.000621Z'
             desired: 1
             failingPods: []
             idleNeighbors: ''
@@ -1400,16 +1400,16 @@ sqlite:
 
       - **Incident ID**: none
 
-      - **Approval ID**: sqlite/failed (b39e7eec-76f7-45da-9c74-72bfb0c76d25)
+      - **Approval ID**: sqlite/failed (9849b87d-ada7-44a3-9b0b-b220522f77a6)
 
 
       ## Description
 
 
       Sale at noon.'
-    createdAt: '2027-01-01T09:00:14.275757Z'
+    createdAt: '2027-01-01T09:40:42.809021Z'
     createdBy: approval_execution
-    id: b39e7eec-76f7-45da-9c74-72bfb0c76d25
+    id: 9849b87d-ada7-44a3-9b0b-b220522f77a6
     namespace: sqlite
     request: failed
     source: AI_EXTRACTED
@@ -1439,33 +1439,33 @@ sqlite:
 
       - **Incident ID**: inc-1
 
-      - **Approval ID**: sqlite/repair (7c4c7e48-a907-47ba-a85f-7a880063a6bd)
+      - **Approval ID**: sqlite/repair (01ff3bd5-6b5e-4d75-9eb9-b27e9f46be2d)
 
 
       ## Description
 
 
       Memory grows. 記憶體不足.'
-    createdAt: '2027-01-01T09:00:09.841299Z'
+    createdAt: '2027-01-01T09:40:39.263306Z'
     createdBy: approval_execution
-    id: 7c4c7e48-a907-47ba-a85f-7a880063a6bd
+    id: 01ff3bd5-6b5e-4d75-9eb9-b27e9f46be2d
     namespace: sqlite
     relatedIncident: inc-1
     request: repair
     source: AI_EXTRACTED
     tags: [human_approved, success, memory, execution]
     timeline:
-    - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2027-01-01T09:00:06.000000Z', title: Proposed, type: propose}
-    - {actor: countersign, actorRole: planner, description: Restart Deployment sqlite/web (1 pod), status: success, time: '2027-01-01T09:00:06.747637Z', title: Planned, type: plan}
+    - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2027-01-01T09:40:37.000000Z', title: Proposed, type: propose}
+    - {actor: countersign, actorRole: planner, description: Restart Deployment sqlite/web (1 pod), status: success, time: '2027-01-01T09:40:37.176325Z', title: Planned, type: plan}
     - actor: alice
       actorRole: signer
       description: Approved by alice.
       signers: [alice]
       status: success
-      time: '2027-01-01T09:00:09.262474Z'
+      time: '2027-01-01T09:40:38.939107Z'
       title: Approved
       type: sign
-    - {actor: countersign, actorRole: executor, description: 'Deployment/web @ sqlite, 468 ms. Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', status: success, time: '2027-01-01T09:00:09.828835Z', title: Executed, type: exec}
+    - {actor: countersign, actorRole: executor, description: 'Deployment/web @ sqlite, 273 ms. Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.', status: success, time: '2027-01-01T09:40:39.259987Z', title: Executed, type: exec}
     title: '[Human-approved repair] KubePodOOMKilled: kubectl rollout restart deployment/web'
     type: INCIDENT_CASE
   search memroy grows -n sqlite -o json:
@@ -1491,16 +1491,16 @@ sqlite:
 
       - **Incident ID**: inc-1
 
-      - **Approval ID**: sqlite/repair (7c4c7e48-a907-47ba-a85f-7a880063a6bd)
+      - **Approval ID**: sqlite/repair (01ff3bd5-6b5e-4d75-9eb9-b27e9f46be2d)
 
 
       ## Description
 
 
       Memory grows. 記憶體不足.'
-    createdAt: '2027-01-01T09:00:09.841299Z'
+    createdAt: '2027-01-01T09:40:39.263306Z'
     createdBy: approval_execution
-    id: 7c4c7e48-a907-47ba-a85f-7a880063a6bd
+    id: 01ff3bd5-6b5e-4d75-9eb9-b27e9f46be2d
     namespace: sqlite
     relatedIncident: inc-1
     request: repair
@@ -1536,9 +1536,9 @@ sqlite:
 
 
       kubectl rollout restart deployment/web'
-    createdAt: '2027-01-01T09:00:10.009536Z'
+    createdAt: '2027-01-01T09:40:39.357964Z'
     createdBy: approval_execution
-    id: bd066fc9-8257-454a-884f-d70adba20dd3
+    id: a6df6171-3622-4b5d-b899-de710f552aca
     namespace: sqlite
     relatedIncident: inc-1
     request: repair
@@ -1568,16 +1568,16 @@ sqlite:
 
       - **Incident ID**: inc-1
 
-      - **Approval ID**: sqlite/repair (7c4c7e48-a907-47ba-a85f-7a880063a6bd)
+      - **Approval ID**: sqlite/repair (01ff3bd5-6b5e-4d75-9eb9-b27e9f46be2d)
 
 
       ## Description
 
 
       Memory grows. 記憶體不足.'
-    createdAt: '2027-01-01T09:00:09.841299Z'
+    createdAt: '2027-01-01T09:40:39.263306Z'
     createdBy: approval_execution
-    id: 7c4c7e48-a907-47ba-a85f-7a880063a6bd
+    id: 01ff3bd5-6b5e-4d75-9eb9-b27e9f46be2d
     namespace: sqlite
     relatedIncident: inc-1
     request: repair

@@ -1,10 +1,10 @@
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-01T09:01:40Z'
+  creationTimestamp: '2027-01-01T09:42:10Z'
   labels: {kubernetes.io/metadata.name: done}
   name: done
-  uid: 14859530-8344-4774-aa5f-8387f864e760
+  uid: b8e041d6-6e60-40a4-a3ae-76fde8dc2312
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -12,10 +12,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-01T09:01:58Z'
+  creationTimestamp: '2027-01-01T09:42:31Z'
   labels: {kubernetes.io/metadata.name: open, pod-security.kubernetes.io/warn: restricted}
   name: open
-  uid: 1be039c7-3f6e-41ed-964a-1cd9aeb9fb57
+  uid: 1efebb60-f6bb-4031-b19f-19005cad4f9b
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -24,10 +24,10 @@ apiVersion: v1
 kind: Namespace
 metadata:
   annotations: {countersign.dev/writers: programs/writer}
-  creationTimestamp: '2027-01-01T09:02:18Z'
+  creationTimestamp: '2027-01-01T09:42:46Z'
   labels: {countersign.dev/protection: refuse, kubernetes.io/metadata.name: protected}
   name: protected
-  uid: 10fdbc7e-f2f1-44f2-b5f1-1e96b8996096
+  uid: 439509c2-3d0c-471b-82e3-3dc3c2133dd0
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -35,10 +35,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-01T09:02:21Z'
+  creationTimestamp: '2027-01-01T09:42:48Z'
   labels: {countersign.dev/protection: warn, kubernetes.io/metadata.name: warned}
   name: warned
-  uid: 90622190-b048-403f-8e52-58e9941ea193
+  uid: b3c8f126-b945-42a8-a1c3-5f9676077ed6
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -46,10 +46,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-01T09:02:23Z'
+  creationTimestamp: '2027-01-01T09:42:49Z'
   labels: {kubernetes.io/metadata.name: programs}
   name: programs
-  uid: 5962b696-0f95-491e-b0a3-07b57b30f331
+  uid: c10ac2ba-11f7-4911-8469-e45dfbc3395b
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -57,10 +57,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-01T09:06:21Z'
+  creationTimestamp: '2027-01-01T09:46:31Z'
   labels: {kubernetes.io/metadata.name: moving}
   name: moving
-  uid: 11ebf008-d0d9-49d6-9db0-210936bee731
+  uid: 69d83f6c-abc3-416b-89a7-57cf58db097a
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -68,10 +68,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-01T09:01:16Z'
+  creationTimestamp: '2027-01-01T09:41:44Z'
   labels: {kubernetes.io/metadata.name: configmap}
   name: configmap
-  uid: c804a3b6-e28f-4a42-b91c-c41e93fc2aa1
+  uid: 9a44bf21-ccf4-456a-b8af-d013d79d3442
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -79,10 +79,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-01T09:05:51Z'
+  creationTimestamp: '2027-01-01T09:46:01Z'
   labels: {kubernetes.io/metadata.name: steps}
   name: steps
-  uid: 955d687a-418c-4e7e-8dbb-e7cf45fef019
+  uid: abea168c-b314-447c-bf15-5cd7bb612a8b
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -90,10 +90,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-01T09:02:29Z'
+  creationTimestamp: '2027-01-01T09:42:53Z'
   labels: {kubernetes.io/metadata.name: held}
   name: held
-  uid: 5f3bdeb3-edec-49e6-8199-7bc7f30bbff3
+  uid: 62c6bb4e-b34b-485a-abb8-1ef4f5ca872f
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -101,10 +101,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-01T09:02:57Z'
+  creationTimestamp: '2027-01-01T09:43:19Z'
   labels: {kubernetes.io/metadata.name: held-client-side}
   name: held-client-side
-  uid: 486ab898-e3ff-432e-b3f5-02a6ab2b9b62
+  uid: 2eb6a514-d27d-4731-b1e0-73bf006c8eb5
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -112,10 +112,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-01T09:03:24Z'
+  creationTimestamp: '2027-01-01T09:43:44Z'
   labels: {kubernetes.io/metadata.name: chat}
   name: chat
-  uid: ac7aa15c-6096-4610-8f92-cef383de5d3b
+  uid: 9e4be5f2-3fd1-4186-b621-a651d2aae554
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -123,10 +123,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-01T09:04:05Z'
+  creationTimestamp: '2027-01-01T09:44:12Z'
   labels: {kubernetes.io/metadata.name: waits}
   name: waits
-  uid: 8a368f1b-67b5-4849-b4c3-c8a2816d1406
+  uid: 5d48998c-64c6-4316-9737-8ec1ed841b92
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -134,10 +134,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-01T09:04:23Z'
+  creationTimestamp: '2027-01-01T09:44:28Z'
   labels: {kubernetes.io/metadata.name: copies}
   name: copies
-  uid: f97fd580-44ed-4afe-9d95-8e6cdb0a8a4d
+  uid: afe7d356-2422-41be-b157-793975d5e558
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -145,10 +145,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-01T09:04:36Z'
+  creationTimestamp: '2027-01-01T09:44:42Z'
   labels: {kubernetes.io/metadata.name: checks}
   name: checks
-  uid: 6e054ded-0571-4308-878e-086c787e0f3b
+  uid: 3b9b4c7c-6bd2-4118-9d90-c695bc83b3d2
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -156,10 +156,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-01T09:05:41Z'
+  creationTimestamp: '2027-01-01T09:45:51Z'
   labels: {kubernetes.io/metadata.name: baselines}
   name: baselines
-  uid: 8c1c9c54-cc08-4248-a7c0-8bec4f5716fd
+  uid: a7b6c6cf-21d9-4940-981a-c6e9383823c3
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -167,10 +167,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-01T09:04:52Z'
+  creationTimestamp: '2027-01-01T09:44:59Z'
   labels: {kubernetes.io/metadata.name: tests}
   name: tests
-  uid: b8a833b7-ff66-4061-8aaf-a83a02a15309
+  uid: cc31bf10-3544-4c95-a24c-edf4cc026971
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -178,10 +178,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-01T09:03:37Z'
+  creationTimestamp: '2027-01-01T09:43:50Z'
   labels: {kubernetes.io/metadata.name: urls}
   name: urls
-  uid: 85b7a267-3325-41f3-8258-081054e65fe0
+  uid: 59531813-c4fc-40a1-ad54-8a1e05d18c85
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -189,10 +189,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-01T09:03:40Z'
+  creationTimestamp: '2027-01-01T09:43:53Z'
   labels: {kubernetes.io/metadata.name: url-waits}
   name: url-waits
-  uid: ada91103-533d-425e-be4d-22aa6812258b
+  uid: 8221815d-a277-460f-894f-1195fd849fd3
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -200,17 +200,17 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-01T09:03:33Z'
+  creationTimestamp: '2027-01-01T09:40:14Z'
   labels: {kubernetes.io/metadata.name: commands}
   name: commands
-  uid: 092fd782-cdae-4f2f-81db-9b46ed9e3c3d
+  uid: 788a2199-05fd-4b2a-978c-5e5c7c5c3cc7
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
-metadata: {creationTimestamp: '2027-01-01T09:04:40Z', generation: 1, name: checks-two, uid: d55d0d6a-3a96-45cd-ba32-8bcb873c5d50}
+metadata: {creationTimestamp: '2027-01-01T09:44:45Z', generation: 1, name: checks-two, uid: b3119652-333e-4668-96a9-c95bb7eccbbb}
 spec:
   match:
     namespaceSelector:
@@ -220,12 +220,12 @@ spec:
 status:
   automatic: nothing
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:40.628333Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
+  - {lastTransitionTime: '2027-01-01T09:44:45.879746Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
   namespaces: '1'
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
-metadata: {creationTimestamp: '2027-01-01T09:03:35Z', generation: 1, name: commands-policy, uid: 63bc8eea-690f-446b-a1a7-ac83a07f17e9}
+metadata: {creationTimestamp: '2027-01-01T09:40:18Z', generation: 1, name: commands-policy, uid: a5e59777-335f-4c2c-87ad-4f463fe5a739}
 spec:
   match:
     namespaceSelector:
@@ -236,12 +236,12 @@ spec:
 status:
   automatic: listed commands
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:35.746294Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
+  - {lastTransitionTime: '2027-01-01T09:40:18.429766Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
   namespaces: '1'
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
-metadata: {creationTimestamp: '2027-01-01T09:01:43Z', generation: 1, name: done-undo-alone, uid: 2d1be417-6f9a-4afb-8629-7fea14de9754}
+metadata: {creationTimestamp: '2027-01-01T09:42:12Z', generation: 1, name: done-undo-alone, uid: 9b6acd5c-535e-4388-a0fa-f3901f425009}
 spec:
   match:
     namespaceSelector:
@@ -252,12 +252,12 @@ spec:
 status:
   automatic: undos
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:01:43.393678Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
+  - {lastTransitionTime: '2027-01-01T09:42:12.828820Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
   namespaces: '1'
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
-metadata: {creationTimestamp: '2027-01-01T09:02:02Z', generation: 1, name: open-day, uid: 5e336c41-8817-4fc6-b83d-8c984912e6aa}
+metadata: {creationTimestamp: '2027-01-01T09:42:35Z', generation: 1, name: open-day, uid: 4d8abc14-8890-4eb3-9430-de2503ed5640}
 spec:
   match:
     namespaceSelector:
@@ -273,12 +273,12 @@ spec:
 status:
   automatic: everything up to medium risk
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:02:02.531847Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
+  - {lastTransitionTime: '2027-01-01T09:42:35.217135Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
   namespaces: '1'
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
-metadata: {creationTimestamp: '2027-01-01T09:02:02Z', generation: 1, name: open-night, uid: 0a3e70f9-9a7a-426c-87ed-f877be90939a}
+metadata: {creationTimestamp: '2027-01-01T09:42:35Z', generation: 1, name: open-night, uid: 488a6419-8527-41a2-ac10-5badfbd8ef4f}
 spec:
   match:
     namespaceSelector:
@@ -294,12 +294,12 @@ spec:
 status:
   automatic: everything up to medium risk
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:02:02.602177Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
+  - {lastTransitionTime: '2027-01-01T09:42:35.294759Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
   namespaces: '1'
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
-metadata: {creationTimestamp: '2027-01-01T09:02:02Z', generation: 1, name: open-two, uid: 50f749cd-7988-455d-b06c-4a8936eecb83}
+metadata: {creationTimestamp: '2027-01-01T09:42:35Z', generation: 1, name: open-two, uid: ac528343-a3e9-48cb-982c-e622548c4fa6}
 spec:
   match:
     namespaceSelector:
@@ -309,12 +309,12 @@ spec:
 status:
   automatic: nothing
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:02:02.441725Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
+  - {lastTransitionTime: '2027-01-01T09:42:35.127732Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
   namespaces: '1'
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
-metadata: {creationTimestamp: '2027-01-01T09:05:57Z', generation: 1, name: steps-steps, uid: edc9d1a0-5eb5-43cd-9e51-6903a0e27118}
+metadata: {creationTimestamp: '2027-01-01T09:46:07Z', generation: 1, name: steps-steps, uid: 16ea72f7-3224-4dd8-aa56-71a3d2b0a9b4}
 spec:
   match:
     namespaceSelector:
@@ -324,12 +324,12 @@ spec:
 status:
   automatic: nothing
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:57.112305Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
+  - {lastTransitionTime: '2027-01-01T09:46:07.116175Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
   namespaces: '1'
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
-metadata: {creationTimestamp: '2027-01-01T09:04:57Z', generation: 1, name: tests-two, uid: 9a9ef67f-25f4-4a60-8a75-3f340743427f}
+metadata: {creationTimestamp: '2027-01-01T09:45:04Z', generation: 1, name: tests-two, uid: 590653dc-3e5e-4ccc-9899-e88a5059a0a8}
 spec:
   match:
     namespaceSelector:
@@ -339,12 +339,12 @@ spec:
 status:
   automatic: nothing
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:57.571895Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
+  - {lastTransitionTime: '2027-01-01T09:45:04.301814Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
   namespaces: '1'
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
-metadata: {creationTimestamp: '2027-01-01T09:04:01Z', generation: 1, name: url-waits-sleeping, uid: bebcf547-8613-48c4-b828-6d9c0a3e9b9f}
+metadata: {creationTimestamp: '2027-01-01T09:44:09Z', generation: 1, name: url-waits-sleeping, uid: 29c92a71-0300-42d0-b48f-a875a3224e1e}
 spec:
   match:
     namespaceSelector:
@@ -358,13 +358,13 @@ spec:
 status:
   automatic: nothing
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:01.751717Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
+  - {lastTransitionTime: '2027-01-01T09:44:09.385468Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
   namespaces: '1'
   safeguards: rollback; checks cart
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
-metadata: {creationTimestamp: '2027-01-01T09:03:52Z', generation: 1, name: urls-harmful, uid: 1c81f427-734f-47c1-991f-d70cc367ae79}
+metadata: {creationTimestamp: '2027-01-01T09:44:03Z', generation: 1, name: urls-harmful, uid: 26bbac68-c635-4ca8-864f-67cb971a79d2}
 spec:
   match:
     namespaceSelector:
@@ -378,13 +378,13 @@ spec:
 status:
   automatic: nothing
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:52.219896Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
+  - {lastTransitionTime: '2027-01-01T09:44:03.117691Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
   namespaces: '1'
   safeguards: rollback; checks cart
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
-metadata: {creationTimestamp: '2027-01-01T09:03:47Z', generation: 1, name: urls-healthy, uid: f1743d88-946c-4398-986e-d90e6d537d77}
+metadata: {creationTimestamp: '2027-01-01T09:43:59Z', generation: 1, name: urls-healthy, uid: be35ad28-d298-434f-b197-86e40c89227a}
 spec:
   match:
     namespaceSelector:
@@ -398,13 +398,13 @@ spec:
 status:
   automatic: nothing
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:48.012694Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
+  - {lastTransitionTime: '2027-01-01T09:43:59.658165Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
   namespaces: '1'
   safeguards: rollback; checks cart
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
-metadata: {creationTimestamp: '2027-01-01T09:03:56Z', generation: 1, name: urls-kept, uid: 2ea2366c-be3b-4a6c-bb13-3d2ef4e5ba72}
+metadata: {creationTimestamp: '2027-01-01T09:44:05Z', generation: 1, name: urls-kept, uid: 8f8b4585-7b9f-4cc0-9bf6-956fa5c0271e}
 spec:
   match:
     namespaceSelector:
@@ -418,13 +418,13 @@ spec:
 status:
   automatic: nothing
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:56.784202Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
+  - {lastTransitionTime: '2027-01-01T09:44:05.679833Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
   namespaces: '1'
   safeguards: rollback; checks cart
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
-metadata: {creationTimestamp: '2027-01-01T09:03:41Z', generation: 1, name: urls-pending, uid: ff335d62-d137-483a-bf64-d01022ba9ec1}
+metadata: {creationTimestamp: '2027-01-01T09:43:54Z', generation: 1, name: urls-pending, uid: 3b659e4d-d6b3-443c-9e50-56ab09c838c4}
 spec:
   match:
     namespaceSelector:
@@ -438,13 +438,13 @@ spec:
 status:
   automatic: nothing
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:41.781909Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
+  - {lastTransitionTime: '2027-01-01T09:43:54.691630Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
   namespaces: '1'
   safeguards: rollback; checks cart
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
-metadata: {creationTimestamp: '2027-01-01T09:03:41Z', generation: 1, name: urls-two, uid: 19c5b85e-81e5-4e77-bc18-14dea0233f0a}
+metadata: {creationTimestamp: '2027-01-01T09:43:54Z', generation: 1, name: urls-two, uid: 2cf72da2-56af-4a6d-9cb0-63a0500327dd}
 spec:
   match:
     namespaceSelector:
@@ -454,12 +454,12 @@ spec:
 status:
   automatic: nothing
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:41.681932Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
+  - {lastTransitionTime: '2027-01-01T09:43:54.617835Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
   namespaces: '1'
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
-metadata: {creationTimestamp: '2027-01-01T09:04:20Z', generation: 1, name: waits-stop, uid: c41665ef-b55f-4519-9102-5b2e1ecaebfe}
+metadata: {creationTimestamp: '2027-01-01T09:44:25Z', generation: 1, name: waits-stop, uid: 735a57c5-3507-480c-a660-8579d7fb504f}
 spec:
   match:
     namespaceSelector:
@@ -469,12 +469,12 @@ spec:
 status:
   automatic: nothing
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:20.518360Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
+  - {lastTransitionTime: '2027-01-01T09:44:25.423154Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
   namespaces: '1'
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
-metadata: {creationTimestamp: '2027-01-01T09:04:09Z', generation: 1, name: waits-two, uid: e87aeaa7-cc94-494e-a59c-8ceb8c9dd794}
+metadata: {creationTimestamp: '2027-01-01T09:44:16Z', generation: 1, name: waits-two, uid: 49d056ed-b0b6-4ba7-b6eb-34dc5ee3d21d}
 spec:
   match:
     namespaceSelector:
@@ -484,14 +484,14 @@ spec:
 status:
   automatic: nothing
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:09.822587Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
+  - {lastTransitionTime: '2027-01-01T09:44:16.511596Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
   namespaces: '1'
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ChatLink
-metadata: {creationTimestamp: '2027-01-01T09:03:32Z', generateName: slack-, generation: 1, name: slack-zmn82, uid: e104c07d-1000-4a67-a373-1d59e499828e}
+metadata: {creationTimestamp: '2027-01-01T09:43:49Z', generateName: slack-, generation: 1, name: slack-c8trh, uid: 51e89410-06f4-4d1e-a994-f695b9014fc6}
 spec:
-  codeHash: ca8f4d39bf1608fb27eb7682a1e552400957a375cd9513f403551f8610f27ebc
+  codeHash: f5291ed985abb1c5031e64c6ae391788fcab2558aea19696b18ff44b6f137412
   groups: [sre]
   service: slack
   user: alice
@@ -499,176 +499,176 @@ status: {account: UALICE, accountName: Alice}
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ChatLink
-metadata: {creationTimestamp: '2027-01-01T09:03:32Z', generateName: telegram-, generation: 1, name: telegram-457qt, uid: 01547a4e-a250-4c0c-b004-e7cf1bb3980f}
+metadata: {creationTimestamp: '2027-01-01T09:43:50Z', generateName: telegram-, generation: 1, name: telegram-lc4wr, uid: 19cd0fa1-22c2-4770-8a90-ed2583d1f947}
 spec:
-  codeHash: 17e80a6641833cfd25cacd2fc271cf66829050ed36cbf9828b24b2512d75375b
+  codeHash: 255b01a67e240cbdf22d4873286dc240b59afa4b2e3c67fe0c7353f2fb941f8b
   groups: [sre]
   service: telegram
   user: bob
 ---
 apiVersion: v1
-data: {fa867a83-03f7-457b-bf3d-b723b55dec69: '{"anomaly": "HighLatency/54aaa365f5e3", "at": "2027-01-01T09:01:58.000000Z", "id": "fa867a83-03f7-457b-bf3d-b723b55dec69", "namespace": "done"}'}
+data: {5aac7c2a-95fd-4bb2-a569-46a92694a804: '{"anomaly": "HighLatency/54aaa365f5e3", "at": "2027-01-01T09:42:31.000000Z", "id": "5aac7c2a-95fd-4bb2-a569-46a92694a804", "namespace": "done"}'}
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-01T09:01:58Z'
+  creationTimestamp: '2027-01-01T09:42:31Z'
   labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: anomalies}
   name: countersign-anomalies-00
   namespace: countersign-system
-  uid: 5aa144ba-9f1a-4353-92ab-d79c72acc543
+  uid: c9c24093-599a-4ea2-ae8f-4154b0e5d640
 ---
 apiVersion: v1
-data: {55c1ca90-87eb-4cc3-8372-abeeb937853a: '{"anomaly": "KubePodOOMKilled/9ea1363f15d4", "at": "2027-01-01T09:01:19.000000Z", "id": "55c1ca90-87eb-4cc3-8372-abeeb937853a", "namespace": "configmap"}'}
+data: {30c76f42-5446-44f1-9993-377a8e1cd14a: '{"anomaly": "KubePodOOMKilled/9ea1363f15d4", "at": "2027-01-01T09:41:46.000000Z", "id": "30c76f42-5446-44f1-9993-377a8e1cd14a", "namespace": "configmap"}'}
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-01T09:01:19Z'
+  creationTimestamp: '2027-01-01T09:41:46Z'
   labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: anomalies}
-  name: countersign-anomalies-01
+  name: countersign-anomalies-03
   namespace: countersign-system
-  uid: ac29ac0b-9943-48f7-ac10-dab354d0be52
+  uid: 3affd16f-f01d-40a0-ad27-efb5fe995d92
 ---
 apiVersion: v1
-data: {55c1ca90-87eb-4cc3-8372-abeeb937853a: '{"category": "memory", "content": "# ✅ Resolved incident: KubePodOOMKilled\n\n- **Alert name**: KubePodOOMKilled\n- **Category**: memory\n- **Affected services**: not linked\n- **Repaired by**: repair (human_approved)\n- **Effectiveness**: 4/5\n- **Incident ID**: configmap/inc-1\n\n## Description\n\nweb 記憶體不足. It began at noon.\n\n## What repaired it\n\nkubectl rollout restart deployment/web", "createdAt": "2027-01-01T09:01:23.686615Z", "createdBy": "approval_execution", "id": "55c1ca90-87eb-4cc3-8372-abeeb937853a", "namespace": "configmap", "relatedIncident": "inc-1", "request": "repair", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "memory", "incident"], "title": "[Resolved incident] KubePodOOMKilled: web 記憶體不足. It began at noon.", "type": "INCIDENT_CASE"}'}
+data: {5aac7c2a-95fd-4bb2-a569-46a92694a804: '{"category": "general", "content": "# ✅ Resolved incident: HighLatency\n\n- **Alert name**: HighLatency\n- **Category**: general\n- **Affected services**: not linked\n- **Repaired by**: nobody\n- **Effectiveness**: 4/5\n- **Incident ID**: done/inc-2\n\n## Description\n\nweb 記憶體不足. It began at noon.\n\n## What repaired it\n\nkubectl rollout restart deployment/web\nkubectl scale deployment/web --replicas=2", "createdAt": "2027-01-01T09:42:31.392488Z", "createdBy": "approval_execution", "id": "5aac7c2a-95fd-4bb2-a569-46a92694a804", "namespace": "done", "relatedIncident": "inc-2", "request": "", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "incident"], "title": "[Resolved incident] HighLatency: web 記憶體不足. It began at noon.", "type": "INCIDENT_CASE"}'}
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-01T09:01:23Z'
+  creationTimestamp: '2027-01-01T09:42:31Z'
+  labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
+  name: countersign-knowledge-00
+  namespace: countersign-system
+  uid: d56c5622-8b5f-4caa-9c33-81e4e6d8d992
+---
+apiVersion: v1
+data: {7eed3d50-f2e8-47d1-bc38-6768f659a741: '{"category": "general", "content": "# ❌ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/cart --replicas=2`\n- **Result**: failed: Nothing was changed. The action failed. Cause: The API server rejected the change: injected.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: configmap/failed (7eed3d50-f2e8-47d1-bc38-6768f659a741)\n\n## Description\n\nSale at noon.", "createdAt": "2027-01-01T09:41:54.582694Z", "createdBy": "approval_execution", "id": "7eed3d50-f2e8-47d1-bc38-6768f659a741", "namespace": "configmap", "request": "failed", "source": "AI_EXTRACTED", "tags": ["human_approved", "failure", "general", "execution", "execution_failed"], "title": "[Human-approved repair] kubectl scale deployment/cart --replicas=2", "type": "INCIDENT_CASE"}', 7eed3d50-f2e8-47d1-bc38-6768f659a741.execution: '{"disposition":
+    "human_approved", "durationSeconds": 0.108, "error": "Nothing was changed. The action failed. Cause: The API server rejected the change: injected.", "finishedAt": "2027-01-01T09:41:54.581769Z", "id": "7eed3d50-f2e8-47d1-bc38-6768f659a741", "namespace": "configmap", "operation": "Scale", "request": "failed", "success": false, "targets": ["configmap/Deployment/cart"]}', 7eed3d50-f2e8-47d1-bc38-6768f659a741.timeline-8e0a546f892a575984adfd5a: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "Sale at noon.", "status": "success", "time": "2027-01-01T09:41:52.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Scale Deployment configmap/cart from 1 to 2 replicas", "status": "success", "time": "2027-01-01T09:41:52.815258Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2027-01-01T09:41:54.437579Z",
+    "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Nothing was changed. The action failed. Cause: The API server rejected the change: injected.", "status": "error", "time": "2027-01-01T09:41:54.582184Z", "title": "Failed", "type": "exec"}]}'}
+kind: ConfigMap
+metadata:
+  creationTimestamp: '2027-01-01T09:41:54Z'
   labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
   name: countersign-knowledge-01
   namespace: countersign-system
-  uid: 12fc46bd-6878-44f1-bff1-bc0fd41147ed
+  uid: b2d9e96c-f831-43f4-8a21-224cd6d66e18
 ---
 apiVersion: v1
-data: {79c05b26-d182-4167-aab1-85afaa2ed814: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl patch configmap/succeeded -p ''{\"data\": {\"pool\": \"new\"}}'' kubectl rollout restart deployment/succeeded`\n- **Result**: All 2 steps succeeded. Observed for 1s: Deployment copies/succeeded has 1 of 1 pods ready, and had 1 before the request. Only readiness was checked.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: copies/succeeded (79c05b26-d182-4167-aab1-85afaa2ed814)\n\n## Steps\n\n- Step 1 (Succeeded): Change pool of succeeded\n- Step 2 (Succeeded): Restart succeeded\n\n## Rollback\n\n- Approved with the plan, and not run.\n- Observed succeeded for 1s.\n- The old values of succeeded were saved for an undo, and expire at 2027-01-08T09:04:31Z.\n\n## Description\n\nno description", "createdAt":
-    "2027-01-01T09:04:31.935089Z", "createdBy": "approval_execution", "id": "79c05b26-d182-4167-aab1-85afaa2ed814", "namespace": "copies", "request": "succeeded", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"], "title": "[Human-approved repair] kubectl patch configmap/succeeded -p ''{\"data\": {\"p", "type": "INCIDENT_CASE"}', 79c05b26-d182-4167-aab1-85afaa2ed814.execution: '{"disposition": "human_approved", "durationSeconds": 1.514, "finishedAt": "2027-01-01T09:04:31.911119Z", "id": "79c05b26-d182-4167-aab1-85afaa2ed814", "namespace": "copies", "operation": "Steps", "request": "succeeded", "success": true, "targets": ["copies/ConfigMap/succeeded", "copies/Deployment/succeeded"]}', 79c05b26-d182-4167-aab1-85afaa2ed814.timeline-c3fbc8512ba7db18f1a0c566: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2027-01-01T09:04:29.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign",
-    "actorRole": "planner", "description": "2 steps: Patch ConfigMap copies/succeeded: data.pool; Restart Deployment copies/succeeded (1 pod); rolls back on failure", "status": "success", "time": "2027-01-01T09:04:29.041323Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2027-01-01T09:04:30.374744Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "ConfigMap/succeeded, Deployment/succeeded @ copies, 1514 ms. All 2 steps succeeded. Observed for 1s: Deployment copies/succeeded has 1 of 1 pods ready, and had 1 before the request. Only readiness was checked.", "status": "success", "time": "2027-01-01T09:04:31.933551Z", "title": "Executed", "type": "exec"}]}'}
+data: {4b3b03c9-5355-4904-863f-74db7b3ffecf: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/stock --replicas=2`\n- **Result**: Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: done/scaled (4b3b03c9-5355-4904-863f-74db7b3ffecf)\n\n## Description\n\nno description", "createdAt": "2027-01-01T09:42:26.216933Z", "createdBy": "approval_execution", "id": "4b3b03c9-5355-4904-863f-74db7b3ffecf", "namespace": "done", "request": "scaled", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"], "title": "[Human-approved repair] kubectl scale deployment/stock --replicas=2", "type": "INCIDENT_CASE"}', 4b3b03c9-5355-4904-863f-74db7b3ffecf.execution: '{"disposition":
+    "human_approved", "durationSeconds": 0.261, "finishedAt": "2027-01-01T09:42:26.215960Z", "id": "4b3b03c9-5355-4904-863f-74db7b3ffecf", "namespace": "done", "operation": "Scale", "request": "scaled", "success": true, "targets": ["done/Deployment/stock"]}', 4b3b03c9-5355-4904-863f-74db7b3ffecf.timeline-ebf0a37c25ad8a8b925e8602: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2027-01-01T09:42:24.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Scale Deployment done/stock from 1 to 2 replicas", "status": "success", "time": "2027-01-01T09:42:24.502949Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2027-01-01T09:42:25.902115Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/stock
+    @ done, 261 ms. Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.", "status": "success", "time": "2027-01-01T09:42:26.216387Z", "title": "Executed", "type": "exec"}]}'}
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-01T09:04:31Z'
+  creationTimestamp: '2027-01-01T09:42:26Z'
   labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
-  name: countersign-knowledge-03
+  name: countersign-knowledge-04
   namespace: countersign-system
-  uid: 5091fda9-558b-444a-a10f-2e9474b272d4
+  uid: 70f61e80-ff9c-442b-9894-1a6677126501
 ---
 apiVersion: v1
-data: {02f5443d-8640-4b5e-853a-897fb552da6c: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/web --replicas=2`\n- **Result**: Scale Deployment held/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Observed for 20s: The change is still in effect. Only readiness was checked.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: held/hold (02f5443d-8640-4b5e-853a-897fb552da6c)\n\n## Steps\n\n- Step 1 (Succeeded): Scale web from 1 to 2 replicas\n\n## Hold\n\n- Argo CD and Flux cannot revert the held fields for up to 24h.\n- To end it now: kubectl countersign release held/hold\n\n## Description\n\nno description", "createdAt": "2027-01-01T09:02:57.236663Z", "createdBy": "approval_execution", "id": "02f5443d-8640-4b5e-853a-897fb552da6c", "namespace": "held", "request":
-    "hold", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"], "title": "[Human-approved repair] kubectl scale deployment/web --replicas=2", "type": "INCIDENT_CASE"}', 02f5443d-8640-4b5e-853a-897fb552da6c.execution: '{"disposition": "human_approved", "durationSeconds": 20.464, "finishedAt": "2027-01-01T09:02:57.214704Z", "id": "02f5443d-8640-4b5e-853a-897fb552da6c", "inconclusive": true, "namespace": "held", "operation": "Scale", "request": "hold", "success": true, "targets": ["held/Deployment/web"]}', 02f5443d-8640-4b5e-853a-897fb552da6c.timeline-bb2956883049c71cc1f3920b: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2027-01-01T09:02:34.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "With a hold of 24h: Scale Deployment held/web from 1 to 2 replicas", "status": "success", "time": "2027-01-01T09:02:34.900930Z", "title": "Planned",
-    "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2027-01-01T09:02:36.698362Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/web @ held, 20464 ms. Scale Deployment held/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Observed for 20s: The change is still in effect. Only readiness was checked.", "status": "success", "time": "2027-01-01T09:02:57.235980Z", "title": "Executed", "type": "exec"}]}'}
+data: {096f870f-1316-4012-9d2b-f3d5d66967a7: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/kept --replicas=2`\n- **Result**: Scale Deployment urls/kept from 1 to 2 replicas: done; 2 of 2 replicas are available. Kept by alice, so it is not verified. The observation ended after 1s of 10m. Checks that were cut short: cart. Deployment urls/kept has 2 of 2 pods ready, and had 1 before the request.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: urls/kept (096f870f-1316-4012-9d2b-f3d5d66967a7)\n\n## Steps\n\n- Step 1 (Succeeded): Scale kept from 1 to 2 replicas\n\n## URLs\n\n- cart: 20 of 20 requests succeeded before.\n- cart: http://kept.example/cart\n\n## Rollback\n\n- Approved with the plan, and not run.\n\n## Description\n\nno description", "createdAt": "2027-01-01T09:44:09.313276Z",
+    "createdBy": "approval_execution", "id": "096f870f-1316-4012-9d2b-f3d5d66967a7", "namespace": "urls", "request": "kept", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"], "title": "[Human-approved repair] kubectl scale deployment/kept --replicas=2", "type": "INCIDENT_CASE"}', 096f870f-1316-4012-9d2b-f3d5d66967a7.execution: '{"disposition": "human_approved", "durationSeconds": 1.425, "finishedAt": "2027-01-01T09:44:09.253260Z", "id": "096f870f-1316-4012-9d2b-f3d5d66967a7", "inconclusive": true, "namespace": "urls", "operation": "Scale", "request": "kept", "success": true, "targets": ["urls/Deployment/kept"]}', 096f870f-1316-4012-9d2b-f3d5d66967a7.timeline-212e41068dbb1f5fb3babf66: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2027-01-01T09:44:06.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Scale Deployment urls/kept
+    from 1 to 2 replicas; rolls back on failure; checks URLs (cart)", "status": "success", "time": "2027-01-01T09:44:06.778713Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2027-01-01T09:44:07.796432Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/kept @ urls, 1425 ms. Scale Deployment urls/kept from 1 to 2 replicas: done; 2 of 2 replicas are available. Kept by alice, so it is not verified. The observation ended after 1s of 10m. Checks that were cut short: cart. Deployment urls/kept has 2 of 2 pods ready, and had 1 before the request.", "status": "success", "time": "2027-01-01T09:44:09.311452Z", "title": "Executed", "type": "exec"}]}'}
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-01T09:02:57Z'
+  creationTimestamp: '2027-01-01T09:44:09Z'
   labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
-  name: countersign-knowledge-06
+  name: countersign-knowledge-05
   namespace: countersign-system
-  uid: 96eee035-43cf-4004-a85e-9daf108b4579
+  uid: dc6d6f6d-1706-45f1-93bd-40cce27adf30
 ---
 apiVersion: v1
-data: {211ec962-8028-4437-972b-cef8501b4f9b: '{"category": "general", "content": "# ❌ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/cart --replicas=2`\n- **Result**: failed: Nothing was changed. The action failed. Cause: The API server rejected the change: injected.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: configmap/failed (211ec962-8028-4437-972b-cef8501b4f9b)\n\n## Description\n\nSale at noon.", "createdAt": "2027-01-01T09:01:28.587630Z", "createdBy": "approval_execution", "id": "211ec962-8028-4437-972b-cef8501b4f9b", "namespace": "configmap", "request": "failed", "source": "AI_EXTRACTED", "tags": ["human_approved", "failure", "general", "execution", "execution_failed"], "title": "[Human-approved repair] kubectl scale deployment/cart --replicas=2", "type": "INCIDENT_CASE"}', 211ec962-8028-4437-972b-cef8501b4f9b.execution: '{"disposition":
-    "human_approved", "durationSeconds": 0.095, "error": "Nothing was changed. The action failed. Cause: The API server rejected the change: injected.", "finishedAt": "2027-01-01T09:01:28.585973Z", "id": "211ec962-8028-4437-972b-cef8501b4f9b", "namespace": "configmap", "operation": "Scale", "request": "failed", "success": false, "targets": ["configmap/Deployment/cart"]}', 211ec962-8028-4437-972b-cef8501b4f9b.timeline-ab1a948350f909f733afdc89: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "Sale at noon.", "status": "success", "time": "2027-01-01T09:01:26.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Scale Deployment configmap/cart from 1 to 2 replicas", "status": "success", "time": "2027-01-01T09:01:26.402649Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2027-01-01T09:01:28.452456Z",
-    "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Nothing was changed. The action failed. Cause: The API server rejected the change: injected.", "status": "error", "time": "2027-01-01T09:01:28.586690Z", "title": "Failed", "type": "exec"}]}'}
+data: {dc6b5ff1-2538-4e82-b961-30036ebbfdba: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/web --replicas=2`\n- **Result**: Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: done/undone (dc6b5ff1-2538-4e82-b961-30036ebbfdba)\n\n## Description\n\nno description", "createdAt": "2027-01-01T09:42:17.879425Z", "createdBy": "approval_execution", "id": "dc6b5ff1-2538-4e82-b961-30036ebbfdba", "namespace": "done", "request": "undone", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"], "title": "[Human-approved repair] kubectl scale deployment/web --replicas=2", "type": "INCIDENT_CASE"}', dc6b5ff1-2538-4e82-b961-30036ebbfdba.execution: '{"disposition":
+    "human_approved", "durationSeconds": 0.381, "finishedAt": "2027-01-01T09:42:17.878460Z", "id": "dc6b5ff1-2538-4e82-b961-30036ebbfdba", "namespace": "done", "operation": "Scale", "request": "undone", "success": true, "targets": ["done/Deployment/web"]}', dc6b5ff1-2538-4e82-b961-30036ebbfdba.timeline-931cd5e4069d7d2f8448e58d: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2027-01-01T09:42:14.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Scale Deployment done/web from 1 to 2 replicas", "status": "success", "time": "2027-01-01T09:42:14.922210Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2027-01-01T09:42:17.378619Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/web @ done,
+    381 ms. Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.", "status": "success", "time": "2027-01-01T09:42:17.878872Z", "title": "Executed", "type": "exec"}]}'}
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-01T09:01:28Z'
+  creationTimestamp: '2027-01-01T09:42:17Z'
   labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
-  name: countersign-knowledge-07
+  name: countersign-knowledge-08
   namespace: countersign-system
-  uid: 104701c0-c3a6-48a5-bba5-49360aca8cdc
+  uid: d6f22951-2401-4008-af3e-dfad56b64699
 ---
 apiVersion: v1
-data: {c05e0da6-e6c8-44d9-b15d-5cb0ba758ae0: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/cart deployment/tills --replicas=2`\n- **Result**: All 2 steps succeeded. Only readiness was checked.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: done/several (c05e0da6-e6c8-44d9-b15d-5cb0ba758ae0)\n\n## Description\n\nno description", "createdAt": "2027-01-01T09:01:50.081168Z", "createdBy": "approval_execution", "id": "c05e0da6-e6c8-44d9-b15d-5cb0ba758ae0", "namespace": "done", "request": "several", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"], "title": "[Human-approved repair] kubectl scale deployment/cart deployment/tills --r", "type": "INCIDENT_CASE"}', c05e0da6-e6c8-44d9-b15d-5cb0ba758ae0.execution: '{"disposition": "human_approved",
-    "durationSeconds": 0.554, "finishedAt": "2027-01-01T09:01:50.077410Z", "id": "c05e0da6-e6c8-44d9-b15d-5cb0ba758ae0", "namespace": "done", "operation": "Scale", "request": "several", "success": true, "targets": ["done/Deployment/cart", "done/Deployment/tills"]}', c05e0da6-e6c8-44d9-b15d-5cb0ba758ae0.timeline-3ac1a9c5b780bde6181b2070: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2027-01-01T09:01:48.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas", "status": "success", "time": "2027-01-01T09:01:48.065323Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2027-01-01T09:01:49.468801Z", "title": "Approved", "type": "sign"}, {"actor": "countersign",
-    "actorRole": "executor", "description": "Deployment/cart, tills @ done, 554 ms. All 2 steps succeeded. Only readiness was checked.", "status": "success", "time": "2027-01-01T09:01:50.079615Z", "title": "Executed", "type": "exec"}]}', fa867a83-03f7-457b-bf3d-b723b55dec69: '{"category": "general", "content": "# ✅ Resolved incident: HighLatency\n\n- **Alert name**: HighLatency\n- **Category**: general\n- **Affected services**: not linked\n- **Repaired by**: nobody\n- **Effectiveness**: 4/5\n- **Incident ID**: done/inc-2\n\n## Description\n\nweb 記憶體不足. It began at noon.\n\n## What repaired it\n\nkubectl rollout restart deployment/web\nkubectl scale deployment/web --replicas=2", "createdAt": "2027-01-01T09:01:58.508964Z", "createdBy": "approval_execution", "id": "fa867a83-03f7-457b-bf3d-b723b55dec69", "namespace": "done", "relatedIncident": "inc-2", "request": "", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "incident"], "title": "[Resolved incident] HighLatency:
-    web 記憶體不足. It began at noon.", "type": "INCIDENT_CASE"}'}
+data: {04c3728b-138c-4f56-92e5-a99a56f7af08: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/web --replicas=2 kubectl set env deployment/web QUEUE=new`\n- **Result**: All 2 steps succeeded. Observed for 20s: The change is still in effect. Only readiness was checked.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: held-client-side/hold (04c3728b-138c-4f56-92e5-a99a56f7af08)\n\n## Steps\n\n- Step 1 (Succeeded): Scale web from 1 to 2 replicas\n- Step 2 (Succeeded): Set QUEUE of web\n\n## Hold\n\n- Argo CD and Flux cannot revert the held fields for up to 24h.\n- To end it now: kubectl countersign release held-client-side/hold\n\n## Description\n\nno description", "createdAt": "2027-01-01T09:43:43.884491Z", "createdBy": "approval_execution", "id": "04c3728b-138c-4f56-92e5-a99a56f7af08",
+    "namespace": "held-client-side", "request": "hold", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"], "title": "[Human-approved repair] kubectl scale deployment/web --replicas=2 kubectl ", "type": "INCIDENT_CASE"}', 04c3728b-138c-4f56-92e5-a99a56f7af08.execution: '{"disposition": "human_approved", "durationSeconds": 20.69, "finishedAt": "2027-01-01T09:43:43.864187Z", "id": "04c3728b-138c-4f56-92e5-a99a56f7af08", "inconclusive": true, "namespace": "held-client-side", "operation": "Steps", "request": "hold", "success": true, "targets": ["held-client-side/Deployment/web"]}', 04c3728b-138c-4f56-92e5-a99a56f7af08.timeline-4a682c0a89cf321f5b97725b: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2027-01-01T09:43:21.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "With a hold of 24h: 2 steps: Scale Deployment held-client-side/web
+    from 1 to 2 replicas; Set QUEUE in all containers of Deployment held-client-side/web (2 pods)", "status": "success", "time": "2027-01-01T09:43:21.996194Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2027-01-01T09:43:23.141002Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/web @ held-client-side, 20690 ms. All 2 steps succeeded. Observed for 20s: The change is still in effect. Only readiness was checked.", "status": "success", "time": "2027-01-01T09:43:43.883883Z", "title": "Executed", "type": "exec"}]}', 2bdfec6b-eff1-4b36-8e45-48d0e573a080: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/cart deployment/tills --replicas=2`\n- **Result**: All 2 steps
+    succeeded. Only readiness was checked.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: done/several (2bdfec6b-eff1-4b36-8e45-48d0e573a080)\n\n## Description\n\nno description", "createdAt": "2027-01-01T09:42:22.288203Z", "createdBy": "approval_execution", "id": "2bdfec6b-eff1-4b36-8e45-48d0e573a080", "namespace": "done", "request": "several", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"], "title": "[Human-approved repair] kubectl scale deployment/cart deployment/tills --r", "type": "INCIDENT_CASE"}', 2bdfec6b-eff1-4b36-8e45-48d0e573a080.execution: '{"disposition": "human_approved", "durationSeconds": 0.566, "finishedAt": "2027-01-01T09:42:22.285423Z", "id": "2bdfec6b-eff1-4b36-8e45-48d0e573a080", "namespace": "done", "operation": "Scale", "request": "several", "success": true, "targets": ["done/Deployment/cart", "done/Deployment/tills"]}', 2bdfec6b-eff1-4b36-8e45-48d0e573a080.timeline-a544c504e71f6dae216c9795: '{"events":
+    [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2027-01-01T09:42:19.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas", "status": "success", "time": "2027-01-01T09:42:19.653295Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2027-01-01T09:42:21.664913Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/cart, tills @ done, 566 ms. All 2 steps succeeded. Only readiness was checked.", "status": "success", "time": "2027-01-01T09:42:22.287593Z", "title": "Executed", "type": "exec"}]}', 30c76f42-5446-44f1-9993-377a8e1cd14a: '{"category": "memory", "content": "# ✅ Resolved incident: KubePodOOMKilled\n\n-
+    **Alert name**: KubePodOOMKilled\n- **Category**: memory\n- **Affected services**: not linked\n- **Repaired by**: repair (human_approved)\n- **Effectiveness**: 4/5\n- **Incident ID**: configmap/inc-1\n\n## Description\n\nweb 記憶體不足. It began at noon.\n\n## What repaired it\n\nkubectl rollout restart deployment/web", "createdAt": "2027-01-01T09:41:50.852674Z", "createdBy": "approval_execution", "id": "30c76f42-5446-44f1-9993-377a8e1cd14a", "namespace": "configmap", "relatedIncident": "inc-1", "request": "repair", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "memory", "incident"], "title": "[Resolved incident] KubePodOOMKilled: web 記憶體不足. It began at noon.", "type": "INCIDENT_CASE"}'}
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-01T09:01:50Z'
+  creationTimestamp: '2027-01-01T09:41:50Z'
   labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
-  name: countersign-knowledge-12
+  name: countersign-knowledge-11
   namespace: countersign-system
-  uid: e9bfe149-050d-46cd-801d-4891592bb2ec
+  uid: 5a961b3a-a706-4082-b30a-e90411cfc9bb
 ---
 apiVersion: v1
-data: {93936f07-850f-4cca-a2f6-088fe42979e6: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/web --replicas=2`\n- **Result**: Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: done/undone (93936f07-850f-4cca-a2f6-088fe42979e6)\n\n## Description\n\nno description", "createdAt": "2027-01-01T09:01:46.689625Z", "createdBy": "approval_execution", "id": "93936f07-850f-4cca-a2f6-088fe42979e6", "namespace": "done", "request": "undone", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"], "title": "[Human-approved repair] kubectl scale deployment/web --replicas=2", "type": "INCIDENT_CASE"}', 93936f07-850f-4cca-a2f6-088fe42979e6.execution: '{"disposition":
-    "human_approved", "durationSeconds": 0.2, "finishedAt": "2027-01-01T09:01:46.688663Z", "id": "93936f07-850f-4cca-a2f6-088fe42979e6", "namespace": "done", "operation": "Scale", "request": "undone", "success": true, "targets": ["done/Deployment/web"]}', 93936f07-850f-4cca-a2f6-088fe42979e6.timeline-5ecb71bf73928e3e175a0609: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2027-01-01T09:01:44.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Scale Deployment done/web from 1 to 2 replicas", "status": "success", "time": "2027-01-01T09:01:44.797547Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2027-01-01T09:01:46.461415Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/web @ done,
-    200 ms. Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.", "status": "success", "time": "2027-01-01T09:01:46.689070Z", "title": "Executed", "type": "exec"}]}'}
+data: {1c335221-3458-44ab-8309-0b30af1ea73d: '{"category": "general", "content": "# ❌ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/back-1 --replicas=2 kubectl scale deployment/back-2 --replicas=2 kubectl scale deployment/back-3 --replicas=2`\n- **Result**: failed: All pods of 2 workloads are ready now. Step 3 of 3 failed. Rolled back: step 1, step 2. Cause: The API server rejected the change: injected.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: steps/back (1c335221-3458-44ab-8309-0b30af1ea73d)\n\n## Steps\n\n- Step 1 (Rolled back): Scale back-1 from 1 to 2 replicas\n- Step 2 (Rolled back): Scale back-2 from 1 to 2 replicas\n- Step 3 (Failed, changed nothing): Scale back-3 from 1 to 2 replicas\n\n## Rollback\n\n- All changes were rolled back.\n\n## Description\n\nno description", "createdAt": "2027-01-01T09:46:14.701398Z",
+    "createdBy": "approval_execution", "id": "1c335221-3458-44ab-8309-0b30af1ea73d", "namespace": "steps", "request": "back", "source": "AI_EXTRACTED", "tags": ["human_approved", "failure", "general", "execution", "execution_failed"], "title": "[Human-approved repair] kubectl scale deployment/back-1 --replicas=2 kubec", "type": "INCIDENT_CASE"}', 1c335221-3458-44ab-8309-0b30af1ea73d.execution: '{"disposition": "human_approved", "durationSeconds": 1.332, "error": "All pods of 2 workloads are ready now. Step 3 of 3 failed. Rolled back: step 1, step 2. Cause: The API server rejected the change: injected.", "finishedAt": "2027-01-01T09:46:14.670971Z", "id": "1c335221-3458-44ab-8309-0b30af1ea73d", "namespace": "steps", "operation": "Steps", "request": "back", "success": false, "targets": ["steps/Deployment/back-1", "steps/Deployment/back-2", "steps/Deployment/back-3"]}', 1c335221-3458-44ab-8309-0b30af1ea73d.timeline-dd410b7b0b2419fecfa207d6: '{"events": [{"actor": "agent", "actorRole": "requester",
+    "description": "", "status": "success", "time": "2027-01-01T09:46:12.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "3 steps: Scale Deployment steps/back-1 from 1 to 2 replicas; Scale Deployment steps/back-2 from 1 to 2 replicas; Scale Deployment steps/back-3 from 1 to 2 replicas; rolls back on failure", "status": "success", "time": "2027-01-01T09:46:12.041237Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2027-01-01T09:46:13.293750Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "All pods of 2 workloads are ready now. Step 3 of 3 failed. Rolled back: step 1, step 2. Cause: The API server rejected the change: injected.", "status": "error", "time": "2027-01-01T09:46:14.699994Z", "title": "Failed", "type": "exec"}]}'}
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-01T09:01:46Z'
+  creationTimestamp: '2027-01-01T09:46:14Z'
+  labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
+  name: countersign-knowledge-15
+  namespace: countersign-system
+  uid: 3f5766eb-0f26-4ea0-8bfc-0b45087f1dcb
+---
+apiVersion: v1
+data: {fe64dd9e-5d92-47ab-b72e-0d52f32112a6: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/web --replicas=2`\n- **Result**: Scale Deployment held/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Observed for 20s: The change is still in effect. Only readiness was checked.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: held/hold (fe64dd9e-5d92-47ab-b72e-0d52f32112a6)\n\n## Steps\n\n- Step 1 (Succeeded): Scale web from 1 to 2 replicas\n\n## Hold\n\n- Argo CD and Flux cannot revert the held fields for up to 24h.\n- To end it now: kubectl countersign release held/hold\n\n## Description\n\nno description", "createdAt": "2027-01-01T09:43:19.009538Z", "createdBy": "approval_execution", "id": "fe64dd9e-5d92-47ab-b72e-0d52f32112a6", "namespace": "held", "request":
+    "hold", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"], "title": "[Human-approved repair] kubectl scale deployment/web --replicas=2", "type": "INCIDENT_CASE"}', fe64dd9e-5d92-47ab-b72e-0d52f32112a6.execution: '{"disposition": "human_approved", "durationSeconds": 20.451, "finishedAt": "2027-01-01T09:43:18.975714Z", "id": "fe64dd9e-5d92-47ab-b72e-0d52f32112a6", "inconclusive": true, "namespace": "held", "operation": "Scale", "request": "hold", "success": true, "targets": ["held/Deployment/web"]}', fe64dd9e-5d92-47ab-b72e-0d52f32112a6.timeline-27dd0ceacec271d71469738a: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2027-01-01T09:42:56.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "With a hold of 24h: Scale Deployment held/web from 1 to 2 replicas", "status": "success", "time": "2027-01-01T09:42:56.453943Z", "title": "Planned",
+    "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2027-01-01T09:42:58.458962Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/web @ held, 20451 ms. Scale Deployment held/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Observed for 20s: The change is still in effect. Only readiness was checked.", "status": "success", "time": "2027-01-01T09:43:19.008610Z", "title": "Executed", "type": "exec"}]}'}
+kind: ConfigMap
+metadata:
+  creationTimestamp: '2027-01-01T09:43:19Z'
   labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
   name: countersign-knowledge-18
   namespace: countersign-system
-  uid: e3ef6117-29bd-49ea-bf2d-09e32269cac5
+  uid: dcacd536-f658-4007-803b-a83b972641a3
 ---
 apiVersion: v1
-data: {d1bfa24f-eaa2-4d6c-96ac-27509a51dcaf: '{"category": "general", "content": "# ❌ Listed command\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl exec deployment/web -- echo hello`\n- **Result**: failed: Nothing was changed. The action failed. Cause: The API server rejected the change: Upgrade request required.\n- **Risk level**: high\n- **Path**: automatic: approvedCommands of commands-policy\n- **Approved by**: nobody\n- **Incident ID**: none\n- **Approval ID**: commands/listed (d1bfa24f-eaa2-4d6c-96ac-27509a51dcaf)\n\n## Description\n\nno description", "createdAt": "2027-01-01T09:03:37.709488Z", "createdBy": "auto_execute", "id": "d1bfa24f-eaa2-4d6c-96ac-27509a51dcaf", "namespace": "commands", "request": "listed", "source": "AI_EXTRACTED", "tags": ["listed_command", "failure", "general"], "title": "[Listed command] kubectl exec deployment/web -- echo hello", "type": "INCIDENT_CASE"}', d1bfa24f-eaa2-4d6c-96ac-27509a51dcaf.timeline-80dcd42c2be7e29b0474d1c2: '{"events":
-    [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2027-01-01T09:03:37.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Run in Pod commands/web-68679955d6-2wpz7, container main: echo hello", "status": "success", "time": "2027-01-01T09:03:37.412421Z", "title": "Planned", "type": "plan"}, {"actor": "countersign", "actorRole": "policy", "description": "approvedCommands of commands-policy.", "status": "success", "time": "2027-01-01T09:03:37.600387Z", "title": "Approved automatically", "type": "decide"}, {"actor": "countersign", "actorRole": "executor", "description": "Nothing was changed. The action failed. Cause: The API server rejected the change: Upgrade request required.", "status": "error", "time": "2027-01-01T09:03:37.706829Z", "title": "Failed", "type": "exec"}]}'}
+data: {bd508c9b-dae8-42ef-b60a-81bd693a9276: '{"category": "memory", "content": "# ✅ Human-approved repair: KubePodOOMKilled\n\n- **Alert name**: KubePodOOMKilled\n- **Category**: memory\n- **Affected services**: not linked\n- **Command**: `kubectl rollout restart deployment/web`\n- **Result**: Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: inc-1\n- **Approval ID**: configmap/repair (bd508c9b-dae8-42ef-b60a-81bd693a9276)\n\n## Description\n\nMemory grows. 記憶體不足.", "createdAt": "2027-01-01T09:41:50.757150Z", "createdBy": "approval_execution", "id": "bd508c9b-dae8-42ef-b60a-81bd693a9276", "namespace": "configmap", "relatedIncident": "inc-1", "request": "repair", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "memory", "execution"], "title": "[Human-approved repair] KubePodOOMKilled: kubectl rollout restart deployment/web",
+    "type": "INCIDENT_CASE"}', bd508c9b-dae8-42ef-b60a-81bd693a9276.execution: '{"anomaly": "KubePodOOMKilled/9ea1363f15d4", "disposition": "human_approved", "durationSeconds": 0.361, "finishedAt": "2027-01-01T09:41:50.742799Z", "id": "bd508c9b-dae8-42ef-b60a-81bd693a9276", "incident": "inc-1", "namespace": "configmap", "operation": "RestartRollout", "playbook": "kube-pod-oom-killed-restart-rollout-d5a02bf22c", "request": "repair", "success": true, "targets": ["configmap/Deployment/web"]}', bd508c9b-dae8-42ef-b60a-81bd693a9276.timeline-1c3cc7c529e852e352b489a6: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "Memory grows. 記憶體不足.", "status": "success", "time": "2027-01-01T09:41:48.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Restart Deployment configmap/web (1 pod)", "status": "success", "time": "2027-01-01T09:41:48.643615Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole":
+    "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2027-01-01T09:41:50.344659Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/web @ configmap, 361 ms. Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.", "status": "success", "time": "2027-01-01T09:41:50.747814Z", "title": "Executed", "type": "exec"}]}'}
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-01T09:03:37Z'
+  creationTimestamp: '2027-01-01T09:41:50Z'
   labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
-  name: countersign-knowledge-19
+  name: countersign-knowledge-21
   namespace: countersign-system
-  uid: 6933aa8a-4e32-4e7a-bffd-0e9066f59a78
+  uid: 17be051a-d350-4dea-bbd9-a1515ddc5ce8
 ---
 apiVersion: v1
-data: {94297a14-58b0-4626-99bf-d4eb52fe08e7: '{"category": "general", "content": "# ❌ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/back-1 --replicas=2 kubectl scale deployment/back-2 --replicas=2 kubectl scale deployment/back-3 --replicas=2`\n- **Result**: failed: All pods of 2 workloads are ready now. Step 3 of 3 failed. Rolled back: step 1, step 2. Cause: The API server rejected the change: injected.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: steps/back (94297a14-58b0-4626-99bf-d4eb52fe08e7)\n\n## Steps\n\n- Step 1 (Rolled back): Scale back-1 from 1 to 2 replicas\n- Step 2 (Rolled back): Scale back-2 from 1 to 2 replicas\n- Step 3 (Failed, changed nothing): Scale back-3 from 1 to 2 replicas\n\n## Rollback\n\n- All changes were rolled back.\n\n## Description\n\nno description", "createdAt": "2027-01-01T09:06:05.404298Z",
-    "createdBy": "approval_execution", "id": "94297a14-58b0-4626-99bf-d4eb52fe08e7", "namespace": "steps", "request": "back", "source": "AI_EXTRACTED", "tags": ["human_approved", "failure", "general", "execution", "execution_failed"], "title": "[Human-approved repair] kubectl scale deployment/back-1 --replicas=2 kubec", "type": "INCIDENT_CASE"}', 94297a14-58b0-4626-99bf-d4eb52fe08e7.execution: '{"disposition": "human_approved", "durationSeconds": 1.318, "error": "All pods of 2 workloads are ready now. Step 3 of 3 failed. Rolled back: step 1, step 2. Cause: The API server rejected the change: injected.", "finishedAt": "2027-01-01T09:06:05.372897Z", "id": "94297a14-58b0-4626-99bf-d4eb52fe08e7", "namespace": "steps", "operation": "Steps", "request": "back", "success": false, "targets": ["steps/Deployment/back-1", "steps/Deployment/back-2", "steps/Deployment/back-3"]}', 94297a14-58b0-4626-99bf-d4eb52fe08e7.timeline-e4f87f13a92941605b8ea1e8: '{"events": [{"actor": "agent", "actorRole": "requester",
-    "description": "", "status": "success", "time": "2027-01-01T09:06:02.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "3 steps: Scale Deployment steps/back-1 from 1 to 2 replicas; Scale Deployment steps/back-2 from 1 to 2 replicas; Scale Deployment steps/back-3 from 1 to 2 replicas; rolls back on failure", "status": "success", "time": "2027-01-01T09:06:02.444795Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2027-01-01T09:06:04.030692Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "All pods of 2 workloads are ready now. Step 3 of 3 failed. Rolled back: step 1, step 2. Cause: The API server rejected the change: injected.", "status": "error", "time": "2027-01-01T09:06:05.403007Z", "title": "Failed", "type": "exec"}]}'}
+data: {37da3477-30eb-46d5-9519-dcaede8ffd4e: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl patch configmap/succeeded -p ''{\"data\": {\"pool\": \"new\"}}'' kubectl rollout restart deployment/succeeded`\n- **Result**: All 2 steps succeeded. Observed for 1s: Deployment copies/succeeded has 1 of 1 pods ready, and had 1 before the request. Only readiness was checked.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: copies/succeeded (37da3477-30eb-46d5-9519-dcaede8ffd4e)\n\n## Steps\n\n- Step 1 (Succeeded): Change pool of succeeded\n- Step 2 (Succeeded): Restart succeeded\n\n## Rollback\n\n- Approved with the plan, and not run.\n- Observed succeeded for 1s.\n- The old values of succeeded were saved for an undo, and expire at 2027-01-08T09:44:38Z.\n\n## Description\n\nno description", "createdAt":
+    "2027-01-01T09:44:38.148130Z", "createdBy": "approval_execution", "id": "37da3477-30eb-46d5-9519-dcaede8ffd4e", "namespace": "copies", "request": "succeeded", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"], "title": "[Human-approved repair] kubectl patch configmap/succeeded -p ''{\"data\": {\"p", "type": "INCIDENT_CASE"}', 37da3477-30eb-46d5-9519-dcaede8ffd4e.execution: '{"disposition": "human_approved", "durationSeconds": 1.661, "finishedAt": "2027-01-01T09:44:38.123114Z", "id": "37da3477-30eb-46d5-9519-dcaede8ffd4e", "namespace": "copies", "operation": "Steps", "request": "succeeded", "success": true, "targets": ["copies/ConfigMap/succeeded", "copies/Deployment/succeeded"]}', 37da3477-30eb-46d5-9519-dcaede8ffd4e.timeline-6be2c92c78c86c734eba98cd: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2027-01-01T09:44:34.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign",
+    "actorRole": "planner", "description": "2 steps: Patch ConfigMap copies/succeeded: data.pool; Restart Deployment copies/succeeded (1 pod); rolls back on failure", "status": "success", "time": "2027-01-01T09:44:34.674286Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2027-01-01T09:44:36.413019Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "ConfigMap/succeeded, Deployment/succeeded @ copies, 1661 ms. All 2 steps succeeded. Observed for 1s: Deployment copies/succeeded has 1 of 1 pods ready, and had 1 before the request. Only readiness was checked.", "status": "success", "time": "2027-01-01T09:44:38.146649Z", "title": "Executed", "type": "exec"}]}'}
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-01T09:06:05Z'
+  creationTimestamp: '2027-01-01T09:44:38Z'
   labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
-  name: countersign-knowledge-22
+  name: countersign-knowledge-23
   namespace: countersign-system
-  uid: 552722cb-742d-421b-a71f-3413a942d5f5
+  uid: 47a25c03-e928-4aed-9f61-c7b85f3c950f
 ---
 apiVersion: v1
-data: {29eab13e-4f50-40cc-bad4-38730752309a: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/web --replicas=2 kubectl set env deployment/web QUEUE=new`\n- **Result**: All 2 steps succeeded. Observed for 20s: The change is still in effect. Only readiness was checked.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: held-client-side/hold (29eab13e-4f50-40cc-bad4-38730752309a)\n\n## Steps\n\n- Step 1 (Succeeded): Scale web from 1 to 2 replicas\n- Step 2 (Succeeded): Set QUEUE of web\n\n## Hold\n\n- Argo CD and Flux cannot revert the held fields for up to 24h.\n- To end it now: kubectl countersign release held-client-side/hold\n\n## Description\n\nno description", "createdAt": "2027-01-01T09:03:24.059063Z", "createdBy": "approval_execution", "id": "29eab13e-4f50-40cc-bad4-38730752309a",
-    "namespace": "held-client-side", "request": "hold", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"], "title": "[Human-approved repair] kubectl scale deployment/web --replicas=2 kubectl ", "type": "INCIDENT_CASE"}', 29eab13e-4f50-40cc-bad4-38730752309a.execution: '{"disposition": "human_approved", "durationSeconds": 20.721, "finishedAt": "2027-01-01T09:03:24.027948Z", "id": "29eab13e-4f50-40cc-bad4-38730752309a", "inconclusive": true, "namespace": "held-client-side", "operation": "Steps", "request": "hold", "success": true, "targets": ["held-client-side/Deployment/web"]}', 29eab13e-4f50-40cc-bad4-38730752309a.timeline-03a4f5679a81881fae4d3981: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2027-01-01T09:03:01.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "With a hold of 24h: 2 steps: Scale Deployment held-client-side/web
-    from 1 to 2 replicas; Set QUEUE in all containers of Deployment held-client-side/web (2 pods)", "status": "success", "time": "2027-01-01T09:03:01.358960Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2027-01-01T09:03:03.246718Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/web @ held-client-side, 20721 ms. All 2 steps succeeded. Observed for 20s: The change is still in effect. Only readiness was checked.", "status": "success", "time": "2027-01-01T09:03:24.058204Z", "title": "Executed", "type": "exec"}]}', 97ae9f81-be30-4957-8602-6f586b79af1d: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/stock --replicas=2`\n- **Result**: Scale Deployment done/stock
-    from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: done/scaled (97ae9f81-be30-4957-8602-6f586b79af1d)\n\n## Description\n\nno description", "createdAt": "2027-01-01T09:01:54.363074Z", "createdBy": "approval_execution", "id": "97ae9f81-be30-4957-8602-6f586b79af1d", "namespace": "done", "request": "scaled", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"], "title": "[Human-approved repair] kubectl scale deployment/stock --replicas=2", "type": "INCIDENT_CASE"}', 97ae9f81-be30-4957-8602-6f586b79af1d.execution: '{"disposition": "human_approved", "durationSeconds": 0.254, "finishedAt": "2027-01-01T09:01:54.361226Z", "id": "97ae9f81-be30-4957-8602-6f586b79af1d", "namespace": "done", "operation": "Scale", "request": "scaled", "success": true, "targets": ["done/Deployment/stock"]}', 97ae9f81-be30-4957-8602-6f586b79af1d.timeline-9fa2aa9101d38d770a127d40: '{"events":
-    [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2027-01-01T09:01:52.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Scale Deployment done/stock from 1 to 2 replicas", "status": "success", "time": "2027-01-01T09:01:52.249116Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2027-01-01T09:01:54.056603Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/stock @ done, 254 ms. Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.", "status": "success", "time": "2027-01-01T09:01:54.361902Z", "title": "Executed", "type": "exec"}]}'}
+data: {c974613d-2bff-4286-99a5-7daef4d9f5b1: '{"category": "general", "content": "# ✅ Automatic repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/web --replicas=1 --namespace=done`\n- **Result**: Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available. Only readiness was checked.\n- **Risk level**: medium\n- **Path**: automatic: undoAlone of done-undo-alone\n- **Approved by**: nobody\n- **Incident ID**: none\n- **Approval ID**: done/undo (c974613d-2bff-4286-99a5-7daef4d9f5b1)\n\n## Description\n\nUndoes done/undone.", "createdAt": "2027-01-01T09:42:29.031119Z", "createdBy": "auto_execute", "id": "c974613d-2bff-4286-99a5-7daef4d9f5b1", "namespace": "done", "request": "undo", "source": "AI_EXTRACTED", "tags": ["auto_executed", "success", "general", "execution"], "title": "[Automatic repair] kubectl scale deployment/web --replicas=1 --namesp", "type": "INCIDENT_CASE"}', c974613d-2bff-4286-99a5-7daef4d9f5b1.execution: '{"disposition":
+    "auto_executed", "durationSeconds": 0.346, "finishedAt": "2027-01-01T09:42:29.020629Z", "id": "c974613d-2bff-4286-99a5-7daef4d9f5b1", "namespace": "done", "operation": "Scale", "request": "undo", "success": true, "targets": ["done/Deployment/web"]}', c974613d-2bff-4286-99a5-7daef4d9f5b1.timeline-7377cc18b5f556b0c787f4c0: '{"events": [{"actor": "alice", "actorRole": "requester", "description": "Undoes done/undone.", "status": "success", "time": "2027-01-01T09:42:28.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Scale Deployment done/web from 2 to 1 replicas", "status": "success", "time": "2027-01-01T09:42:28.333863Z", "title": "Planned", "type": "plan"}, {"actor": "countersign", "actorRole": "policy", "description": "undoAlone of done-undo-alone.", "status": "success", "time": "2027-01-01T09:42:28.587572Z", "title": "Approved automatically", "type": "decide"}, {"actor": "countersign", "actorRole": "executor", "description":
+    "Deployment/web @ done, 346 ms. Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available. Only readiness was checked.", "status": "success", "time": "2027-01-01T09:42:29.021097Z", "title": "Executed", "type": "exec"}]}'}
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-01T09:01:54Z'
+  creationTimestamp: '2027-01-01T09:42:29Z'
   labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
-  name: countersign-knowledge-25
+  name: countersign-knowledge-24
   namespace: countersign-system
-  uid: 2f347a6f-dcaf-4361-b125-e490b0aefbb6
+  uid: f324d951-6830-402b-9115-97d3875ebcc0
 ---
 apiVersion: v1
-data: {0a581a89-b5ee-4e58-af2a-201946af0c42: '{"category": "general", "content": "# ✅ Automatic repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/web --replicas=1 --namespace=done`\n- **Result**: Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available. Only readiness was checked.\n- **Risk level**: medium\n- **Path**: automatic: undoAlone of done-undo-alone\n- **Approved by**: nobody\n- **Incident ID**: none\n- **Approval ID**: done/undo (0a581a89-b5ee-4e58-af2a-201946af0c42)\n\n## Description\n\nUndoes done/undone.", "createdAt": "2027-01-01T09:01:56.498739Z", "createdBy": "auto_execute", "id": "0a581a89-b5ee-4e58-af2a-201946af0c42", "namespace": "done", "request": "undo", "source": "AI_EXTRACTED", "tags": ["auto_executed", "success", "general", "execution"], "title": "[Automatic repair] kubectl scale deployment/web --replicas=1 --namesp", "type": "INCIDENT_CASE"}', 0a581a89-b5ee-4e58-af2a-201946af0c42.execution: '{"disposition":
-    "auto_executed", "durationSeconds": 0.2, "finishedAt": "2027-01-01T09:01:56.491077Z", "id": "0a581a89-b5ee-4e58-af2a-201946af0c42", "namespace": "done", "operation": "Scale", "request": "undo", "success": true, "targets": ["done/Deployment/web"]}', 0a581a89-b5ee-4e58-af2a-201946af0c42.timeline-eaa274106312eda5beef6d4e: '{"events": [{"actor": "alice", "actorRole": "requester", "description": "Undoes done/undone.", "status": "success", "time": "2027-01-01T09:01:55.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Scale Deployment done/web from 2 to 1 replicas", "status": "success", "time": "2027-01-01T09:01:56.001214Z", "title": "Planned", "type": "plan"}, {"actor": "countersign", "actorRole": "policy", "description": "undoAlone of done-undo-alone.", "status": "success", "time": "2027-01-01T09:01:56.218102Z", "title": "Approved automatically", "type": "decide"}, {"actor": "countersign", "actorRole": "executor", "description":
-    "Deployment/web @ done, 200 ms. Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available. Only readiness was checked.", "status": "success", "time": "2027-01-01T09:01:56.491503Z", "title": "Executed", "type": "exec"}]}'}
+data: {98e0e1aa-562d-44cb-beb2-fd67ba236fe1: '{"category": "general", "content": "# ✅ Listed command\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl exec deployment/web -- echo hello`\n- **Result**: Run in Pod commands/web-68679955d6-xvj24, container main: echo hello: done; exit status 0.\n- **Risk level**: high\n- **Path**: automatic: approvedCommands of commands-policy\n- **Approved by**: nobody\n- **Incident ID**: none\n- **Approval ID**: commands/listed (98e0e1aa-562d-44cb-beb2-fd67ba236fe1)\n\n## Description\n\nno description", "createdAt": "2027-01-01T09:40:20.451936Z", "createdBy": "auto_execute", "id": "98e0e1aa-562d-44cb-beb2-fd67ba236fe1", "namespace": "commands", "request": "listed", "source": "AI_EXTRACTED", "tags": ["listed_command", "success", "general"], "title": "[Listed command] kubectl exec deployment/web -- echo hello", "type": "INCIDENT_CASE"}', 98e0e1aa-562d-44cb-beb2-fd67ba236fe1.timeline-6a1a987416dcc676ef8e358f: '{"events":
+    [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2027-01-01T09:40:20.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Run in Pod commands/web-68679955d6-xvj24, container main: echo hello", "status": "success", "time": "2027-01-01T09:40:20.072500Z", "title": "Planned", "type": "plan"}, {"actor": "countersign", "actorRole": "policy", "description": "approvedCommands of commands-policy.", "status": "success", "time": "2027-01-01T09:40:20.264129Z", "title": "Approved automatically", "type": "decide"}, {"actor": "countersign", "actorRole": "executor", "description": "Pod/web-68679955d6-xvj24 @ commands, 115 ms. Run in Pod commands/web-68679955d6-xvj24, container main: echo hello: done; exit status 0.", "status": "success", "time": "2027-01-01T09:40:20.448534Z", "title": "Executed", "type": "exec"}]}'}
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-01T09:01:56Z'
+  creationTimestamp: '2027-01-01T09:40:20Z'
   labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
   name: countersign-knowledge-27
   namespace: countersign-system
-  uid: f1812032-fad9-481a-ae6a-a0e5165399a3
----
-apiVersion: v1
-data: {69239866-4cac-4b98-a5f8-802cf5315eae: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/kept --replicas=2`\n- **Result**: Scale Deployment urls/kept from 1 to 2 replicas: done; 2 of 2 replicas are available. Kept by alice, so it is not verified. The observation ended after 1s of 10m. Checks that were cut short: cart. Deployment urls/kept has 2 of 2 pods ready, and had 1 before the request.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: urls/kept (69239866-4cac-4b98-a5f8-802cf5315eae)\n\n## Steps\n\n- Step 1 (Succeeded): Scale kept from 1 to 2 replicas\n\n## URLs\n\n- cart: 20 of 20 requests succeeded before.\n- cart: http://kept.example/cart\n\n## Rollback\n\n- Approved with the plan, and not run.\n\n## Description\n\nno description", "createdAt": "2027-01-01T09:04:01.594284Z",
-    "createdBy": "approval_execution", "id": "69239866-4cac-4b98-a5f8-802cf5315eae", "namespace": "urls", "request": "kept", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"], "title": "[Human-approved repair] kubectl scale deployment/kept --replicas=2", "type": "INCIDENT_CASE"}', 69239866-4cac-4b98-a5f8-802cf5315eae.execution: '{"disposition": "human_approved", "durationSeconds": 1.876, "finishedAt": "2027-01-01T09:04:01.512151Z", "id": "69239866-4cac-4b98-a5f8-802cf5315eae", "inconclusive": true, "namespace": "urls", "operation": "Scale", "request": "kept", "success": true, "targets": ["urls/Deployment/kept"]}', 69239866-4cac-4b98-a5f8-802cf5315eae.timeline-c89153c0b47b67ab7af64e41: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2027-01-01T09:03:58.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Scale Deployment urls/kept
-    from 1 to 2 replicas; rolls back on failure; checks URLs (cart)", "status": "success", "time": "2027-01-01T09:03:58.314325Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2027-01-01T09:03:59.591778Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/kept @ urls, 1876 ms. Scale Deployment urls/kept from 1 to 2 replicas: done; 2 of 2 replicas are available. Kept by alice, so it is not verified. The observation ended after 1s of 10m. Checks that were cut short: cart. Deployment urls/kept has 2 of 2 pods ready, and had 1 before the request.", "status": "success", "time": "2027-01-01T09:04:01.593578Z", "title": "Executed", "type": "exec"}]}'}
-kind: ConfigMap
-metadata:
-  creationTimestamp: '2027-01-01T09:04:01Z'
-  labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
-  name: countersign-knowledge-29
-  namespace: countersign-system
-  uid: d7046632-d0a8-49b7-aa5e-787b3138953a
----
-apiVersion: v1
-data: {19ec645b-8f79-49a3-b87a-1a81029da525: '{"category": "memory", "content": "# ✅ Human-approved repair: KubePodOOMKilled\n\n- **Alert name**: KubePodOOMKilled\n- **Category**: memory\n- **Affected services**: not linked\n- **Command**: `kubectl rollout restart deployment/web`\n- **Result**: Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: inc-1\n- **Approval ID**: configmap/repair (19ec645b-8f79-49a3-b87a-1a81029da525)\n\n## Description\n\nMemory grows. 記憶體不足.", "createdAt": "2027-01-01T09:01:23.580225Z", "createdBy": "approval_execution", "id": "19ec645b-8f79-49a3-b87a-1a81029da525", "namespace": "configmap", "relatedIncident": "inc-1", "request": "repair", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "memory", "execution"], "title": "[Human-approved repair] KubePodOOMKilled: kubectl rollout restart deployment/web",
-    "type": "INCIDENT_CASE"}', 19ec645b-8f79-49a3-b87a-1a81029da525.execution: '{"anomaly": "KubePodOOMKilled/9ea1363f15d4", "disposition": "human_approved", "durationSeconds": 0.363, "finishedAt": "2027-01-01T09:01:23.565567Z", "id": "19ec645b-8f79-49a3-b87a-1a81029da525", "incident": "inc-1", "namespace": "configmap", "operation": "RestartRollout", "playbook": "kube-pod-oom-killed-restart-rollout-d5a02bf22c", "request": "repair", "success": true, "targets": ["configmap/Deployment/web"]}', 19ec645b-8f79-49a3-b87a-1a81029da525.timeline-3e3ae779fe3d3254c934f398: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "Memory grows. 記憶體不足.", "status": "success", "time": "2027-01-01T09:01:21.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Restart Deployment configmap/web (1 pod)", "status": "success", "time": "2027-01-01T09:01:21.148053Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole":
-    "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2027-01-01T09:01:23.166341Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/web @ configmap, 363 ms. Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available. Only readiness was checked.", "status": "success", "time": "2027-01-01T09:01:23.570789Z", "title": "Executed", "type": "exec"}]}'}
-kind: ConfigMap
-metadata:
-  creationTimestamp: '2027-01-01T09:01:23Z'
-  labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
-  name: countersign-knowledge-30
-  namespace: countersign-system
-  uid: bad4aa66-bd6c-4ec7-834e-a4a8e075c926
+  uid: e78a47ac-ee72-41bf-8749-39525ba3b125
 ---
 apiVersion: v1
 data: {cluster: '', namespaces: 'baselines
@@ -710,31 +710,31 @@ data: {cluster: '', namespaces: 'baselines
     waits'}
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-01T09:00:02Z'
+  creationTimestamp: '2027-01-01T09:40:14Z'
   labels: {app.kubernetes.io/name: countersign}
   name: countersign-namespaces
   namespace: countersign-system
-  uid: 63469b83-82bf-45c2-b190-4c8d58a2ad65
+  uid: 34fca547-1a69-43d2-b933-8a77f48ca40a
 ---
 apiVersion: v1
 automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv'}
-  creationTimestamp: '2027-01-01T09:01:42Z'
+  creationTimestamp: '2027-01-01T09:42:11Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: done
-  uid: 0dbff2d5-403b-4adb-82a8-4fb9884a87f7
+  uid: 6378da17-f40f-455e-a657-ca70aafe32d5
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:01:42Z'
+  creationTimestamp: '2027-01-01T09:42:12Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: done
-  uid: 2e23f427-6dad-4a7d-9cba-b47cd231fc27
+  uid: 3d13259b-9ce4-4357-85a4-4905f1bbfc06
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: done}
@@ -742,32 +742,32 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:01:42Z'
+  creationTimestamp: '2027-01-01T09:42:12Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: done
-  uid: 20d89f7a-e7ab-404c-99ca-6f0eaced483e
+  uid: a7fbf6f6-1f55-4fb4-b411-567e48b3e70e
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: done}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:41Z', name: test-users-countersign-approver-critical, namespace: done, uid: 33e35423-1547-4882-adb4-6ef08acbde8a}
+metadata: {creationTimestamp: '2027-01-01T09:42:10Z', name: test-users-countersign-approver-critical, namespace: done, uid: 0a4233b2-e2d3-43f2-89b2-7641e696f35d}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-critical}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:41Z', name: test-users-countersign-approver-high, namespace: done, uid: 2533d058-ade6-4121-a163-52c166d5cd47}
+metadata: {creationTimestamp: '2027-01-01T09:42:10Z', name: test-users-countersign-approver-high, namespace: done, uid: 35af35d7-9dbd-4498-a51a-73912c26f9d2}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-high}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:41Z', name: test-users-countersign-approver-low, namespace: done, uid: b0c8a5a2-9174-4dbe-ad5b-57e24b04f422}
+metadata: {creationTimestamp: '2027-01-01T09:42:10Z', name: test-users-countersign-approver-low, namespace: done, uid: 933355a9-105d-48a8-8914-595618300d10}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-low}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -776,7 +776,7 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:41Z', name: test-users-countersign-approver-medium, namespace: done, uid: 6929f5fb-44a5-4e11-a89b-ed5e31b45f32}
+metadata: {creationTimestamp: '2027-01-01T09:42:10Z', name: test-users-countersign-approver-medium, namespace: done, uid: 02c56387-bd43-46a1-99ad-d2f8f17d1206}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-medium}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -785,14 +785,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:40Z', name: test-users-countersign-gitops-signer, namespace: done, uid: 30e1b463-bb0d-4e04-9505-a604a2acc17d}
+metadata: {creationTimestamp: '2027-01-01T09:42:10Z', name: test-users-countersign-gitops-signer, namespace: done, uid: 40bef4a3-ea57-48b5-a74b-79324d547aec}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-gitops-signer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: gitops}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:41Z', name: test-users-countersign-proposer, namespace: done, uid: 9c272d80-5054-4dd6-9a06-342a8066d5bd}
+metadata: {creationTimestamp: '2027-01-01T09:42:10Z', name: test-users-countersign-proposer, namespace: done, uid: 6f83c77f-fb6f-4a64-8a37-ded62feb48e7}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-proposer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -802,14 +802,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:41Z', name: test-users-countersign-viewer, namespace: done, uid: f7b25e6a-cdf4-44c9-be7a-4d74cf68a120}
+metadata: {creationTimestamp: '2027-01-01T09:42:10Z', name: test-users-countersign-viewer, namespace: done, uid: ea742560-6bca-4b21-895e-cae35dfbf710}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-viewer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: viewers}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:41Z', name: test-users-view, namespace: done, uid: 3cf7a420-c1b4-4868-9873-94926c032068}
+metadata: {creationTimestamp: '2027-01-01T09:42:10Z', name: test-users-view, namespace: done, uid: 0b407e53-394f-4e53-a2e9-96ef9d8e67e3}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: agents}
@@ -817,13 +817,13 @@ subjects:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: c05e0da6-e6c8-44d9-b15d-5cb0ba758ae0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:01:41Z'
+  annotations: {countersign.dev/executed: 2bdfec6b-eff1-4b36-8e45-48d0e573a080, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:42:10Z'
   generation: 2
   labels: {app: cart}
   name: cart
   namespace: done
-  uid: 7b6443f5-ceeb-4b3e-afa5-30b6e6ba3d20
+  uid: 911fa6f2-86b9-4c61-ac1c-523bb7bee2ba
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -852,8 +852,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:01:41Z', lastUpdateTime: '2027-01-01T09:01:41Z', message: ReplicaSet "cart-5b57b9898b" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:01:49Z', lastUpdateTime: '2027-01-01T09:01:49Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:42:10Z', lastUpdateTime: '2027-01-01T09:42:10Z', message: ReplicaSet "cart-5b57b9898b" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:42:21Z', lastUpdateTime: '2027-01-01T09:42:21Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -863,13 +863,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 97ae9f81-be30-4957-8602-6f586b79af1d, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:01:41Z'
+  annotations: {countersign.dev/executed: 4b3b03c9-5355-4904-863f-74db7b3ffecf, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:42:10Z'
   generation: 2
   labels: {app: stock}
   name: stock
   namespace: done
-  uid: 2adfeee0-a697-4827-9f1f-7294fbb6805b
+  uid: eb85829d-05c1-48e9-8dbb-2740a8b68d9f
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -898,8 +898,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:01:41Z', lastUpdateTime: '2027-01-01T09:01:41Z', message: ReplicaSet "stock-59fc764c78" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:01:54Z', lastUpdateTime: '2027-01-01T09:01:54Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:42:10Z', lastUpdateTime: '2027-01-01T09:42:10Z', message: ReplicaSet "stock-59fc764c78" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:42:26Z', lastUpdateTime: '2027-01-01T09:42:26Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -909,13 +909,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: c05e0da6-e6c8-44d9-b15d-5cb0ba758ae0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:01:41Z'
+  annotations: {countersign.dev/executed: 2bdfec6b-eff1-4b36-8e45-48d0e573a080, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:42:10Z'
   generation: 2
   labels: {app: tills}
   name: tills
   namespace: done
-  uid: 6c187e0c-f8e4-4ef8-80c4-04ea8ab820c5
+  uid: 6f32cbdf-17d3-43bf-a7ba-746e677698a5
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -944,8 +944,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:01:41Z', lastUpdateTime: '2027-01-01T09:01:41Z', message: ReplicaSet "tills-94d9747d4" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:01:49Z', lastUpdateTime: '2027-01-01T09:01:49Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:42:10Z', lastUpdateTime: '2027-01-01T09:42:10Z', message: ReplicaSet "tills-94d9747d4" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:42:22Z', lastUpdateTime: '2027-01-01T09:42:22Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -955,13 +955,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: '0a581a89-b5ee-4e58-af2a-201946af0c42,93936f07-850f-4cca-a2f6-088fe42979e6', deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:01:41Z'
+  annotations: {countersign.dev/executed: 'c974613d-2bff-4286-99a5-7daef4d9f5b1,dc6b5ff1-2538-4e82-b961-30036ebbfdba', deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:42:10Z'
   generation: 3
   labels: {app: web}
   name: web
   namespace: done
-  uid: 52ca4d9f-01d6-40cf-9d1d-08e364d2c971
+  uid: 3159852f-0f8c-4f90-93df-7b0c4d21cb69
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -990,8 +990,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:01:41Z', lastUpdateTime: '2027-01-01T09:01:41Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:01:46Z', lastUpdateTime: '2027-01-01T09:01:46Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:42:10Z', lastUpdateTime: '2027-01-01T09:42:10Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:42:17Z', lastUpdateTime: '2027-01-01T09:42:17Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 3
   readyReplicas: 1
   replicas: 1
@@ -1001,12 +1001,12 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: Incident
 metadata:
-  annotations: {countersign.dev/original: fa867a83-03f7-457b-bf3d-b723b55dec69}
-  creationTimestamp: '2027-01-01T09:01:58Z'
+  annotations: {countersign.dev/original: 5aac7c2a-95fd-4bb2-a569-46a92694a804}
+  creationTimestamp: '2027-01-01T09:42:31Z'
   generation: 1
   name: inc-2
   namespace: done
-  uid: fa867a83-03f7-457b-bf3d-b723b55dec69
+  uid: 5aac7c2a-95fd-4bb2-a569-46a92694a804
 spec:
   closed: true
   learningNotes: 'kubectl rollout restart deployment/web
@@ -1018,17 +1018,17 @@ spec:
 
     It began at noon.'
 status:
-  anomaly: {autoExecuted: 0, countedAt: '2027-01-01T09:01:58.520409Z', humanApproved: 0, key: HighLatency/54aaa365f5e3, lastDay: 1, lastHour: 1, lastWeek: 1}
-  knowledge: {entry: fa867a83-03f7-457b-bf3d-b723b55dec69, location: 'ConfigMap countersign-system/countersign-knowledge-12, key fa867a83-03f7-457b-bf3d-b723b55dec69', store: configmap}
+  anomaly: {autoExecuted: 0, countedAt: '2027-01-01T09:42:31.422738Z', humanApproved: 0, key: HighLatency/54aaa365f5e3, lastDay: 1, lastHour: 1, lastWeek: 1}
+  knowledge: {entry: 5aac7c2a-95fd-4bb2-a569-46a92694a804, location: 'ConfigMap countersign-system/countersign-knowledge-00, key 5aac7c2a-95fd-4bb2-a569-46a92694a804', store: configmap}
   outcome: {effectivenessScore: 4, executionSuccess: true, learningNotes: 'kubectl rollout restart deployment/web
 
       kubectl scale deployment/web --replicas=2'}
   phase: Closed
-  uid: fa867a83-03f7-457b-bf3d-b723b55dec69
+  uid: 5aac7c2a-95fd-4bb2-a569-46a92694a804
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: Playbook
-metadata: {creationTimestamp: '2027-01-01T09:01:58Z', generation: 1, name: high-latency-restart-rollout-9188827a65, namespace: done, uid: 8061b7b3-c490-439d-af1a-6857a338a129}
+metadata: {creationTimestamp: '2027-01-01T09:42:31Z', generation: 1, name: high-latency-restart-rollout-9188827a65, namespace: done, uid: 07fb79ee-691e-438d-9a26-fac863e69df6}
 spec:
   description: 'web 記憶體不足.
 
@@ -1052,7 +1052,7 @@ spec:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:01:58Z'
+  creationTimestamp: '2027-01-01T09:42:30Z'
   generation: 1
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -1062,7 +1062,7 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:01:58Z'
+    time: '2027-01-01T09:42:30Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -1090,10 +1090,10 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:01:58Z'
+    time: '2027-01-01T09:42:30Z'
   name: open-undo
   namespace: done
-  uid: 53c22219-7e26-4b43-bf78-228b13e09935
+  uid: df7b48f7-47d8-47c1-aa1e-6b00120864eb
 spec:
   cancelled: false
   description: Undoes done/several.
@@ -1115,8 +1115,8 @@ status:
     groups: [sre]
     names: sre
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:01:58.129076Z', message: '2 objects: Scale Deployment done/tills from 2 to 1 replicas; Scale Deployment done/cart from 2 to 1 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:01:58.129076Z', message: Waiting for approval (0 of 1)., observedGeneration: 1, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:42:30.672919Z', message: '2 objects: Scale Deployment done/tills from 2 to 1 replicas; Scale Deployment done/cart from 2 to 1 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:42:30.672919Z', message: Waiting for approval (0 of 1)., observedGeneration: 1, reason: SignaturesMissing, status: 'False', type: Approved}
   message: '2 objects: Scale Deployment done/tills from 2 to 1 replicas; Scale Deployment done/cart from 2 to 1 replicas. Waiting for approval (0 of 1).'
   missingSignatures:
   - {count: 1, what: any approver}
@@ -1132,8 +1132,8 @@ status:
       pods: 2
       services: []
       workloads: ['Deployment done/cart: 1 pod', 'Deployment done/tills: 1 pod']
-    digest: sha256:6ac04a4ba0810327baf4b1e75f5ef909ed86e5f37484d833d657ed718246695e
-    plannedAt: '2027-01-01T09:01:58.129076Z'
+    digest: sha256:164364fc74a17cd2ffe46df23f111249a77743610b1f44a3e71460e21f8fc0ae
+    plannedAt: '2027-01-01T09:42:30.672919Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -1153,7 +1153,7 @@ status:
       serverWarnings: []
       state: 2 of 2 replicas are ready.
       summary: Scale Deployment done/tills from 2 to 1 replicas
-      target: {apiVersion: apps/v1, executed: c05e0da6-e6c8-44d9-b15d-5cb0ba758ae0, kind: Deployment, name: tills, namespace: done, resourceVersion: '861', uid: 6c187e0c-f8e4-4ef8-80c4-04ea8ab820c5}
+      target: {apiVersion: apps/v1, executed: 2bdfec6b-eff1-4b36-8e45-48d0e573a080, kind: Deployment, name: tills, namespace: done, resourceVersion: '912', uid: 6f32cbdf-17d3-43bf-a7ba-746e677698a5}
       undo:
         scale: {replicas: 2}
         target: {kind: Deployment, name: tills, namespace: done}
@@ -1174,7 +1174,7 @@ status:
       serverWarnings: []
       state: 2 of 2 replicas are ready.
       summary: Scale Deployment done/cart from 2 to 1 replicas
-      target: {apiVersion: apps/v1, executed: c05e0da6-e6c8-44d9-b15d-5cb0ba758ae0, kind: Deployment, name: cart, namespace: done, resourceVersion: '845', uid: 7b6443f5-ceeb-4b3e-afa5-30b6e6ba3d20}
+      target: {apiVersion: apps/v1, executed: 2bdfec6b-eff1-4b36-8e45-48d0e573a080, kind: Deployment, name: cart, namespace: done, resourceVersion: '898', uid: 911fa6f2-86b9-4c61-ac1c-523bb7bee2ba}
       undo:
         scale: {replicas: 2}
         target: {kind: Deployment, name: cart, namespace: done}
@@ -1188,14 +1188,14 @@ status:
   signed: 0/1
   target: Deployment/tills, cart
   timeline:
-  - {actor: agent, actorRole: requester, description: Undoes done/several., status: success, time: '2027-01-01T09:01:58.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '2 objects: Scale Deployment done/tills from 2 to 1 replicas; Scale Deployment done/cart from 2 to 1 replicas', status: success, time: '2027-01-01T09:01:58.129076Z', title: Planned, type: plan}
-  uid: 53c22219-7e26-4b43-bf78-228b13e09935
+  - {actor: agent, actorRole: requester, description: Undoes done/several., status: success, time: '2027-01-01T09:42:30.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '2 objects: Scale Deployment done/tills from 2 to 1 replicas; Scale Deployment done/cart from 2 to 1 replicas', status: success, time: '2027-01-01T09:42:30.672919Z', title: Planned, type: plan}
+  uid: df7b48f7-47d8-47c1-aa1e-6b00120864eb
   undoneOperation: Scale
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
-metadata: {creationTimestamp: '2027-01-01T09:01:52Z', generation: 2, name: scaled, namespace: done, uid: 97ae9f81-be30-4957-8602-6f586b79af1d}
+metadata: {creationTimestamp: '2027-01-01T09:42:24Z', generation: 2, name: scaled, namespace: done, uid: 4b3b03c9-5355-4904-863f-74db7b3ffecf}
 spec:
   action: kubectl scale deployment/stock --replicas=2
   cancelled: false
@@ -1207,28 +1207,28 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:aa2616472502c63f7794403b737f2512a36246dcc3572d1702575cd39aadac57
+    plan: sha256:4c3bb502472b0f1b9dffa0665787ba79346deb0d92e77004105c7c8699f59fca
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:01:54.056603Z'
+  approvedAt: '2027-01-01T09:42:25.902115Z'
   attempts:
-  - {finishedAt: '2027-01-01T09:01:54.361226Z', startedAt: '2027-01-01T09:01:54.107409Z'}
+  - {finishedAt: '2027-01-01T09:42:26.215960Z', startedAt: '2027-01-01T09:42:25.954645Z'}
   completedOn: '2027-01-01'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:01:52.249116Z', message: Scale Deployment done/stock from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:01:54.056603Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:01:54.361902Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2027-01-01T09:01:54.361902Z', message: 'Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
-  - {lastTransitionTime: '2027-01-01T09:01:54.361902Z', message: 'Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
-  - {lastTransitionTime: '2027-01-01T09:01:54.398877Z', message: 'ConfigMap countersign-system/countersign-knowledge-25, key 97ae9f81-be30-4957-8602-6f586b79af1d', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+  - {lastTransitionTime: '2027-01-01T09:42:24.502949Z', message: Scale Deployment done/stock from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:42:25.902115Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:42:26.216387Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:42:26.216387Z', message: 'Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
+  - {lastTransitionTime: '2027-01-01T09:42:26.216387Z', message: 'Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
+  - {lastTransitionTime: '2027-01-01T09:42:26.251368Z', message: 'ConfigMap countersign-system/countersign-knowledge-04, key 4b3b03c9-5355-4904-863f-74db7b3ffecf', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
   effects:
-    knowledge: {since: '2027-01-01T09:01:54.398877Z', state: Done}
-    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2027-01-01T09:01:54.362429Z', state: Skipped}
-  knowledge: {entry: 97ae9f81-be30-4957-8602-6f586b79af1d, location: 'ConfigMap countersign-system/countersign-knowledge-25, key 97ae9f81-be30-4957-8602-6f586b79af1d', store: configmap}
+    knowledge: {since: '2027-01-01T09:42:26.251368Z', state: Done}
+    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2027-01-01T09:42:26.216640Z', state: Skipped}
+  knowledge: {entry: 4b3b03c9-5355-4904-863f-74db7b3ffecf, location: 'ConfigMap countersign-system/countersign-knowledge-04, key 4b3b03c9-5355-4904-863f-74db7b3ffecf', store: configmap}
   message: 'Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.'
   missingSignatures: []
   operation: Scale
@@ -1241,8 +1241,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:aa2616472502c63f7794403b737f2512a36246dcc3572d1702575cd39aadac57
-    plannedAt: '2027-01-01T09:01:52.249116Z'
+    digest: sha256:4c3bb502472b0f1b9dffa0665787ba79346deb0d92e77004105c7c8699f59fca
+    plannedAt: '2027-01-01T09:42:24.502949Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -1262,7 +1262,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment done/stock from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: stock, namespace: done, resourceVersion: '791', uid: 2adfeee0-a697-4827-9f1f-7294fbb6805b}
+      target: {apiVersion: apps/v1, kind: Deployment, name: stock, namespace: done, resourceVersion: '842', uid: eb85829d-05c1-48e9-8dbb-2740a8b68d9f}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: stock, namespace: done}
@@ -1274,7 +1274,7 @@ status:
   requiredSignatures: 1
   result:
     changed: true
-    durationMilliseconds: 254
+    durationMilliseconds: 261
     message: 'Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.'
     note: {needsAttention: false, state: Done; 2 of 2 replicas are available. Only readiness was checked.}
     podSpecs: {Deployment done/stock: 884a14fd2268fb6b}
@@ -1283,25 +1283,25 @@ status:
   signed: 1/1
   target: Deployment/stock
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:01:52.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment done/stock from 1 to 2 replicas, status: success, time: '2027-01-01T09:01:52.249116Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:42:24.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment done/stock from 1 to 2 replicas, status: success, time: '2027-01-01T09:42:24.502949Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:01:54.056603Z'
+    time: '2027-01-01T09:42:25.902115Z'
     title: Approved
     type: sign
-  - {actor: countersign, actorRole: executor, description: 'Deployment/stock @ done, 254 ms. Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.', status: success, time: '2027-01-01T09:01:54.361902Z', title: Executed, type: exec}
-  uid: 97ae9f81-be30-4957-8602-6f586b79af1d
+  - {actor: countersign, actorRole: executor, description: 'Deployment/stock @ done, 261 ms. Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.', status: success, time: '2027-01-01T09:42:26.216387Z', title: Executed, type: exec}
+  uid: 4b3b03c9-5355-4904-863f-74db7b3ffecf
   undo:
     scale: {replicas: 1}
     target: {kind: Deployment, name: stock, namespace: done}
     type: Scale
   workloads:
   - baseline:
-      at: '2027-01-01T09:01:54.111170Z'
+      at: '2027-01-01T09:42:25.961776Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -1318,7 +1318,7 @@ status:
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
-metadata: {creationTimestamp: '2027-01-01T09:01:48Z', generation: 2, name: several, namespace: done, uid: c05e0da6-e6c8-44d9-b15d-5cb0ba758ae0}
+metadata: {creationTimestamp: '2027-01-01T09:42:19Z', generation: 2, name: several, namespace: done, uid: 2bdfec6b-eff1-4b36-8e45-48d0e573a080}
 spec:
   action: kubectl scale deployment/cart deployment/tills --replicas=2
   cancelled: false
@@ -1330,7 +1330,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:2cb05adeaec8606ce067549cce50200da8116a4c3ee90029fbfb51ac09ad7526
+    plan: sha256:739e396439696930273888617a05c5258813d8d922ca614122e24f29c468427e
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
@@ -1338,21 +1338,21 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:01:49.468801Z'
+  approvedAt: '2027-01-01T09:42:21.664913Z'
   attempts:
-  - {finishedAt: '2027-01-01T09:01:50.077410Z', startedAt: '2027-01-01T09:01:49.523404Z'}
+  - {finishedAt: '2027-01-01T09:42:22.285423Z', startedAt: '2027-01-01T09:42:21.719236Z'}
   completedOn: '2027-01-01'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:01:48.065323Z', message: '2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:01:49.468801Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:01:50.079615Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2027-01-01T09:01:50.079615Z', message: All 2 steps succeeded. Only readiness was checked., observedGeneration: 2, reason: Done, status: 'True', type: Verified}
-  - {lastTransitionTime: '2027-01-01T09:01:50.079615Z', message: All 2 steps succeeded. Only readiness was checked., observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
-  - {lastTransitionTime: '2027-01-01T09:01:50.119258Z', message: 'ConfigMap countersign-system/countersign-knowledge-12, key c05e0da6-e6c8-44d9-b15d-5cb0ba758ae0', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+  - {lastTransitionTime: '2027-01-01T09:42:19.653295Z', message: '2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:42:21.664913Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:42:22.287593Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:42:22.287593Z', message: All 2 steps succeeded. Only readiness was checked., observedGeneration: 2, reason: Done, status: 'True', type: Verified}
+  - {lastTransitionTime: '2027-01-01T09:42:22.287593Z', message: All 2 steps succeeded. Only readiness was checked., observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
+  - {lastTransitionTime: '2027-01-01T09:42:22.308743Z', message: 'ConfigMap countersign-system/countersign-knowledge-11, key 2bdfec6b-eff1-4b36-8e45-48d0e573a080', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
   effects:
-    knowledge: {since: '2027-01-01T09:01:50.119258Z', state: Done}
-    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2027-01-01T09:01:50.080534Z', state: Skipped}
-  knowledge: {entry: c05e0da6-e6c8-44d9-b15d-5cb0ba758ae0, location: 'ConfigMap countersign-system/countersign-knowledge-12, key c05e0da6-e6c8-44d9-b15d-5cb0ba758ae0', store: configmap}
+    knowledge: {since: '2027-01-01T09:42:22.308743Z', state: Done}
+    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2027-01-01T09:42:22.287874Z', state: Skipped}
+  knowledge: {entry: 2bdfec6b-eff1-4b36-8e45-48d0e573a080, location: 'ConfigMap countersign-system/countersign-knowledge-11, key 2bdfec6b-eff1-4b36-8e45-48d0e573a080', store: configmap}
   message: All 2 steps succeeded. Only readiness was checked.
   missingSignatures: []
   operation: Scale
@@ -1365,8 +1365,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:2cb05adeaec8606ce067549cce50200da8116a4c3ee90029fbfb51ac09ad7526
-    plannedAt: '2027-01-01T09:01:48.065323Z'
+    digest: sha256:739e396439696930273888617a05c5258813d8d922ca614122e24f29c468427e
+    plannedAt: '2027-01-01T09:42:19.653295Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -1386,7 +1386,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment done/cart from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: cart, namespace: done, resourceVersion: '787', uid: 7b6443f5-ceeb-4b3e-afa5-30b6e6ba3d20}
+      target: {apiVersion: apps/v1, kind: Deployment, name: cart, namespace: done, resourceVersion: '838', uid: 911fa6f2-86b9-4c61-ac1c-523bb7bee2ba}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: cart, namespace: done}
@@ -1407,7 +1407,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment done/tills from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: tills, namespace: done, resourceVersion: '788', uid: 6c187e0c-f8e4-4ef8-80c4-04ea8ab820c5}
+      target: {apiVersion: apps/v1, kind: Deployment, name: tills, namespace: done, resourceVersion: '841', uid: 6f32cbdf-17d3-43bf-a7ba-746e677698a5}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: tills, namespace: done}
@@ -1419,7 +1419,7 @@ status:
   requiredSignatures: 1
   result:
     changed: true
-    durationMilliseconds: 554
+    durationMilliseconds: 566
     message: All 2 steps succeeded. Only readiness was checked.
     note: {needsAttention: false, state: All 2 steps succeeded. Only readiness was checked.}
     podSpecs: {Deployment done/cart: 884a14fd2268fb6b, Deployment done/tills: 884a14fd2268fb6b}
@@ -1430,21 +1430,21 @@ status:
   signed: 1/1
   target: Deployment/cart, tills
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:01:48.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas', status: success, time: '2027-01-01T09:01:48.065323Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:42:19.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas', status: success, time: '2027-01-01T09:42:19.653295Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:01:49.468801Z'
+    time: '2027-01-01T09:42:21.664913Z'
     title: Approved
     type: sign
-  - {actor: countersign, actorRole: executor, description: 'Deployment/cart, tills @ done, 554 ms. All 2 steps succeeded. Only readiness was checked.', status: success, time: '2027-01-01T09:01:50.079615Z', title: Executed, type: exec}
-  uid: c05e0da6-e6c8-44d9-b15d-5cb0ba758ae0
+  - {actor: countersign, actorRole: executor, description: 'Deployment/cart, tills @ done, 566 ms. All 2 steps succeeded. Only readiness was checked.', status: success, time: '2027-01-01T09:42:22.287593Z', title: Executed, type: exec}
+  uid: 2bdfec6b-eff1-4b36-8e45-48d0e573a080
   workloads:
   - baseline:
-      at: '2027-01-01T09:01:49.525391Z'
+      at: '2027-01-01T09:42:21.724771Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -1458,9 +1458,9 @@ status:
     name: Deployment done/cart
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:01:50.002494Z', ready: 2}
+    - {at: '2027-01-01T09:42:22.167200Z', ready: 2}
   - baseline:
-      at: '2027-01-01T09:01:49.525391Z'
+      at: '2027-01-01T09:42:21.724771Z'
       desired: 1
       failingPods: []
       probes: 0ca9bc99ab23448c
@@ -1477,12 +1477,12 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  annotations: {countersign.dev/original: 0a581a89-b5ee-4e58-af2a-201946af0c42}
-  creationTimestamp: '2027-01-01T09:01:55Z'
+  annotations: {countersign.dev/original: c974613d-2bff-4286-99a5-7daef4d9f5b1}
+  creationTimestamp: '2027-01-01T09:42:28Z'
   generation: 1
   name: undo
   namespace: done
-  uid: 0a581a89-b5ee-4e58-af2a-201946af0c42
+  uid: c974613d-2bff-4286-99a5-7daef4d9f5b1
 spec:
   cancelled: false
   description: Undoes done/undone.
@@ -1502,22 +1502,22 @@ status:
     mode: Automatic
     reason: undoAlone of done-undo-alone
     signers: []
-  approvedAt: '2027-01-01T09:01:56.218102Z'
+  approvedAt: '2027-01-01T09:42:28.587572Z'
   attempts:
-  - {finishedAt: '2027-01-01T09:01:56.491077Z', startedAt: '2027-01-01T09:01:56.290970Z'}
+  - {finishedAt: '2027-01-01T09:42:29.020629Z', startedAt: '2027-01-01T09:42:28.674994Z'}
   completedOn: '2027-01-01'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:01:56.001214Z', message: Scale Deployment done/web from 2 to 1 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:01:56.218102Z', message: Approved automatically (undoAlone of done-undo-alone)., observedGeneration: 1, reason: AutoApproved, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:01:56.491503Z', message: The change has been applied., observedGeneration: 1, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2027-01-01T09:01:56.491503Z', message: 'Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available. Only readiness was checked.', observedGeneration: 1, reason: Done, status: 'True', type: Verified}
-  - {lastTransitionTime: '2027-01-01T09:01:56.491503Z', message: 'Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available. Only readiness was checked.', observedGeneration: 1, reason: Succeeded, status: 'True', type: Finished}
-  - {lastTransitionTime: '2027-01-01T09:01:56.628603Z', message: 'ConfigMap countersign-system/countersign-knowledge-27, key 0a581a89-b5ee-4e58-af2a-201946af0c42', observedGeneration: 1, reason: Recorded, status: 'True', type: Recorded}
+  - {lastTransitionTime: '2027-01-01T09:42:28.333863Z', message: Scale Deployment done/web from 2 to 1 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:42:28.587572Z', message: Approved automatically (undoAlone of done-undo-alone)., observedGeneration: 1, reason: AutoApproved, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:42:29.021097Z', message: The change has been applied., observedGeneration: 1, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:42:29.021097Z', message: 'Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available. Only readiness was checked.', observedGeneration: 1, reason: Done, status: 'True', type: Verified}
+  - {lastTransitionTime: '2027-01-01T09:42:29.021097Z', message: 'Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available. Only readiness was checked.', observedGeneration: 1, reason: Succeeded, status: 'True', type: Finished}
+  - {lastTransitionTime: '2027-01-01T09:42:29.178263Z', message: 'ConfigMap countersign-system/countersign-knowledge-24, key c974613d-2bff-4286-99a5-7daef4d9f5b1', observedGeneration: 1, reason: Recorded, status: 'True', type: Recorded}
   effects:
-    knowledge: {since: '2027-01-01T09:01:56.539820Z', state: Done}
-    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2027-01-01T09:01:56.491739Z', state: Skipped}
-    undo: {message: Request undone was marked as undone., since: '2027-01-01T09:01:56.628603Z', state: Done}
-  knowledge: {entry: 0a581a89-b5ee-4e58-af2a-201946af0c42, location: 'ConfigMap countersign-system/countersign-knowledge-27, key 0a581a89-b5ee-4e58-af2a-201946af0c42', store: configmap}
+    knowledge: {since: '2027-01-01T09:42:29.079689Z', state: Done}
+    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2027-01-01T09:42:29.023104Z', state: Skipped}
+    undo: {message: Request undone was marked as undone., since: '2027-01-01T09:42:29.178263Z', state: Done}
+  knowledge: {entry: c974613d-2bff-4286-99a5-7daef4d9f5b1, location: 'ConfigMap countersign-system/countersign-knowledge-24, key c974613d-2bff-4286-99a5-7daef4d9f5b1', store: configmap}
   message: 'Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available. Only readiness was checked.'
   operation: Scale
   phase: Succeeded
@@ -1530,8 +1530,8 @@ status:
       pods: 1
       services: []
       workloads: ['Deployment done/web: 1 pod']
-    digest: sha256:f85cd68ab5877451f7751c3e517f88f3e534bf137c244e4746f0ff7f8e4c4042
-    plannedAt: '2027-01-01T09:01:56.001214Z'
+    digest: sha256:5e9690d8918e3edb891ef8b99778155fd523456d6ac88227d1d790e4de135403
+    plannedAt: '2027-01-01T09:42:28.333863Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -1551,7 +1551,7 @@ status:
       serverWarnings: []
       state: 2 of 2 replicas are ready.
       summary: Scale Deployment done/web from 2 to 1 replicas
-      target: {apiVersion: apps/v1, executed: 93936f07-850f-4cca-a2f6-088fe42979e6, kind: Deployment, name: web, namespace: done, resourceVersion: '822', uid: 52ca4d9f-01d6-40cf-9d1d-08e364d2c971}
+      target: {apiVersion: apps/v1, executed: dc6b5ff1-2538-4e82-b961-30036ebbfdba, kind: Deployment, name: web, namespace: done, resourceVersion: '872', uid: 3159852f-0f8c-4f90-93df-7b0c4d21cb69}
       undo:
         scale: {replicas: 2}
         target: {kind: Deployment, name: web, namespace: done}
@@ -1564,7 +1564,7 @@ status:
   requiredSignatures: 1
   result:
     changed: true
-    durationMilliseconds: 200
+    durationMilliseconds: 346
     message: 'Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available. Only readiness was checked.'
     note: {needsAttention: false, state: Done; 1 of 1 replicas are available. Only readiness was checked.}
     podSpecs: {Deployment done/web: 884a14fd2268fb6b}
@@ -1573,11 +1573,11 @@ status:
   signed: automatic
   target: Deployment/web
   timeline:
-  - {actor: alice, actorRole: requester, description: Undoes done/undone., status: success, time: '2027-01-01T09:01:55.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment done/web from 2 to 1 replicas, status: success, time: '2027-01-01T09:01:56.001214Z', title: Planned, type: plan}
-  - {actor: countersign, actorRole: policy, description: undoAlone of done-undo-alone., status: success, time: '2027-01-01T09:01:56.218102Z', title: Approved automatically, type: decide}
-  - {actor: countersign, actorRole: executor, description: 'Deployment/web @ done, 200 ms. Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available. Only readiness was checked.', status: success, time: '2027-01-01T09:01:56.491503Z', title: Executed, type: exec}
-  uid: 0a581a89-b5ee-4e58-af2a-201946af0c42
+  - {actor: alice, actorRole: requester, description: Undoes done/undone., status: success, time: '2027-01-01T09:42:28.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment done/web from 2 to 1 replicas, status: success, time: '2027-01-01T09:42:28.333863Z', title: Planned, type: plan}
+  - {actor: countersign, actorRole: policy, description: undoAlone of done-undo-alone., status: success, time: '2027-01-01T09:42:28.587572Z', title: Approved automatically, type: decide}
+  - {actor: countersign, actorRole: executor, description: 'Deployment/web @ done, 346 ms. Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available. Only readiness was checked.', status: success, time: '2027-01-01T09:42:29.021097Z', title: Executed, type: exec}
+  uid: c974613d-2bff-4286-99a5-7daef4d9f5b1
   undo:
     scale: {replicas: 2}
     target: {kind: Deployment, name: web, namespace: done}
@@ -1585,7 +1585,7 @@ status:
   undoneOperation: Scale
   workloads:
   - baseline:
-      at: '2027-01-01T09:01:56.312287Z'
+      at: '2027-01-01T09:42:28.709633Z'
       desired: 2
       failingPods: []
       idleNeighbors: ''
@@ -1602,7 +1602,7 @@ status:
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
-metadata: {creationTimestamp: '2027-01-01T09:01:44Z', generation: 2, name: undone, namespace: done, uid: 93936f07-850f-4cca-a2f6-088fe42979e6}
+metadata: {creationTimestamp: '2027-01-01T09:42:14Z', generation: 2, name: undone, namespace: done, uid: dc6b5ff1-2538-4e82-b961-30036ebbfdba}
 spec:
   action: kubectl scale deployment/web --replicas=2
   cancelled: false
@@ -1614,28 +1614,28 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:c28b179d82a85bb6cac1f4980c0f97d503f6a3c53f07ceffbc3a9f23270b9e3b
+    plan: sha256:be2c597998e4269c4e053b3ebc777d6be33e52339f06cf7f453631eb08fcd57b
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:01:46.461415Z'
+  approvedAt: '2027-01-01T09:42:17.378619Z'
   attempts:
-  - {finishedAt: '2027-01-01T09:01:46.688663Z', startedAt: '2027-01-01T09:01:46.489007Z'}
+  - {finishedAt: '2027-01-01T09:42:17.878460Z', startedAt: '2027-01-01T09:42:17.497775Z'}
   completedOn: '2027-01-01'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:01:44.797547Z', message: Scale Deployment done/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:01:46.461415Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:01:46.689070Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2027-01-01T09:01:46.689070Z', message: 'Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
-  - {lastTransitionTime: '2027-01-01T09:01:46.689070Z', message: 'Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
-  - {lastTransitionTime: '2027-01-01T09:01:46.705386Z', message: 'ConfigMap countersign-system/countersign-knowledge-18, key 93936f07-850f-4cca-a2f6-088fe42979e6', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+  - {lastTransitionTime: '2027-01-01T09:42:14.922210Z', message: Scale Deployment done/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:42:17.378619Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:42:17.878872Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:42:17.878872Z', message: 'Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
+  - {lastTransitionTime: '2027-01-01T09:42:17.878872Z', message: 'Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
+  - {lastTransitionTime: '2027-01-01T09:42:17.914267Z', message: 'ConfigMap countersign-system/countersign-knowledge-08, key dc6b5ff1-2538-4e82-b961-30036ebbfdba', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
   effects:
-    knowledge: {since: '2027-01-01T09:01:46.705386Z', state: Done}
-    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2027-01-01T09:01:46.689319Z', state: Skipped}
-  knowledge: {entry: 93936f07-850f-4cca-a2f6-088fe42979e6, location: 'ConfigMap countersign-system/countersign-knowledge-18, key 93936f07-850f-4cca-a2f6-088fe42979e6', store: configmap}
+    knowledge: {since: '2027-01-01T09:42:17.914267Z', state: Done}
+    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2027-01-01T09:42:17.879122Z', state: Skipped}
+  knowledge: {entry: dc6b5ff1-2538-4e82-b961-30036ebbfdba, location: 'ConfigMap countersign-system/countersign-knowledge-08, key dc6b5ff1-2538-4e82-b961-30036ebbfdba', store: configmap}
   message: 'Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.'
   missingSignatures: []
   operation: Scale
@@ -1648,8 +1648,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:c28b179d82a85bb6cac1f4980c0f97d503f6a3c53f07ceffbc3a9f23270b9e3b
-    plannedAt: '2027-01-01T09:01:44.797547Z'
+    digest: sha256:be2c597998e4269c4e053b3ebc777d6be33e52339f06cf7f453631eb08fcd57b
+    plannedAt: '2027-01-01T09:42:14.922210Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -1669,7 +1669,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment done/web from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: done, resourceVersion: '784', uid: 52ca4d9f-01d6-40cf-9d1d-08e364d2c971}
+      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: done, resourceVersion: '840', uid: 3159852f-0f8c-4f90-93df-7b0c4d21cb69}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: web, namespace: done}
@@ -1682,7 +1682,7 @@ status:
   requiredSignatures: 1
   result:
     changed: true
-    durationMilliseconds: 200
+    durationMilliseconds: 381
     message: 'Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.'
     note: {needsAttention: false, state: Done; 2 of 2 replicas are available. Only readiness was checked.}
     podSpecs: {Deployment done/web: 884a14fd2268fb6b}
@@ -1691,18 +1691,18 @@ status:
   signed: 1/1
   target: Deployment/web
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:01:44.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment done/web from 1 to 2 replicas, status: success, time: '2027-01-01T09:01:44.797547Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:42:14.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment done/web from 1 to 2 replicas, status: success, time: '2027-01-01T09:42:14.922210Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:01:46.461415Z'
+    time: '2027-01-01T09:42:17.378619Z'
     title: Approved
     type: sign
-  - {actor: countersign, actorRole: executor, description: 'Deployment/web @ done, 200 ms. Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.', status: success, time: '2027-01-01T09:01:46.689070Z', title: Executed, type: exec}
-  uid: 93936f07-850f-4cca-a2f6-088fe42979e6
+  - {actor: countersign, actorRole: executor, description: 'Deployment/web @ done, 381 ms. Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.', status: success, time: '2027-01-01T09:42:17.878872Z', title: Executed, type: exec}
+  uid: dc6b5ff1-2538-4e82-b961-30036ebbfdba
   undo:
     scale: {replicas: 1}
     target: {kind: Deployment, name: web, namespace: done}
@@ -1712,7 +1712,7 @@ status:
   - {by: undo, step: 0}
   workloads:
   - baseline:
-      at: '2027-01-01T09:01:46.491283Z'
+      at: '2027-01-01T09:42:17.512649Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -1732,20 +1732,20 @@ automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv'}
-  creationTimestamp: '2027-01-01T09:02:00Z'
+  creationTimestamp: '2027-01-01T09:42:33Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: open
-  uid: a994fabe-bb10-4d0b-b7b0-f34008e7e5c6
+  uid: cf73d863-4193-48ff-b15c-48372051571d
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:02:00Z'
+  creationTimestamp: '2027-01-01T09:42:33Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: open
-  uid: 532a8fc8-f64d-4952-9c41-221544aff2de
+  uid: faa9d422-f752-444b-881c-85478aa62ceb
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: open}
@@ -1753,32 +1753,32 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:02:01Z'
+  creationTimestamp: '2027-01-01T09:42:33Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: open
-  uid: c18b15cc-2ca9-40c5-9442-7be6ac10f33b
+  uid: a6fb76e0-e2c2-4b01-a0ac-20b8a58a660e
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: open}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:58Z', name: test-users-countersign-approver-critical, namespace: open, uid: aecce238-6ae3-4073-82d7-d7936d1ac0b7}
+metadata: {creationTimestamp: '2027-01-01T09:42:31Z', name: test-users-countersign-approver-critical, namespace: open, uid: 4f8f0ff9-e4b6-42e7-81d0-423665d7c77a}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-critical}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:58Z', name: test-users-countersign-approver-high, namespace: open, uid: 41ddbd9a-489b-4d2d-a1c2-a0e430dba6dd}
+metadata: {creationTimestamp: '2027-01-01T09:42:31Z', name: test-users-countersign-approver-high, namespace: open, uid: 3aec8ccb-2cd2-4d9d-be1a-d9a72afbf3f7}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-high}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:58Z', name: test-users-countersign-approver-low, namespace: open, uid: 9fd2f2b7-65d2-4b8d-804b-ee3f71935a9f}
+metadata: {creationTimestamp: '2027-01-01T09:42:31Z', name: test-users-countersign-approver-low, namespace: open, uid: 5228c999-1c95-4510-a5e6-a22fb7b4c354}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-low}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -1787,7 +1787,7 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:58Z', name: test-users-countersign-approver-medium, namespace: open, uid: ecdff96e-7e48-4bb1-bee1-728c839ded59}
+metadata: {creationTimestamp: '2027-01-01T09:42:31Z', name: test-users-countersign-approver-medium, namespace: open, uid: 5281f292-b6bd-4303-88b2-a79b419a4b2d}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-medium}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -1796,14 +1796,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:58Z', name: test-users-countersign-gitops-signer, namespace: open, uid: b0be8f1e-b13b-49a8-b285-45df3e4409e2}
+metadata: {creationTimestamp: '2027-01-01T09:42:31Z', name: test-users-countersign-gitops-signer, namespace: open, uid: b48ce729-e844-4ab8-af9d-93cb7151a39f}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-gitops-signer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: gitops}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:58Z', name: test-users-countersign-proposer, namespace: open, uid: 0e0c4e8f-bf35-4420-bf7f-bea72f54c793}
+metadata: {creationTimestamp: '2027-01-01T09:42:31Z', name: test-users-countersign-proposer, namespace: open, uid: c1c60f09-3882-4a12-aec2-e30a86f7513e}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-proposer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -1813,14 +1813,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:58Z', name: test-users-countersign-viewer, namespace: open, uid: 0e693741-fc35-421c-99a5-6aebad3a56c5}
+metadata: {creationTimestamp: '2027-01-01T09:42:31Z', name: test-users-countersign-viewer, namespace: open, uid: 9e17352c-3dc2-46a6-a22d-1377c0ae72fa}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-viewer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: viewers}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:58Z', name: test-users-view, namespace: open, uid: c16c3e0e-ac05-4532-b10f-cc41a6c12ca5}
+metadata: {creationTimestamp: '2027-01-01T09:42:31Z', name: test-users-view, namespace: open, uid: 18af82dc-fd2a-4090-8d29-e9cd9edce03a}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: agents}
@@ -1829,12 +1829,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:01:58Z'
+  creationTimestamp: '2027-01-01T09:42:31Z'
   generation: 1
   labels: {app: cart}
   name: cart
   namespace: open
-  uid: 773bc5b7-6487-4b73-ac86-21e5214585e5
+  uid: 06c8719c-c05c-4cba-a747-dd9f06ca62dc
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -1863,8 +1863,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:01:59Z', lastUpdateTime: '2027-01-01T09:01:59Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:01:58Z', lastUpdateTime: '2027-01-01T09:01:59Z', message: ReplicaSet "cart-5b57b9898b" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:42:32Z', lastUpdateTime: '2027-01-01T09:42:32Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:42:31Z', lastUpdateTime: '2027-01-01T09:42:32Z', message: ReplicaSet "cart-5b57b9898b" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -1875,12 +1875,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:01:58Z'
+  creationTimestamp: '2027-01-01T09:42:31Z'
   generation: 1
   labels: {app: day}
   name: day
   namespace: open
-  uid: 415ccb68-7fed-4478-8e63-5e66add403dc
+  uid: 0ae19eea-e9ae-4dba-9d88-703d3c684467
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -1909,8 +1909,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:01:59Z', lastUpdateTime: '2027-01-01T09:01:59Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:01:59Z', lastUpdateTime: '2027-01-01T09:01:59Z', message: ReplicaSet "day-6b7997d974" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:42:32Z', lastUpdateTime: '2027-01-01T09:42:32Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:42:31Z', lastUpdateTime: '2027-01-01T09:42:32Z', message: ReplicaSet "day-6b7997d974" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -1921,12 +1921,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:01:58Z'
+  creationTimestamp: '2027-01-01T09:42:31Z'
   generation: 1
   labels: {app: night}
   name: night
   namespace: open
-  uid: 0cd11cc1-fd1e-410b-8746-bb4c41bc9fbd
+  uid: cd96902b-dd83-4356-bbeb-ac0653a1510c
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -1955,8 +1955,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:01:59Z', lastUpdateTime: '2027-01-01T09:01:59Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:01:59Z', lastUpdateTime: '2027-01-01T09:01:59Z', message: ReplicaSet "night-7bbd65cc5d" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:42:32Z', lastUpdateTime: '2027-01-01T09:42:32Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:42:32Z', lastUpdateTime: '2027-01-01T09:42:32Z', message: ReplicaSet "night-7bbd65cc5d" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -1967,12 +1967,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:01:58Z'
+  creationTimestamp: '2027-01-01T09:42:31Z'
   generation: 1
   labels: {app: search}
   name: search
   namespace: open
-  uid: 1cad8852-6d2e-47cc-bd50-ec96befebf6f
+  uid: bf5e5d59-ccd5-43c3-aadb-6644343d488e
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -2001,8 +2001,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:01:59Z', lastUpdateTime: '2027-01-01T09:01:59Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:01:58Z', lastUpdateTime: '2027-01-01T09:01:59Z', message: ReplicaSet "search-75b884b9d8" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:42:32Z', lastUpdateTime: '2027-01-01T09:42:32Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:42:31Z', lastUpdateTime: '2027-01-01T09:42:32Z', message: ReplicaSet "search-75b884b9d8" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -2013,12 +2013,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:01:58Z'
+  creationTimestamp: '2027-01-01T09:42:31Z'
   generation: 1
   labels: {app: stock}
   name: stock
   namespace: open
-  uid: 463ac039-ea9a-4434-8daa-a90f4403bb56
+  uid: c567bb24-38f1-475c-877b-07b9713c5104
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -2047,8 +2047,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:01:59Z', lastUpdateTime: '2027-01-01T09:01:59Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:01:58Z', lastUpdateTime: '2027-01-01T09:01:59Z', message: ReplicaSet "stock-59fc764c78" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:42:32Z', lastUpdateTime: '2027-01-01T09:42:32Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:42:31Z', lastUpdateTime: '2027-01-01T09:42:32Z', message: ReplicaSet "stock-59fc764c78" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -2059,12 +2059,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:01:58Z'
+  creationTimestamp: '2027-01-01T09:42:31Z'
   generation: 1
   labels: {app: tills}
   name: tills
   namespace: open
-  uid: 01d20fe2-e531-4cfe-858d-d6db7c7c7ec4
+  uid: 137f34ce-3ee2-4f84-b86f-9d30808687e8
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -2093,8 +2093,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:01:59Z', lastUpdateTime: '2027-01-01T09:01:59Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:01:58Z', lastUpdateTime: '2027-01-01T09:01:59Z', message: ReplicaSet "tills-94d9747d4" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:42:32Z', lastUpdateTime: '2027-01-01T09:42:32Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:42:31Z', lastUpdateTime: '2027-01-01T09:42:32Z', message: ReplicaSet "tills-94d9747d4" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -2105,12 +2105,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:01:58Z'
+  creationTimestamp: '2027-01-01T09:42:31Z'
   generation: 1
   labels: {app: web}
   name: web
   namespace: open
-  uid: 5c6231f6-708b-4833-8d93-a2d50e57577a
+  uid: 43a3e2d6-ec15-4155-85be-9475cb77f99f
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -2139,8 +2139,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:01:59Z', lastUpdateTime: '2027-01-01T09:01:59Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:01:58Z', lastUpdateTime: '2027-01-01T09:01:59Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:42:32Z', lastUpdateTime: '2027-01-01T09:42:32Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:42:31Z', lastUpdateTime: '2027-01-01T09:42:32Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -2150,7 +2150,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:02:04Z'
+  creationTimestamp: '2027-01-01T09:42:36Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -2167,7 +2167,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:02:06Z'
+    time: '2027-01-01T09:42:38Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -2187,7 +2187,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:02:04Z'
+    time: '2027-01-01T09:42:36Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -2195,10 +2195,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:02:06Z'
+    time: '2027-01-01T09:42:38Z'
   name: half-approved
   namespace: open
-  uid: 4e7e3fa0-7d37-4e94-bee7-43f97cf2fc59
+  uid: ba3e9b49-167c-4570-8c51-f5b64ee34228
 spec:
   action: kubectl rollout restart deployment/web
   cancelled: false
@@ -2210,7 +2210,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:8a61f5dddf67fbac29e63b4966ae791a2f425c0cc1b0ac047e91219c0b3d9cdb
+    plan: sha256:d6b528585b2f89addb570ef11af3fc78ab637820bab6b8ab8ad03f02ebe93cc9
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
@@ -2218,8 +2218,8 @@ status:
     groups: [sre]
     names: sre
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:02:04.412111Z', message: Restart Deployment open/web (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:02:04.412111Z', message: 'Waiting for approval (1 of 2, approved by alice).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:42:36.880600Z', message: Restart Deployment open/web (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:42:36.880600Z', message: 'Waiting for approval (1 of 2, approved by alice).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
   message: Waiting for approval (1 of 2, approved by alice).
   missingSignatures:
   - {comment: true, count: 1, what: any approver}
@@ -2234,8 +2234,8 @@ status:
       pods: 1
       services: []
       workloads: ['Deployment open/web: 1 pod']
-    digest: sha256:8a61f5dddf67fbac29e63b4966ae791a2f425c0cc1b0ac047e91219c0b3d9cdb
-    plannedAt: '2027-01-01T09:02:04.412111Z'
+    digest: sha256:d6b528585b2f89addb570ef11af3fc78ab637820bab6b8ab8ad03f02ebe93cc9
+    plannedAt: '2027-01-01T09:42:36.880600Z'
     revision: 1
     riskReasons: [pods may be replaced]
     steps:
@@ -2254,7 +2254,7 @@ status:
       serverWarnings: ['would violate PodSecurity "restricted:latest": allowPrivilegeEscalation != false (container "main" must set securityContext.allowPrivilegeEscalation=false), unrestricted capabilities (container "main" must set securityContext.capabilities.drop=["ALL"]), runAsNonRoot != true (pod or container "main" must set securityContext.runAsNonRoot=true), seccompProfile (pod or container "main" must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost")']
       state: 1 of 1 replicas are ready.
       summary: Restart Deployment open/web (1 pod)
-      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: open, resourceVersion: '1014', uid: 5c6231f6-708b-4833-8d93-a2d50e57577a}
+      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: open, resourceVersion: '1067', uid: 43a3e2d6-ec15-4155-85be-9475cb77f99f}
     summary: Restart Deployment open/web (1 pod)
     warnings: []
   policies:
@@ -2265,22 +2265,22 @@ status:
   signed: 1/2
   target: Deployment/web
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:02:04.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Restart Deployment open/web (1 pod), status: success, time: '2027-01-01T09:02:04.412111Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:42:36.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Restart Deployment open/web (1 pod), status: success, time: '2027-01-01T09:42:36.880600Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Waiting for approval (1 of 2, approved by alice).
     signers: [alice]
     status: success
-    time: '2027-01-01T09:02:06.389429Z'
+    time: '2027-01-01T09:42:38.278064Z'
     title: Approvals 1/2
     type: sign
-  uid: 4e7e3fa0-7d37-4e94-bee7-43f97cf2fc59
+  uid: ba3e9b49-167c-4570-8c51-f5b64ee34228
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:02:09Z'
+  creationTimestamp: '2027-01-01T09:42:40Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -2297,7 +2297,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:02:12Z'
+    time: '2027-01-01T09:42:42Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -2317,7 +2317,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:02:09Z'
+    time: '2027-01-01T09:42:40Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -2325,10 +2325,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:02:12Z'
+    time: '2027-01-01T09:42:42Z'
   name: half-approved-several
   namespace: open
-  uid: 054cdb81-373f-42a4-aacc-cb90fd120786
+  uid: 04ed0189-d001-41da-9822-b688b81ffa57
 spec:
   action: kubectl scale deployment/cart deployment/tills --replicas=2
   cancelled: false
@@ -2340,7 +2340,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:5091eab40fcb6fab5940fa739aa425f9548a61f4a7f4ca5fc4988bb4b287d8b9
+    plan: sha256:5cffd7e369eca5851e6de71d6879f8b5987a4ab29af9b141dd24b1669b8f1e67
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
@@ -2348,8 +2348,8 @@ status:
     groups: [sre]
     names: sre
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:02:09.642337Z', message: '2 objects: Scale Deployment open/cart from 1 to 2 replicas; Scale Deployment open/tills from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:02:09.642337Z', message: 'Waiting for approval (1 of 2, approved by alice).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:42:40.241512Z', message: '2 objects: Scale Deployment open/cart from 1 to 2 replicas; Scale Deployment open/tills from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:42:40.241512Z', message: 'Waiting for approval (1 of 2, approved by alice).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
   message: Waiting for approval (1 of 2, approved by alice).
   missingSignatures:
   - {comment: true, count: 1, what: any approver}
@@ -2363,8 +2363,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:5091eab40fcb6fab5940fa739aa425f9548a61f4a7f4ca5fc4988bb4b287d8b9
-    plannedAt: '2027-01-01T09:02:09.642337Z'
+    digest: sha256:5cffd7e369eca5851e6de71d6879f8b5987a4ab29af9b141dd24b1669b8f1e67
+    plannedAt: '2027-01-01T09:42:40.241512Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -2384,7 +2384,7 @@ status:
       serverWarnings: ['would violate PodSecurity "restricted:latest": allowPrivilegeEscalation != false (container "main" must set securityContext.allowPrivilegeEscalation=false), unrestricted capabilities (container "main" must set securityContext.capabilities.drop=["ALL"]), runAsNonRoot != true (pod or container "main" must set securityContext.runAsNonRoot=true), seccompProfile (pod or container "main" must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost")']
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment open/cart from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: cart, namespace: open, resourceVersion: '998', uid: 773bc5b7-6487-4b73-ac86-21e5214585e5}
+      target: {apiVersion: apps/v1, kind: Deployment, name: cart, namespace: open, resourceVersion: '1055', uid: 06c8719c-c05c-4cba-a747-dd9f06ca62dc}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: cart, namespace: open}
@@ -2405,7 +2405,7 @@ status:
       serverWarnings: ['would violate PodSecurity "restricted:latest": allowPrivilegeEscalation != false (container "main" must set securityContext.allowPrivilegeEscalation=false), unrestricted capabilities (container "main" must set securityContext.capabilities.drop=["ALL"]), runAsNonRoot != true (pod or container "main" must set securityContext.runAsNonRoot=true), seccompProfile (pod or container "main" must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost")']
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment open/tills from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: tills, namespace: open, resourceVersion: '1010', uid: 01d20fe2-e531-4cfe-858d-d6db7c7c7ec4}
+      target: {apiVersion: apps/v1, kind: Deployment, name: tills, namespace: open, resourceVersion: '1077', uid: 137f34ce-3ee2-4f84-b86f-9d30808687e8}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: tills, namespace: open}
@@ -2420,22 +2420,22 @@ status:
   signed: 1/2
   target: Deployment/cart, tills
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:02:09.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '2 objects: Scale Deployment open/cart from 1 to 2 replicas; Scale Deployment open/tills from 1 to 2 replicas', status: success, time: '2027-01-01T09:02:09.642337Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:42:40.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '2 objects: Scale Deployment open/cart from 1 to 2 replicas; Scale Deployment open/tills from 1 to 2 replicas', status: success, time: '2027-01-01T09:42:40.241512Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Waiting for approval (1 of 2, approved by alice).
     signers: [alice]
     status: success
-    time: '2027-01-01T09:02:12.175819Z'
+    time: '2027-01-01T09:42:42.176810Z'
     title: Approvals 1/2
     type: sign
-  uid: 054cdb81-373f-42a4-aacc-cb90fd120786
+  uid: 04ed0189-d001-41da-9822-b688b81ffa57
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:02:18Z'
+  creationTimestamp: '2027-01-01T09:42:46Z'
   generation: 1
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -2445,7 +2445,7 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:02:18Z'
+    time: '2027-01-01T09:42:46Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -2465,10 +2465,10 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:02:18Z'
+    time: '2027-01-01T09:42:46Z'
   name: long
   namespace: open
-  uid: 0edd3149-ded3-43ba-8db9-b4d6147cce01
+  uid: 8e6d88a7-7949-4955-beee-f8714a196160
 spec:
   action: kubectl set env deployment/search 'BANNER=A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is
     too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan.'
@@ -2483,8 +2483,8 @@ status:
     groups: [sre]
     names: sre
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:02:18.386090Z', message: Set BANNER in all containers of Deployment open/search (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:02:18.386090Z', message: Waiting for approval (0 of 1)., observedGeneration: 1, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:42:46.228765Z', message: Set BANNER in all containers of Deployment open/search (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:42:46.228765Z', message: Waiting for approval (0 of 1)., observedGeneration: 1, reason: SignaturesMissing, status: 'False', type: Approved}
   message: Set BANNER in all containers of Deployment open/search (1 pod). Waiting for approval (0 of 1).
   missingSignatures:
   - {count: 1, what: any approver}
@@ -2499,8 +2499,8 @@ status:
       pods: 1
       services: []
       workloads: ['Deployment open/search: 1 pod']
-    digest: sha256:8586dbf94d39da8b6b464b31529d5fbb56eceae2b594f1e14e1ef011848dc415
-    plannedAt: '2027-01-01T09:02:18.386090Z'
+    digest: sha256:69786e4b0d583117392b27b98b5dbda51a46fdf57610e3fe92e259e39d216679
+    plannedAt: '2027-01-01T09:42:46.228765Z'
     revision: 1
     riskReasons: [pods may be replaced]
     steps:
@@ -2525,7 +2525,7 @@ status:
       serverWarnings: ['would violate PodSecurity "restricted:latest": allowPrivilegeEscalation != false (container "main" must set securityContext.allowPrivilegeEscalation=false), unrestricted capabilities (container "main" must set securityContext.capabilities.drop=["ALL"]), runAsNonRoot != true (pod or container "main" must set securityContext.runAsNonRoot=true), seccompProfile (pod or container "main" must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost")']
       state: 1 of 1 replicas are ready.
       summary: Set BANNER in all containers of Deployment open/search (1 pod)
-      target: {apiVersion: apps/v1, kind: Deployment, name: search, namespace: open, resourceVersion: '1030', uid: 1cad8852-6d2e-47cc-bd50-ec96befebf6f}
+      target: {apiVersion: apps/v1, kind: Deployment, name: search, namespace: open, resourceVersion: '1080', uid: bf5e5d59-ccd5-43c3-aadb-6644343d488e}
       undo:
         setEnv:
           container: main
@@ -2541,9 +2541,9 @@ status:
   signed: 0/1
   target: Deployment/search
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:02:18.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Set BANNER in all containers of Deployment open/search (1 pod), status: success, time: '2027-01-01T09:02:18.386090Z', title: Planned, type: plan}
-  uid: 0edd3149-ded3-43ba-8db9-b4d6147cce01
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:42:46.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Set BANNER in all containers of Deployment open/search (1 pod), status: success, time: '2027-01-01T09:42:46.228765Z', title: Planned, type: plan}
+  uid: 8e6d88a7-7949-4955-beee-f8714a196160
   undo:
     setEnv:
       container: main
@@ -2554,7 +2554,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:02:15Z'
+  creationTimestamp: '2027-01-01T09:42:44Z'
   generation: 1
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -2564,7 +2564,7 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:02:15Z'
+    time: '2027-01-01T09:42:44Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -2584,10 +2584,10 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:02:15Z'
+    time: '2027-01-01T09:42:44Z'
   name: unsigned
   namespace: open
-  uid: 4797b230-faef-42ed-986c-263958934ca9
+  uid: ff26ba50-9a37-4c40-bd54-a271a5fad092
 spec:
   action: kubectl scale deployment/stock --replicas=2
   cancelled: false
@@ -2601,8 +2601,8 @@ status:
     groups: [sre]
     names: sre
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:02:15.481586Z', message: Scale Deployment open/stock from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:02:15.481586Z', message: Waiting for approval (0 of 1)., observedGeneration: 1, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:42:44.276774Z', message: Scale Deployment open/stock from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:42:44.276774Z', message: Waiting for approval (0 of 1)., observedGeneration: 1, reason: SignaturesMissing, status: 'False', type: Approved}
   message: Scale Deployment open/stock from 1 to 2 replicas. Waiting for approval (0 of 1).
   missingSignatures:
   - {count: 1, what: any approver}
@@ -2616,8 +2616,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:9b3075de39a3fc560b49b81debed6ee12d43e32b3a4de20f4dffa4d1dd3c2660
-    plannedAt: '2027-01-01T09:02:15.481586Z'
+    digest: sha256:fe78801a2e7d971fede112917bb5896ee80a2118d4b21024507295829bb58585
+    plannedAt: '2027-01-01T09:42:44.276774Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -2637,7 +2637,7 @@ status:
       serverWarnings: ['would violate PodSecurity "restricted:latest": allowPrivilegeEscalation != false (container "main" must set securityContext.allowPrivilegeEscalation=false), unrestricted capabilities (container "main" must set securityContext.capabilities.drop=["ALL"]), runAsNonRoot != true (pod or container "main" must set securityContext.runAsNonRoot=true), seccompProfile (pod or container "main" must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost")']
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment open/stock from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: stock, namespace: open, resourceVersion: '1020', uid: 463ac039-ea9a-4434-8daa-a90f4403bb56}
+      target: {apiVersion: apps/v1, kind: Deployment, name: stock, namespace: open, resourceVersion: '1076', uid: c567bb24-38f1-475c-877b-07b9713c5104}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: stock, namespace: open}
@@ -2651,9 +2651,9 @@ status:
   signed: 0/1
   target: Deployment/stock
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:02:15.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment open/stock from 1 to 2 replicas, status: success, time: '2027-01-01T09:02:15.481586Z', title: Planned, type: plan}
-  uid: 4797b230-faef-42ed-986c-263958934ca9
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:42:44.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment open/stock from 1 to 2 replicas, status: success, time: '2027-01-01T09:42:44.276774Z', title: Planned, type: plan}
+  uid: ff26ba50-9a37-4c40-bd54-a271a5fad092
   undo:
     scale: {replicas: 1}
     target: {kind: Deployment, name: stock, namespace: open}
@@ -2664,20 +2664,20 @@ automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv'}
-  creationTimestamp: '2027-01-01T09:02:20Z'
+  creationTimestamp: '2027-01-01T09:42:47Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: protected
-  uid: f91513e4-d9f2-4998-ae28-0c3db0670737
+  uid: 7e34031f-e3e6-42d0-8b27-0bf262fde767
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:02:20Z'
+  creationTimestamp: '2027-01-01T09:42:47Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: protected
-  uid: f0e2e205-e3aa-4c54-8d21-21306acc7898
+  uid: 0bfbf099-cf69-4eff-a5da-06b4c6692226
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: protected}
@@ -2685,39 +2685,39 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:02:20Z'
+  creationTimestamp: '2027-01-01T09:42:47Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: protected
-  uid: 03acc056-cf62-4e98-a9eb-2bff2114f6bd
+  uid: 3f2d4b47-e573-4257-bf04-5bae6382100f
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: protected}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:23Z', name: other-edits, namespace: protected, uid: 43a15b76-43ea-4c17-9fe9-6fcb0a30c9f4}
+metadata: {creationTimestamp: '2027-01-01T09:42:49Z', name: other-edits, namespace: protected, uid: fbef92f0-f549-4847-ab92-c6cc656ed5f7}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}
 subjects:
 - {kind: ServiceAccount, name: other, namespace: programs}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:18Z', name: test-users-countersign-approver-critical, namespace: protected, uid: 4ca2fa71-b2d1-445c-8e3d-4d6de7d98bd2}
+metadata: {creationTimestamp: '2027-01-01T09:42:46Z', name: test-users-countersign-approver-critical, namespace: protected, uid: d50ec92a-7c5f-400c-8608-7e1c98609b66}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-critical}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:18Z', name: test-users-countersign-approver-high, namespace: protected, uid: 9a8c7d42-f1ed-4827-bcdc-bcf49a1c2187}
+metadata: {creationTimestamp: '2027-01-01T09:42:46Z', name: test-users-countersign-approver-high, namespace: protected, uid: 39b62bff-c0dc-40e7-bb1b-7c679e95d10c}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-high}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:18Z', name: test-users-countersign-approver-low, namespace: protected, uid: 358c7baf-1018-474d-82d9-78348f138177}
+metadata: {creationTimestamp: '2027-01-01T09:42:46Z', name: test-users-countersign-approver-low, namespace: protected, uid: 7fecb7b3-9cab-4e9a-b264-48a854af8dea}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-low}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -2726,7 +2726,7 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:18Z', name: test-users-countersign-approver-medium, namespace: protected, uid: 280ab927-942f-4dcf-99af-c0be769f091d}
+metadata: {creationTimestamp: '2027-01-01T09:42:46Z', name: test-users-countersign-approver-medium, namespace: protected, uid: f48b8b21-9a83-49f3-98a3-895e20f489b3}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-medium}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -2735,14 +2735,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:18Z', name: test-users-countersign-gitops-signer, namespace: protected, uid: b85fc454-1dc1-4955-918e-0dd12b71f272}
+metadata: {creationTimestamp: '2027-01-01T09:42:46Z', name: test-users-countersign-gitops-signer, namespace: protected, uid: 8999acba-ed36-4288-ba67-e393d1e2ba98}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-gitops-signer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: gitops}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:18Z', name: test-users-countersign-proposer, namespace: protected, uid: 183c91ca-f6fe-45c0-b426-e50a0c2d0039}
+metadata: {creationTimestamp: '2027-01-01T09:42:46Z', name: test-users-countersign-proposer, namespace: protected, uid: 08e5de80-fc85-45d0-b502-2f11aef5dcae}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-proposer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -2752,21 +2752,21 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:18Z', name: test-users-countersign-viewer, namespace: protected, uid: 5923547d-38fa-48c4-abb4-e4e424abbf75}
+metadata: {creationTimestamp: '2027-01-01T09:42:46Z', name: test-users-countersign-viewer, namespace: protected, uid: 31de3aa5-9532-4a2f-9043-189f53ed30a5}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-viewer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: viewers}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:18Z', name: test-users-view, namespace: protected, uid: c73b162d-d4d1-459a-942b-c680e8cb8850}
+metadata: {creationTimestamp: '2027-01-01T09:42:46Z', name: test-users-view, namespace: protected, uid: 01853c8c-4532-4b53-a427-b8f54be1ed84}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: agents}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:23Z', name: writer-edits, namespace: protected, uid: c996d0b5-4a92-41c7-ba79-672c6e755c0d}
+metadata: {creationTimestamp: '2027-01-01T09:42:49Z', name: writer-edits, namespace: protected, uid: 36ae558d-bb7a-470a-839c-d880b7896a49}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}
 subjects:
 - {kind: ServiceAccount, name: writer, namespace: programs}
@@ -2775,12 +2775,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:02:18Z'
+  creationTimestamp: '2027-01-01T09:42:46Z'
   generation: 1
   labels: {app: web}
   name: web
   namespace: protected
-  uid: 39610275-659f-4fd6-a146-d5275afeb0b8
+  uid: 936efc5c-f39d-4541-9da9-0877fac6a76c
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -2809,8 +2809,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:02:19Z', lastUpdateTime: '2027-01-01T09:02:19Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:02:18Z', lastUpdateTime: '2027-01-01T09:02:19Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:42:46Z', lastUpdateTime: '2027-01-01T09:42:46Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:42:46Z', lastUpdateTime: '2027-01-01T09:42:46Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -2820,7 +2820,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:02:29Z'
+  creationTimestamp: '2027-01-01T09:42:53Z'
   generation: 1
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -2830,7 +2830,7 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:02:29Z'
+    time: '2027-01-01T09:42:53Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -2850,10 +2850,10 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:02:29Z'
+    time: '2027-01-01T09:42:53Z'
   name: unsigned
   namespace: protected
-  uid: e22ba246-f9b4-4c62-9c16-db2bf3ddc506
+  uid: c21616f8-e478-4acd-9714-f52ba1d3462e
 spec:
   action: kubectl scale deployment/web --replicas=2
   cancelled: false
@@ -2867,8 +2867,8 @@ status:
     groups: [sre]
     names: sre
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:02:29.650276Z', message: Scale Deployment protected/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:02:29.650276Z', message: Waiting for approval (0 of 1)., observedGeneration: 1, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:42:53.507673Z', message: Scale Deployment protected/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:42:53.507673Z', message: Waiting for approval (0 of 1)., observedGeneration: 1, reason: SignaturesMissing, status: 'False', type: Approved}
   message: Scale Deployment protected/web from 1 to 2 replicas. Waiting for approval (0 of 1).
   missingSignatures:
   - {count: 1, what: any approver}
@@ -2882,8 +2882,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:56373a83ed30325fcdc3a815cc789638f1205380155ac72ee721dab1b20bd265
-    plannedAt: '2027-01-01T09:02:29.650276Z'
+    digest: sha256:dd52981bbbc76498163e3640700c44a1a7723b321c8aee7122e8b44ffc89de58
+    plannedAt: '2027-01-01T09:42:53.507673Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -2903,7 +2903,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment protected/web from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: protected, resourceVersion: '1092', uid: 39610275-659f-4fd6-a146-d5275afeb0b8}
+      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: protected, resourceVersion: '1138', uid: 936efc5c-f39d-4541-9da9-0877fac6a76c}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: web, namespace: protected}
@@ -2917,9 +2917,9 @@ status:
   signed: 0/1
   target: Deployment/web
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:02:29.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment protected/web from 1 to 2 replicas, status: success, time: '2027-01-01T09:02:29.650276Z', title: Planned, type: plan}
-  uid: e22ba246-f9b4-4c62-9c16-db2bf3ddc506
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:42:53.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment protected/web from 1 to 2 replicas, status: success, time: '2027-01-01T09:42:53.507673Z', title: Planned, type: plan}
+  uid: c21616f8-e478-4acd-9714-f52ba1d3462e
   undo:
     scale: {replicas: 1}
     target: {kind: Deployment, name: web, namespace: protected}
@@ -2930,20 +2930,20 @@ automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv'}
-  creationTimestamp: '2027-01-01T09:02:22Z'
+  creationTimestamp: '2027-01-01T09:42:49Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: warned
-  uid: bc467e82-7f4e-46ed-9467-2ff3e2206bea
+  uid: 0331ca9c-e00f-4532-9453-a37f5f27922e
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:02:22Z'
+  creationTimestamp: '2027-01-01T09:42:49Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: warned
-  uid: 3e2ebb4d-3d94-492d-8b3d-973137cb494c
+  uid: 11ffc9f8-99ab-479f-abba-74036f1260d9
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: warned}
@@ -2951,32 +2951,32 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:02:22Z'
+  creationTimestamp: '2027-01-01T09:42:49Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: warned
-  uid: 8f8f95e4-e3a7-4238-9b21-9c7e2279b15e
+  uid: 641b8840-b8ae-4d25-8261-9e7e17c55623
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: warned}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:21Z', name: test-users-countersign-approver-critical, namespace: warned, uid: 0c4e97ee-cab5-47f6-b5c1-87585ae5eca4}
+metadata: {creationTimestamp: '2027-01-01T09:42:48Z', name: test-users-countersign-approver-critical, namespace: warned, uid: 3c45c881-35c9-45ae-9416-8debb33cddee}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-critical}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:21Z', name: test-users-countersign-approver-high, namespace: warned, uid: b537c354-7302-4ba3-a791-35e0710a3c0b}
+metadata: {creationTimestamp: '2027-01-01T09:42:48Z', name: test-users-countersign-approver-high, namespace: warned, uid: 75ffec1f-bebd-4afc-8692-39a7025912f1}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-high}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:21Z', name: test-users-countersign-approver-low, namespace: warned, uid: b8b919b3-c240-4fd0-9647-c4292425037a}
+metadata: {creationTimestamp: '2027-01-01T09:42:48Z', name: test-users-countersign-approver-low, namespace: warned, uid: d8bf1862-b95c-4e2a-b852-0e3ea4bdef10}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-low}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -2985,7 +2985,7 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:21Z', name: test-users-countersign-approver-medium, namespace: warned, uid: d483fd13-86dd-4514-bbfd-cc1e2af98ace}
+metadata: {creationTimestamp: '2027-01-01T09:42:48Z', name: test-users-countersign-approver-medium, namespace: warned, uid: f912c43a-699f-485a-af7b-1363cff426b7}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-medium}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -2994,14 +2994,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:21Z', name: test-users-countersign-gitops-signer, namespace: warned, uid: 00f3bb0e-f586-4fb7-aa85-0ffdbbb340eb}
+metadata: {creationTimestamp: '2027-01-01T09:42:48Z', name: test-users-countersign-gitops-signer, namespace: warned, uid: 0cc37539-80ee-4896-ab6c-43e0582cfab4}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-gitops-signer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: gitops}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:21Z', name: test-users-countersign-proposer, namespace: warned, uid: f8b457f5-3230-453c-a732-cbc60ce2748c}
+metadata: {creationTimestamp: '2027-01-01T09:42:48Z', name: test-users-countersign-proposer, namespace: warned, uid: 468e8ffa-4fa9-4197-8701-489b9cb7d964}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-proposer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -3011,14 +3011,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:21Z', name: test-users-countersign-viewer, namespace: warned, uid: 87efd37f-5171-4d35-b59c-2f81d20caa29}
+metadata: {creationTimestamp: '2027-01-01T09:42:48Z', name: test-users-countersign-viewer, namespace: warned, uid: 32ee015b-3f55-47a5-8d78-afe81daa1222}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-viewer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: viewers}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:21Z', name: test-users-view, namespace: warned, uid: 71bbba3a-1152-483b-8136-f3ebe631570a}
+metadata: {creationTimestamp: '2027-01-01T09:42:48Z', name: test-users-view, namespace: warned, uid: 38d55c19-576d-49fd-bd1d-5a643899d88b}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: agents}
@@ -3027,12 +3027,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:02:21Z'
+  creationTimestamp: '2027-01-01T09:42:48Z'
   generation: 1
   labels: {app: web}
   name: web
   namespace: warned
-  uid: 763e010c-7c61-46ea-9a04-7ed74d296dc6
+  uid: effb718d-3144-47d3-a2f3-a1332dd11964
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -3061,8 +3061,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:02:21Z', lastUpdateTime: '2027-01-01T09:02:21Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:02:21Z', lastUpdateTime: '2027-01-01T09:02:21Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:42:48Z', lastUpdateTime: '2027-01-01T09:42:48Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:42:48Z', lastUpdateTime: '2027-01-01T09:42:48Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -3071,29 +3071,29 @@ status:
 ---
 apiVersion: v1
 kind: ServiceAccount
-metadata: {creationTimestamp: '2027-01-01T09:02:23Z', name: other, namespace: programs, uid: ef771686-3a03-41d2-aceb-0ffcf47db4f0}
+metadata: {creationTimestamp: '2027-01-01T09:42:49Z', name: other, namespace: programs, uid: 840ba442-6c83-4447-a694-0fd94dd952d9}
 ---
 apiVersion: v1
 kind: ServiceAccount
-metadata: {creationTimestamp: '2027-01-01T09:02:23Z', name: writer, namespace: programs, uid: 935bdef6-6d48-4ae8-9579-686c402c0502}
+metadata: {creationTimestamp: '2027-01-01T09:42:49Z', name: writer, namespace: programs, uid: d11c6536-c694-4b35-94a0-fe9420af6cc7}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:23Z', name: test-users-countersign-approver-critical, namespace: programs, uid: 019eb764-6a4e-46cd-a9f8-2a47f36deb5d}
+metadata: {creationTimestamp: '2027-01-01T09:42:49Z', name: test-users-countersign-approver-critical, namespace: programs, uid: 355f44ed-f9ff-417c-8189-6d02cae87055}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-critical}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:23Z', name: test-users-countersign-approver-high, namespace: programs, uid: 821bf8b4-07a2-4465-8c32-bb7b9eb70fae}
+metadata: {creationTimestamp: '2027-01-01T09:42:49Z', name: test-users-countersign-approver-high, namespace: programs, uid: 03d6ff39-9f7f-4f4b-aa0c-332b00334816}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-high}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:23Z', name: test-users-countersign-approver-low, namespace: programs, uid: 1095b6b9-c638-4905-8cc4-f40b8b0377d5}
+metadata: {creationTimestamp: '2027-01-01T09:42:49Z', name: test-users-countersign-approver-low, namespace: programs, uid: cdc821d4-f695-4491-b58d-225128f5f95f}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-low}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -3102,7 +3102,7 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:23Z', name: test-users-countersign-approver-medium, namespace: programs, uid: cb87faa7-2a5b-481a-bef4-37d153e810b4}
+metadata: {creationTimestamp: '2027-01-01T09:42:49Z', name: test-users-countersign-approver-medium, namespace: programs, uid: 6f14bac1-09c2-4303-9ef0-e84127640f8b}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-medium}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -3111,14 +3111,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:23Z', name: test-users-countersign-gitops-signer, namespace: programs, uid: a09ebeb7-572b-43bb-a4e0-d8bd54b894a1}
+metadata: {creationTimestamp: '2027-01-01T09:42:49Z', name: test-users-countersign-gitops-signer, namespace: programs, uid: 41269cfb-f80d-4299-8271-8f53031eb8f5}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-gitops-signer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: gitops}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:23Z', name: test-users-countersign-proposer, namespace: programs, uid: b70cb604-63ab-46a7-ae5f-1253aeaa8b45}
+metadata: {creationTimestamp: '2027-01-01T09:42:49Z', name: test-users-countersign-proposer, namespace: programs, uid: d5421d2e-64b5-457c-922c-c597fd7b37f2}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-proposer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -3128,14 +3128,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:23Z', name: test-users-countersign-viewer, namespace: programs, uid: 9198dedd-679e-4d70-9310-ef0c899f21e7}
+metadata: {creationTimestamp: '2027-01-01T09:42:49Z', name: test-users-countersign-viewer, namespace: programs, uid: 13bea0e6-0dca-47e1-bbcc-34ccffe723be}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-viewer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: viewers}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:23Z', name: test-users-view, namespace: programs, uid: 8b070abc-0eeb-4ca3-b6fe-d84a959ad7b8}
+metadata: {creationTimestamp: '2027-01-01T09:42:49Z', name: test-users-view, namespace: programs, uid: 66989a20-b86b-48cc-843d-5e58ae4c9b25}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: agents}
@@ -3145,20 +3145,20 @@ automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv'}
-  creationTimestamp: '2027-01-01T09:06:23Z'
+  creationTimestamp: '2027-01-01T09:46:32Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: moving
-  uid: b805c122-8883-4eed-860c-0c2713fa2b86
+  uid: 1919c675-1be3-44b9-840c-9d0583588c7e
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:06:23Z'
+  creationTimestamp: '2027-01-01T09:46:32Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: moving
-  uid: 6ff71eb7-fcc2-451e-8510-126f5747984f
+  uid: e181c742-933f-4ec6-9c20-b3bac7340a83
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: moving}
@@ -3166,32 +3166,32 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:06:23Z'
+  creationTimestamp: '2027-01-01T09:46:32Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: moving
-  uid: 62d034fc-a681-4ea0-ac0e-ba280efbb17c
+  uid: 7ebed838-25b7-4684-8a67-7a8d58daf63f
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: moving}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:06:21Z', name: test-users-countersign-approver-critical, namespace: moving, uid: 7a899e00-ce32-4f39-ae32-3f7242a3b2d4}
+metadata: {creationTimestamp: '2027-01-01T09:46:31Z', name: test-users-countersign-approver-critical, namespace: moving, uid: d0a840e1-cd4f-4e8b-963d-a9c2824f83f5}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-critical}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:06:21Z', name: test-users-countersign-approver-high, namespace: moving, uid: 9f555808-31cf-4301-8009-351a2276dd80}
+metadata: {creationTimestamp: '2027-01-01T09:46:31Z', name: test-users-countersign-approver-high, namespace: moving, uid: db0886b0-56b6-4d48-b26f-49c6a69f4527}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-high}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:06:21Z', name: test-users-countersign-approver-low, namespace: moving, uid: 2676e18c-c1ea-4cc1-9a1f-b98ebd041732}
+metadata: {creationTimestamp: '2027-01-01T09:46:31Z', name: test-users-countersign-approver-low, namespace: moving, uid: 4fab7181-a4d2-48ae-8e72-69bec1b1e03f}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-low}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -3200,7 +3200,7 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:06:21Z', name: test-users-countersign-approver-medium, namespace: moving, uid: f2aa3122-5f21-4f73-b071-a879b2a0a116}
+metadata: {creationTimestamp: '2027-01-01T09:46:31Z', name: test-users-countersign-approver-medium, namespace: moving, uid: d9542cb3-262b-421e-8c64-a159943a02cf}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-medium}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -3209,14 +3209,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:06:21Z', name: test-users-countersign-gitops-signer, namespace: moving, uid: d12f8e97-0153-434a-9c11-ae010cff5f31}
+metadata: {creationTimestamp: '2027-01-01T09:46:31Z', name: test-users-countersign-gitops-signer, namespace: moving, uid: 8575e453-1c6a-45eb-86dd-7500fee85cc6}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-gitops-signer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: gitops}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:06:21Z', name: test-users-countersign-proposer, namespace: moving, uid: 7876b840-48c8-465f-a136-ba13ce7cee10}
+metadata: {creationTimestamp: '2027-01-01T09:46:31Z', name: test-users-countersign-proposer, namespace: moving, uid: e8ef6cb2-4290-472c-a559-6a93502923b7}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-proposer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -3226,14 +3226,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:06:21Z', name: test-users-countersign-viewer, namespace: moving, uid: 7c8d74d8-0f0e-4ca9-870b-f70dd2d14804}
+metadata: {creationTimestamp: '2027-01-01T09:46:31Z', name: test-users-countersign-viewer, namespace: moving, uid: e13e27eb-7b0b-4d51-8829-9ebeda005dc2}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-viewer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: viewers}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:06:21Z', name: test-users-view, namespace: moving, uid: 4f2bc3d4-5972-43b0-8d7a-a7aabe3600be}
+metadata: {creationTimestamp: '2027-01-01T09:46:31Z', name: test-users-view, namespace: moving, uid: f228d85b-c875-45fd-9a01-c9ba6ebd5130}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: agents}
@@ -3241,13 +3241,13 @@ subjects:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: d768ffc1-ab49-486f-939c-bb5c913c9c1b, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:06:21Z'
+  annotations: {countersign.dev/executed: ca59720c-1316-4a2b-bd24-a8824b5877ca, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:46:31Z'
   generation: 2
   labels: {app: changed}
   name: changed
   namespace: moving
-  uid: 90a018da-8041-4079-9d6c-654c0030dde4
+  uid: d8d61764-f3b1-4c9f-b6c3-80f6e1f26a61
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -3276,8 +3276,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:06:21Z', lastUpdateTime: '2027-01-01T09:06:22Z', message: ReplicaSet "changed-5796c78496" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:07:37Z', lastUpdateTime: '2027-01-01T09:07:37Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:31Z', lastUpdateTime: '2027-01-01T09:46:31Z', message: ReplicaSet "changed-5796c78496" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:47:49Z', lastUpdateTime: '2027-01-01T09:47:49Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -3288,12 +3288,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:06:21Z'
+  creationTimestamp: '2027-01-01T09:46:31Z'
   generation: 1
   labels: {app: claimed}
   name: claimed
   namespace: moving
-  uid: d66dc010-c4d1-4188-96f1-78d21c3e39ef
+  uid: 436e7620-690c-40e4-89a0-d15147d92da8
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -3322,8 +3322,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:06:22Z', lastUpdateTime: '2027-01-01T09:06:22Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:06:21Z', lastUpdateTime: '2027-01-01T09:06:22Z', message: ReplicaSet "claimed-979db76b5" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:31Z', lastUpdateTime: '2027-01-01T09:46:31Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:31Z', lastUpdateTime: '2027-01-01T09:46:31Z', message: ReplicaSet "claimed-979db76b5" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -3333,13 +3333,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: cb2d80f1-9eef-452b-9269-352b591f137c, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:06:21Z'
+  annotations: {countersign.dev/executed: 3c0fd0d4-363f-4266-81a2-654e1f90cd96, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:46:31Z'
   generation: 2
   labels: {app: executing}
   name: executing
   namespace: moving
-  uid: e42e22c5-2359-43a1-a5e7-5019f6b0a81f
+  uid: ff51fbdc-3f54-4b10-98d8-fc7ea1268685
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -3368,8 +3368,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:06:21Z', lastUpdateTime: '2027-01-01T09:06:22Z', message: ReplicaSet "executing-7c474487bd" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:08:08Z', lastUpdateTime: '2027-01-01T09:08:08Z', message: Deployment does not have minimum availability., reason: MinimumReplicasUnavailable, status: 'False', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:31Z', lastUpdateTime: '2027-01-01T09:46:31Z', message: ReplicaSet "executing-7c474487bd" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:48:20Z', lastUpdateTime: '2027-01-01T09:48:20Z', message: Deployment does not have minimum availability., reason: MinimumReplicasUnavailable, status: 'False', type: Available}
   observedGeneration: 2
   readyReplicas: 1
   replicas: 2
@@ -3380,13 +3380,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 0661cd34-b57a-4505-8630-53b3e8e31db8, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:06:21Z'
+  annotations: {countersign.dev/executed: e2c6b5a9-9877-45a1-b470-0758c9c75eed, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:46:31Z'
   generation: 2
   labels: {app: first}
   name: first
   namespace: moving
-  uid: 7fe7918a-b1e3-41f4-8aac-4a760e3a15a8
+  uid: 5bb79ac4-b8e6-4ea2-b7ce-492d3c842311
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -3415,8 +3415,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:06:21Z', lastUpdateTime: '2027-01-01T09:06:22Z', message: ReplicaSet "first-6bb88d7df4" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:07:06Z', lastUpdateTime: '2027-01-01T09:07:06Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:31Z', lastUpdateTime: '2027-01-01T09:46:31Z', message: ReplicaSet "first-6bb88d7df4" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:47:17Z', lastUpdateTime: '2027-01-01T09:47:17Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -3427,12 +3427,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:06:21Z'
+  creationTimestamp: '2027-01-01T09:46:31Z'
   generation: 1
   labels: {app: retrying}
   name: retrying
   namespace: moving
-  uid: f40bf234-3441-454b-821c-325e17cc3291
+  uid: 4be098aa-2910-4df8-95f9-729b212aec9e
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -3461,8 +3461,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:06:22Z', lastUpdateTime: '2027-01-01T09:06:22Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:06:21Z', lastUpdateTime: '2027-01-01T09:06:22Z', message: ReplicaSet "retrying-5d5cc48fc4" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:31Z', lastUpdateTime: '2027-01-01T09:46:31Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:31Z', lastUpdateTime: '2027-01-01T09:46:31Z', message: ReplicaSet "retrying-5d5cc48fc4" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -3473,12 +3473,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:06:21Z'
+  creationTimestamp: '2027-01-01T09:46:31Z'
   generation: 1
   labels: {app: second}
   name: second
   namespace: moving
-  uid: 4fdf3fb8-3237-43be-9b80-1928ded091d1
+  uid: 0821057f-f3aa-4984-807b-5414005a0bff
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -3507,8 +3507,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:06:22Z', lastUpdateTime: '2027-01-01T09:06:22Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:06:22Z', lastUpdateTime: '2027-01-01T09:06:22Z', message: ReplicaSet "second-845db44fb8" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:31Z', lastUpdateTime: '2027-01-01T09:46:31Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:31Z', lastUpdateTime: '2027-01-01T09:46:31Z', message: ReplicaSet "second-845db44fb8" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -3518,13 +3518,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 664535f3-3a19-45fe-a501-95fbad1d75af, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:06:21Z'
+  annotations: {countersign.dev/executed: faa24c7d-24bd-47d5-998b-5ea5d51821d7, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:46:31Z'
   generation: 2
   labels: {app: unrecorded}
   name: unrecorded
   namespace: moving
-  uid: f867dc08-f8a8-427c-b47c-9b93694ea294
+  uid: 1df6997b-dea4-4a94-bba7-b273360151ef
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -3553,8 +3553,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:06:21Z', lastUpdateTime: '2027-01-01T09:06:22Z', message: ReplicaSet "unrecorded-65f75f59c5" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:06:33Z', lastUpdateTime: '2027-01-01T09:06:33Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:31Z', lastUpdateTime: '2027-01-01T09:46:31Z', message: ReplicaSet "unrecorded-65f75f59c5" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:45Z', lastUpdateTime: '2027-01-01T09:46:45Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -3564,7 +3564,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:06:32Z'
+  creationTimestamp: '2027-01-01T09:46:43Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -3580,7 +3580,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:07:05Z'
+    time: '2027-01-01T09:47:17Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -3600,7 +3600,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:06:32Z'
+    time: '2027-01-01T09:46:43Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -3608,10 +3608,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:07:06Z'
+    time: '2027-01-01T09:47:17Z'
   name: between
   namespace: moving
-  uid: 0661cd34-b57a-4505-8630-53b3e8e31db8
+  uid: e2c6b5a9-9877-45a1-b470-0758c9c75eed
 spec:
   action: kubectl scale deployment/first deployment/second --replicas=2
   cancelled: false
@@ -3622,17 +3622,17 @@ spec:
   signatures:
   - decision: Approve
     groups: [sre]
-    plan: sha256:de311e9690dcc86f026eec786ed59ae0c4e1a293d5b1c9be0f8877a4c17ea403
+    plan: sha256:b343a933a905cb3b2495caabd76f2043702050e90e69be5673061e90ce8cdcd5
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:07:06.010571Z'
+  approvedAt: '2027-01-01T09:47:17.519635Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:06:32.511986Z', message: '2 objects: Scale Deployment moving/first from 1 to 2 replicas; Scale Deployment moving/second from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:07:06.010571Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:46:43.606920Z', message: '2 objects: Scale Deployment moving/first from 1 to 2 replicas; Scale Deployment moving/second from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:47:17.519635Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
   message: Approved by alice.
   missingSignatures: []
   operation: Scale
@@ -3645,8 +3645,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:de311e9690dcc86f026eec786ed59ae0c4e1a293d5b1c9be0f8877a4c17ea403
-    plannedAt: '2027-01-01T09:06:32.511986Z'
+    digest: sha256:b343a933a905cb3b2495caabd76f2043702050e90e69be5673061e90ce8cdcd5
+    plannedAt: '2027-01-01T09:46:43.606920Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -3666,7 +3666,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment moving/first from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: first, namespace: moving, resourceVersion: '3380', uid: 7fe7918a-b1e3-41f4-8aac-4a760e3a15a8}
+      target: {apiVersion: apps/v1, kind: Deployment, name: first, namespace: moving, resourceVersion: '3370', uid: 5bb79ac4-b8e6-4ea2-b7ce-492d3c842311}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: first, namespace: moving}
@@ -3687,7 +3687,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment moving/second from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: second, namespace: moving, resourceVersion: '3384', uid: 4fdf3fb8-3237-43be-9b80-1928ded091d1}
+      target: {apiVersion: apps/v1, kind: Deployment, name: second, namespace: moving, resourceVersion: '3368', uid: 0821057f-f3aa-4984-807b-5414005a0bff}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: second, namespace: moving}
@@ -3701,22 +3701,22 @@ status:
   signed: 1/1
   target: Deployment/first, second
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:06:32.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '2 objects: Scale Deployment moving/first from 1 to 2 replicas; Scale Deployment moving/second from 1 to 2 replicas', status: success, time: '2027-01-01T09:06:32.511986Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:46:43.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '2 objects: Scale Deployment moving/first from 1 to 2 replicas; Scale Deployment moving/second from 1 to 2 replicas', status: success, time: '2027-01-01T09:46:43.606920Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:07:06.010571Z'
+    time: '2027-01-01T09:47:17.519635Z'
     title: Approved
     type: sign
-  uid: 0661cd34-b57a-4505-8630-53b3e8e31db8
+  uid: e2c6b5a9-9877-45a1-b470-0758c9c75eed
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:06:26Z'
+  creationTimestamp: '2027-01-01T09:46:37Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -3732,7 +3732,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:07:37Z'
+    time: '2027-01-01T09:47:48Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -3752,7 +3752,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:06:26Z'
+    time: '2027-01-01T09:46:37Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -3760,10 +3760,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:07:37Z'
+    time: '2027-01-01T09:47:48Z'
   name: changed
   namespace: moving
-  uid: d768ffc1-ab49-486f-939c-bb5c913c9c1b
+  uid: ca59720c-1316-4a2b-bd24-a8824b5877ca
 spec:
   action: kubectl scale deployment/changed --replicas=2
   cancelled: false
@@ -3774,17 +3774,17 @@ spec:
   signatures:
   - decision: Approve
     groups: [sre]
-    plan: sha256:660b2299cedf9d464d0820015df4508e9561efa75b56092a30911eb727a67f8a
+    plan: sha256:d0569c65adb921e90a72389a6b35c8672619f8d4f9084aed4f3a27d150cac5f5
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:07:37.159802Z'
+  approvedAt: '2027-01-01T09:47:48.792809Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:06:26.599117Z', message: Scale Deployment moving/changed from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:07:37.159802Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:46:37.182190Z', message: Scale Deployment moving/changed from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:47:48.792809Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
   message: Approved by alice.
   missingSignatures: []
   operation: Scale
@@ -3797,8 +3797,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:660b2299cedf9d464d0820015df4508e9561efa75b56092a30911eb727a67f8a
-    plannedAt: '2027-01-01T09:06:26.599117Z'
+    digest: sha256:d0569c65adb921e90a72389a6b35c8672619f8d4f9084aed4f3a27d150cac5f5
+    plannedAt: '2027-01-01T09:46:37.182190Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -3818,7 +3818,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment moving/changed from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: changed, namespace: moving, resourceVersion: '3361', uid: 90a018da-8041-4079-9d6c-654c0030dde4}
+      target: {apiVersion: apps/v1, kind: Deployment, name: changed, namespace: moving, resourceVersion: '3328', uid: d8d61764-f3b1-4c9f-b6c3-80f6e1f26a61}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: changed, namespace: moving}
@@ -3832,17 +3832,17 @@ status:
   signed: 1/1
   target: Deployment/changed
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:06:26.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment moving/changed from 1 to 2 replicas, status: success, time: '2027-01-01T09:06:26.599117Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:46:37.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment moving/changed from 1 to 2 replicas, status: success, time: '2027-01-01T09:46:37.182190Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:07:37.159802Z'
+    time: '2027-01-01T09:47:48.792809Z'
     title: Approved
     type: sign
-  uid: d768ffc1-ab49-486f-939c-bb5c913c9c1b
+  uid: ca59720c-1316-4a2b-bd24-a8824b5877ca
   undo:
     scale: {replicas: 1}
     target: {kind: Deployment, name: changed, namespace: moving}
@@ -3851,7 +3851,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:06:25Z'
+  creationTimestamp: '2027-01-01T09:46:35Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -3867,7 +3867,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:06:34Z'
+    time: '2027-01-01T09:46:46Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -3887,7 +3887,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:06:25Z'
+    time: '2027-01-01T09:46:35Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -3895,10 +3895,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:06:34Z'
+    time: '2027-01-01T09:46:46Z'
   name: claimed
   namespace: moving
-  uid: a89fd2de-ecdd-4062-be35-8b80d86a1676
+  uid: f77b8c08-c825-43f0-9418-2a192b3e99e4
 spec:
   action: kubectl scale deployment/claimed --replicas=2
   cancelled: false
@@ -3909,17 +3909,17 @@ spec:
   signatures:
   - decision: Approve
     groups: [sre]
-    plan: sha256:fca32589a464c8bba9b66ed89a6eb36d83842409d35833a3bf964a5db990db4c
+    plan: sha256:cd4073c9f68cb377ff818eaacac71b80cc0eaaed2a4ac1e079932bd6d0cd72df
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:06:34.890934Z'
+  approvedAt: '2027-01-01T09:46:46.169423Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:06:25.408709Z', message: Scale Deployment moving/claimed from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:06:34.890934Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:46:35.517031Z', message: Scale Deployment moving/claimed from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:46:46.169423Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
   message: Approved by alice.
   missingSignatures: []
   operation: Scale
@@ -3932,8 +3932,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:fca32589a464c8bba9b66ed89a6eb36d83842409d35833a3bf964a5db990db4c
-    plannedAt: '2027-01-01T09:06:25.408709Z'
+    digest: sha256:cd4073c9f68cb377ff818eaacac71b80cc0eaaed2a4ac1e079932bd6d0cd72df
+    plannedAt: '2027-01-01T09:46:35.517031Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -3953,7 +3953,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment moving/claimed from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: claimed, namespace: moving, resourceVersion: '3355', uid: d66dc010-c4d1-4188-96f1-78d21c3e39ef}
+      target: {apiVersion: apps/v1, kind: Deployment, name: claimed, namespace: moving, resourceVersion: '3327', uid: 436e7620-690c-40e4-89a0-d15147d92da8}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: claimed, namespace: moving}
@@ -3967,17 +3967,17 @@ status:
   signed: 1/1
   target: Deployment/claimed
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:06:25.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment moving/claimed from 1 to 2 replicas, status: success, time: '2027-01-01T09:06:25.408709Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:46:35.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment moving/claimed from 1 to 2 replicas, status: success, time: '2027-01-01T09:46:35.517031Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:06:34.890934Z'
+    time: '2027-01-01T09:46:46.169423Z'
     title: Approved
     type: sign
-  uid: a89fd2de-ecdd-4062-be35-8b80d86a1676
+  uid: f77b8c08-c825-43f0-9418-2a192b3e99e4
   undo:
     scale: {replicas: 1}
     target: {kind: Deployment, name: claimed, namespace: moving}
@@ -3986,7 +3986,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:06:27Z'
+  creationTimestamp: '2027-01-01T09:46:38Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -4002,7 +4002,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:08:08Z'
+    time: '2027-01-01T09:48:20Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -4022,7 +4022,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:06:27Z'
+    time: '2027-01-01T09:46:38Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -4030,10 +4030,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:08:10Z'
+    time: '2027-01-01T09:48:22Z'
   name: executing
   namespace: moving
-  uid: cb2d80f1-9eef-452b-9269-352b591f137c
+  uid: 3c0fd0d4-363f-4266-81a2-654e1f90cd96
 spec:
   action: kubectl scale deployment/executing --replicas=2
   cancelled: false
@@ -4044,19 +4044,19 @@ spec:
   signatures:
   - decision: Approve
     groups: [sre]
-    plan: sha256:86e03b210d9be5d281603433714759b2d59159a532f12fedf8fb4c3e74a399c5
+    plan: sha256:f505fac6844a6e8af15c898ecd7933890e78525caf57aca914469ad1e7ab6b78
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:08:08.696450Z'
+  approvedAt: '2027-01-01T09:48:20.059736Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:06:27.894896Z', message: Scale Deployment moving/executing from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:08:08.696450Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:08:10.816810Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2027-01-01T09:08:10.816810Z', message: Applied; 1 of 2 replicas are available. Deployment moving/executing has 1 of 2 pods ready (Unschedulable)., observedGeneration: 2, reason: Verifying, status: Unknown, type: Verified}
+  - {lastTransitionTime: '2027-01-01T09:46:38.844451Z', message: Scale Deployment moving/executing from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:48:20.059736Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:48:22.154590Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:48:22.154590Z', message: Applied; 1 of 2 replicas are available. Deployment moving/executing has 1 of 2 pods ready (Unschedulable)., observedGeneration: 2, reason: Verifying, status: Unknown, type: Verified}
   message: Applied; 1 of 2 replicas are available. Deployment moving/executing has 1 of 2 pods ready (Unschedulable).
   missingSignatures: []
   operation: Scale
@@ -4069,8 +4069,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:86e03b210d9be5d281603433714759b2d59159a532f12fedf8fb4c3e74a399c5
-    plannedAt: '2027-01-01T09:06:27.894896Z'
+    digest: sha256:f505fac6844a6e8af15c898ecd7933890e78525caf57aca914469ad1e7ab6b78
+    plannedAt: '2027-01-01T09:46:38.844451Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -4090,7 +4090,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment moving/executing from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: executing, namespace: moving, resourceVersion: '3371', uid: e42e22c5-2359-43a1-a5e7-5019f6b0a81f}
+      target: {apiVersion: apps/v1, kind: Deployment, name: executing, namespace: moving, resourceVersion: '3347', uid: ff51fbdc-3f54-4b10-98d8-fc7ea1268685}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: executing, namespace: moving}
@@ -4104,25 +4104,25 @@ status:
   signed: 1/1
   target: Deployment/executing
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:06:27.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment moving/executing from 1 to 2 replicas, status: success, time: '2027-01-01T09:06:27.894896Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:46:38.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment moving/executing from 1 to 2 replicas, status: success, time: '2027-01-01T09:46:38.844451Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:08:08.696450Z'
+    time: '2027-01-01T09:48:20.059736Z'
     title: Approved
     type: sign
-  uid: cb2d80f1-9eef-452b-9269-352b591f137c
+  uid: 3c0fd0d4-363f-4266-81a2-654e1f90cd96
   undo:
     scale: {replicas: 1}
     target: {kind: Deployment, name: executing, namespace: moving}
     type: Scale
-  waitingSince: '2027-01-01T09:08:08.814847Z'
+  waitingSince: '2027-01-01T09:48:20.153448Z'
   workloads:
   - baseline:
-      at: '2027-01-01T09:08:08.750550Z'
+      at: '2027-01-01T09:48:20.114442Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -4137,12 +4137,12 @@ status:
     name: Deployment moving/executing
     ready: 1
     readyChanges: []
-    trouble: Pod executing-7c474487bd-lj89x is failing (Unschedulable).
+    trouble: Pod executing-7c474487bd-d957j is failing (Unschedulable).
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:06:30Z'
+  creationTimestamp: '2027-01-01T09:46:42Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -4158,7 +4158,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:08:12Z'
+    time: '2027-01-01T09:48:23Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -4178,7 +4178,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:06:30Z'
+    time: '2027-01-01T09:46:42Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -4186,10 +4186,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:08:12Z'
+    time: '2027-01-01T09:48:23Z'
   name: retrying
   namespace: moving
-  uid: 5e1e274b-1f2d-4b37-99ad-10ebf671f478
+  uid: 3bc8bad6-659f-4722-b135-bfc531b003e9
 spec:
   action: kubectl scale deployment/retrying --replicas=2
   cancelled: false
@@ -4200,23 +4200,23 @@ spec:
   signatures:
   - decision: Approve
     groups: [sre]
-    plan: sha256:dcd58a3702074f57f8e8ae91a11689ffbc46738cd757a123f43c61dc33c284fb
+    plan: sha256:648927a19b0feeffa7721acb56b254c383159e8dbd0955b72263a3d4c6305bca
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:08:12.094641Z'
+  approvedAt: '2027-01-01T09:48:23.427774Z'
   attempts:
-  - {error: injected, finishedAt: '2027-01-01T09:08:12.211030Z', startedAt: '2027-01-01T09:08:12.125139Z', transient: true}
+  - {error: injected, finishedAt: '2027-01-01T09:48:23.518842Z', startedAt: '2027-01-01T09:48:23.448342Z', transient: true}
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:06:30.894258Z', message: Scale Deployment moving/retrying from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:08:12.094641Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:08:12.211297Z', message: 'Retry 1/2 in 30 s: injected', observedGeneration: 2, reason: Retrying, status: Unknown, type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:46:42.025948Z', message: Scale Deployment moving/retrying from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:48:23.427774Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:48:23.518980Z', message: 'Retry 1/2 in 30 s: injected', observedGeneration: 2, reason: Retrying, status: Unknown, type: Executed}
   message: 'Retry 1/2 in 30 s: injected'
   missingSignatures: []
-  nextAttemptAt: '2027-01-01T09:08:42.211297Z'
+  nextAttemptAt: '2027-01-01T09:48:53.518980Z'
   operation: Scale
   phase: Executing
   plan:
@@ -4227,8 +4227,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:dcd58a3702074f57f8e8ae91a11689ffbc46738cd757a123f43c61dc33c284fb
-    plannedAt: '2027-01-01T09:06:30.894258Z'
+    digest: sha256:648927a19b0feeffa7721acb56b254c383159e8dbd0955b72263a3d4c6305bca
+    plannedAt: '2027-01-01T09:46:42.025948Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -4248,7 +4248,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment moving/retrying from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: retrying, namespace: moving, resourceVersion: '3383', uid: f40bf234-3441-454b-821c-325e17cc3291}
+      target: {apiVersion: apps/v1, kind: Deployment, name: retrying, namespace: moving, resourceVersion: '3369', uid: 4be098aa-2910-4df8-95f9-729b212aec9e}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: retrying, namespace: moving}
@@ -4262,25 +4262,25 @@ status:
   signed: 1/1
   target: Deployment/retrying
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:06:30.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment moving/retrying from 1 to 2 replicas, status: success, time: '2027-01-01T09:06:30.894258Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:46:42.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment moving/retrying from 1 to 2 replicas, status: success, time: '2027-01-01T09:46:42.025948Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:08:12.094641Z'
+    time: '2027-01-01T09:48:23.427774Z'
     title: Approved
     type: sign
-  - {actor: countersign, actorRole: executor, description: 'Retry 1/2 in 30 s: injected', status: warning, time: '2027-01-01T09:08:12.211297Z', title: Retry 1/2, type: exec}
-  uid: 5e1e274b-1f2d-4b37-99ad-10ebf671f478
+  - {actor: countersign, actorRole: executor, description: 'Retry 1/2 in 30 s: injected', status: warning, time: '2027-01-01T09:48:23.518980Z', title: Retry 1/2, type: exec}
+  uid: 3bc8bad6-659f-4722-b135-bfc531b003e9
   undo:
     scale: {replicas: 1}
     target: {kind: Deployment, name: retrying, namespace: moving}
     type: Scale
   workloads:
   - baseline:
-      at: '2027-01-01T09:08:12.152877Z'
+      at: '2027-01-01T09:48:23.468414Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -4297,7 +4297,7 @@ status:
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
-metadata: {creationTimestamp: '2027-01-01T09:06:29Z', generation: 2, name: unrecorded, namespace: moving, uid: 664535f3-3a19-45fe-a501-95fbad1d75af}
+metadata: {creationTimestamp: '2027-01-01T09:46:40Z', generation: 2, name: unrecorded, namespace: moving, uid: faa24c7d-24bd-47d5-998b-5ea5d51821d7}
 spec:
   action: kubectl scale deployment/unrecorded --replicas=2
   cancelled: false
@@ -4308,26 +4308,26 @@ spec:
   signatures:
   - decision: Approve
     groups: [sre]
-    plan: sha256:c763f349665651134c7027dcf6c7830f032533a0d8dfdc47a6d80eda75777ecd
+    plan: sha256:eda9d7c9e4d0e9bd19ef95dbcdc19f1a0f56298d72d005b643748bf5bd988361
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:06:33.728705Z'
+  approvedAt: '2027-01-01T09:46:44.881347Z'
   attempts:
-  - {finishedAt: '2027-01-01T09:06:33.903553Z', startedAt: '2027-01-01T09:06:33.754457Z'}
+  - {finishedAt: '2027-01-01T09:46:45.071841Z', startedAt: '2027-01-01T09:46:44.904336Z'}
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:06:29.565336Z', message: Scale Deployment moving/unrecorded from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:06:33.728705Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:06:33.903920Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2027-01-01T09:06:33.903920Z', message: 'Scale Deployment moving/unrecorded from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
-  - {lastTransitionTime: '2027-01-01T09:06:33.903920Z', message: 'Scale Deployment moving/unrecorded from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
-  - {lastTransitionTime: '2027-01-01T09:06:33.904189Z', message: The knowledge entry could not be written. The operator keeps retrying., observedGeneration: 2, reason: StoreUnavailable, status: 'False', type: Recorded}
+  - {lastTransitionTime: '2027-01-01T09:46:40.512021Z', message: Scale Deployment moving/unrecorded from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:46:44.881347Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:46:45.072255Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:46:45.072255Z', message: 'Scale Deployment moving/unrecorded from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
+  - {lastTransitionTime: '2027-01-01T09:46:45.072255Z', message: 'Scale Deployment moving/unrecorded from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
+  - {lastTransitionTime: '2027-01-01T09:46:45.072506Z', message: The knowledge entry could not be written. The operator keeps retrying., observedGeneration: 2, reason: StoreUnavailable, status: 'False', type: Recorded}
   effects:
-    knowledge: {message: injected, since: '2027-01-01T09:06:33.904189Z', state: Pending}
-    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2027-01-01T09:06:33.904189Z', state: Skipped}
+    knowledge: {message: injected, since: '2027-01-01T09:46:45.072506Z', state: Pending}
+    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2027-01-01T09:46:45.072506Z', state: Skipped}
   message: 'Scale Deployment moving/unrecorded from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.'
   missingSignatures: []
   operation: Scale
@@ -4340,8 +4340,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:c763f349665651134c7027dcf6c7830f032533a0d8dfdc47a6d80eda75777ecd
-    plannedAt: '2027-01-01T09:06:29.565336Z'
+    digest: sha256:eda9d7c9e4d0e9bd19ef95dbcdc19f1a0f56298d72d005b643748bf5bd988361
+    plannedAt: '2027-01-01T09:46:40.512021Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -4361,7 +4361,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment moving/unrecorded from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: unrecorded, namespace: moving, resourceVersion: '3377', uid: f867dc08-f8a8-427c-b47c-9b93694ea294}
+      target: {apiVersion: apps/v1, kind: Deployment, name: unrecorded, namespace: moving, resourceVersion: '3365', uid: 1df6997b-dea4-4a94-bba7-b273360151ef}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: unrecorded, namespace: moving}
@@ -4373,7 +4373,7 @@ status:
   requiredSignatures: 1
   result:
     changed: true
-    durationMilliseconds: 149
+    durationMilliseconds: 168
     message: 'Scale Deployment moving/unrecorded from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.'
     note: {needsAttention: false, state: Done; 2 of 2 replicas are available. Only readiness was checked.}
     podSpecs: {Deployment moving/unrecorded: 884a14fd2268fb6b}
@@ -4382,25 +4382,25 @@ status:
   signed: 1/1
   target: Deployment/unrecorded
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:06:29.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment moving/unrecorded from 1 to 2 replicas, status: success, time: '2027-01-01T09:06:29.565336Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:46:40.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment moving/unrecorded from 1 to 2 replicas, status: success, time: '2027-01-01T09:46:40.512021Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:06:33.728705Z'
+    time: '2027-01-01T09:46:44.881347Z'
     title: Approved
     type: sign
-  - {actor: countersign, actorRole: executor, description: 'Deployment/unrecorded @ moving, 149 ms. Scale Deployment moving/unrecorded from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.', status: success, time: '2027-01-01T09:06:33.903920Z', title: Executed, type: exec}
-  uid: 664535f3-3a19-45fe-a501-95fbad1d75af
+  - {actor: countersign, actorRole: executor, description: 'Deployment/unrecorded @ moving, 168 ms. Scale Deployment moving/unrecorded from 1 to 2 replicas: done; 2 of 2 replicas are available. Only readiness was checked.', status: success, time: '2027-01-01T09:46:45.072255Z', title: Executed, type: exec}
+  uid: faa24c7d-24bd-47d5-998b-5ea5d51821d7
   undo:
     scale: {replicas: 1}
     target: {kind: Deployment, name: unrecorded, namespace: moving}
     type: Scale
   workloads:
   - baseline:
-      at: '2027-01-01T09:06:33.756515Z'
+      at: '2027-01-01T09:46:44.905899Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -4420,20 +4420,20 @@ automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv'}
-  creationTimestamp: '2027-01-01T09:01:18Z'
+  creationTimestamp: '2027-01-01T09:41:45Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: configmap
-  uid: fb5a0a2d-46c1-4b6c-8da9-466f822c8411
+  uid: 350e1b10-10c8-4130-876d-54627df2cd4c
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:01:18Z'
+  creationTimestamp: '2027-01-01T09:41:45Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: configmap
-  uid: 64af43eb-e8ec-4f69-b418-cf64b248b6e2
+  uid: 09b8f93e-6ea7-437b-9a8d-dae88511f3ef
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: configmap}
@@ -4441,32 +4441,32 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:01:18Z'
+  creationTimestamp: '2027-01-01T09:41:45Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: configmap
-  uid: 06e7ab95-4147-4b16-a285-80a71694015f
+  uid: c2540b70-e76e-41bd-8ef7-62b178acb7b5
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: configmap}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:16Z', name: test-users-countersign-approver-critical, namespace: configmap, uid: f4d62dea-d205-4d02-86f3-54b943567065}
+metadata: {creationTimestamp: '2027-01-01T09:41:44Z', name: test-users-countersign-approver-critical, namespace: configmap, uid: adf6cced-6e72-4bda-91cc-260a7d335deb}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-critical}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:16Z', name: test-users-countersign-approver-high, namespace: configmap, uid: 6872c8cc-4611-497e-b3e6-b6f959126621}
+metadata: {creationTimestamp: '2027-01-01T09:41:44Z', name: test-users-countersign-approver-high, namespace: configmap, uid: 18d15a23-7184-4f88-9269-d8d24500f917}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-high}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:16Z', name: test-users-countersign-approver-low, namespace: configmap, uid: 47509c61-d3b6-406e-a03c-8db4265dea78}
+metadata: {creationTimestamp: '2027-01-01T09:41:44Z', name: test-users-countersign-approver-low, namespace: configmap, uid: 710161b9-c944-48eb-8ec8-33d1af20ce32}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-low}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -4475,7 +4475,7 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:16Z', name: test-users-countersign-approver-medium, namespace: configmap, uid: c126b64c-8262-4b20-9728-24059e74ba73}
+metadata: {creationTimestamp: '2027-01-01T09:41:44Z', name: test-users-countersign-approver-medium, namespace: configmap, uid: 99dbbfdf-622e-4399-86d0-1459c94b9789}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-medium}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -4484,14 +4484,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:16Z', name: test-users-countersign-gitops-signer, namespace: configmap, uid: 5793a6c9-29a1-4ecb-8381-13d8bac2dea0}
+metadata: {creationTimestamp: '2027-01-01T09:41:44Z', name: test-users-countersign-gitops-signer, namespace: configmap, uid: 23038142-3443-48db-a2fd-0f57729f399c}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-gitops-signer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: gitops}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:16Z', name: test-users-countersign-proposer, namespace: configmap, uid: 53955968-8e05-4bd2-93c0-9cd1663e9323}
+metadata: {creationTimestamp: '2027-01-01T09:41:44Z', name: test-users-countersign-proposer, namespace: configmap, uid: 38bb2126-10a8-4cee-807a-d9207eb6e8a7}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-proposer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -4501,14 +4501,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:16Z', name: test-users-countersign-viewer, namespace: configmap, uid: 7d00ceef-879d-4edb-a9d8-ebac37181f12}
+metadata: {creationTimestamp: '2027-01-01T09:41:44Z', name: test-users-countersign-viewer, namespace: configmap, uid: 2d1e5882-5295-48c5-a1e2-39f025f2bc72}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-viewer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: viewers}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:01:16Z', name: test-users-view, namespace: configmap, uid: e55d7d0e-2855-49ae-aac7-4581833bc78e}
+metadata: {creationTimestamp: '2027-01-01T09:41:44Z', name: test-users-view, namespace: configmap, uid: 1e3b1ceb-adb4-4994-8fd0-82c11fef07db}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: agents}
@@ -4517,12 +4517,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:01:16Z'
+  creationTimestamp: '2027-01-01T09:41:44Z'
   generation: 1
   labels: {app: cart}
   name: cart
   namespace: configmap
-  uid: abf97f2f-3df0-4be7-867c-1c7affccb4bf
+  uid: b92ad4a4-de2f-49cc-b0d6-9383827839b5
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -4551,8 +4551,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:01:17Z', lastUpdateTime: '2027-01-01T09:01:17Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:01:16Z', lastUpdateTime: '2027-01-01T09:01:17Z', message: ReplicaSet "cart-5b57b9898b" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:41:44Z', lastUpdateTime: '2027-01-01T09:41:44Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:41:44Z', lastUpdateTime: '2027-01-01T09:41:44Z', message: ReplicaSet "cart-5b57b9898b" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -4562,13 +4562,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 19ec645b-8f79-49a3-b87a-1a81029da525, deployment.kubernetes.io/revision: '2'}
-  creationTimestamp: '2027-01-01T09:01:16Z'
+  annotations: {countersign.dev/executed: bd508c9b-dae8-42ef-b60a-81bd693a9276, deployment.kubernetes.io/revision: '2'}
+  creationTimestamp: '2027-01-01T09:41:44Z'
   generation: 2
   labels: {app: web}
   name: web
   namespace: configmap
-  uid: 9a338279-2235-48ad-9c2f-b577f1fa3d6e
+  uid: 41a8636e-b6fb-4283-ad52-8e89638ab1af
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -4580,7 +4580,7 @@ spec:
     type: RollingUpdate
   template:
     metadata:
-      annotations: {kubectl.kubernetes.io/restartedAt: '2027-01-01T09:01:23.166341Z'}
+      annotations: {kubectl.kubernetes.io/restartedAt: '2027-01-01T09:41:50.344659Z'}
       labels: {app: web}
     spec:
       containers:
@@ -4598,8 +4598,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:01:17Z', lastUpdateTime: '2027-01-01T09:01:17Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:01:16Z', lastUpdateTime: '2027-01-01T09:01:23Z', message: ReplicaSet "web-58bd9c55b8" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:41:44Z', lastUpdateTime: '2027-01-01T09:41:44Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:41:44Z', lastUpdateTime: '2027-01-01T09:41:50Z', message: ReplicaSet "web-ddf486498" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 2
   readyReplicas: 1
   replicas: 1
@@ -4609,12 +4609,12 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: Incident
 metadata:
-  annotations: {countersign.dev/original: 55c1ca90-87eb-4cc3-8372-abeeb937853a}
-  creationTimestamp: '2027-01-01T09:01:19Z'
+  annotations: {countersign.dev/original: 30c76f42-5446-44f1-9993-377a8e1cd14a}
+  creationTimestamp: '2027-01-01T09:41:46Z'
   generation: 1
   name: inc-1
   namespace: configmap
-  uid: 55c1ca90-87eb-4cc3-8372-abeeb937853a
+  uid: 30c76f42-5446-44f1-9993-377a8e1cd14a
 spec:
   alertCategory: memory
   closed: false
@@ -4624,19 +4624,19 @@ spec:
 
     It began at noon.'
 status:
-  anomaly: {autoExecuted: 0, countedAt: '2027-01-01T09:01:19.393648Z', humanApproved: 0, key: KubePodOOMKilled/9ea1363f15d4, lastDay: 1, lastHour: 1, lastWeek: 1}
+  anomaly: {autoExecuted: 0, countedAt: '2027-01-01T09:41:46.286815Z', humanApproved: 0, key: KubePodOOMKilled/9ea1363f15d4, lastDay: 1, lastHour: 1, lastWeek: 1}
   dispositions:
-  - {at: '2027-01-01T09:01:23.686615Z', disposition: human_approved, request: repair, uid: 19ec645b-8f79-49a3-b87a-1a81029da525}
-  knowledge: {entry: 55c1ca90-87eb-4cc3-8372-abeeb937853a, location: 'ConfigMap countersign-system/countersign-knowledge-01, key 55c1ca90-87eb-4cc3-8372-abeeb937853a', store: configmap}
+  - {at: '2027-01-01T09:41:50.852674Z', disposition: human_approved, request: repair, uid: bd508c9b-dae8-42ef-b60a-81bd693a9276}
+  knowledge: {entry: 30c76f42-5446-44f1-9993-377a8e1cd14a, location: 'ConfigMap countersign-system/countersign-knowledge-11, key 30c76f42-5446-44f1-9993-377a8e1cd14a', store: configmap}
   outcome: {effectivenessScore: 4, executionSuccess: true, learningNotes: kubectl rollout restart deployment/web}
   phase: Resolved
-  resolvedAt: '2027-01-01T09:01:23.686615Z'
+  resolvedAt: '2027-01-01T09:41:50.852674Z'
   scoreAtRepair: 0
-  uid: 55c1ca90-87eb-4cc3-8372-abeeb937853a
+  uid: 30c76f42-5446-44f1-9993-377a8e1cd14a
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: Playbook
-metadata: {creationTimestamp: '2027-01-01T09:01:23Z', generation: 1, name: kube-pod-oom-killed-restart-rollout-d5a02bf22c, namespace: configmap, uid: 0f06355f-a4fa-4674-9ba6-e3c4815e94ff}
+metadata: {creationTimestamp: '2027-01-01T09:41:50Z', generation: 1, name: kube-pod-oom-killed-restart-rollout-d5a02bf22c, namespace: configmap, uid: a729cfe3-eac7-484b-9601-a67a47d4ca8c}
 spec:
   category: memory
   description: 'web 記憶體不足.
@@ -4658,32 +4658,32 @@ spec:
   title: 'KubePodOOMKilled: Restart Deployment configmap/web (1 pod)'
 status:
   executions: 1
-  lastUsed: '2027-01-01T09:01:23.565567Z'
+  lastUsed: '2027-01-01T09:41:50.742799Z'
   outcomes:
-  - {at: '2027-01-01T09:01:23.565567Z', success: true, uid: 19ec645b-8f79-49a3-b87a-1a81029da525}
+  - {at: '2027-01-01T09:41:50.742799Z', success: true, uid: bd508c9b-dae8-42ef-b60a-81bd693a9276}
   successes: 1
   trust: 0.2065
-  uid: 0f06355f-a4fa-4674-9ba6-e3c4815e94ff
+  uid: a729cfe3-eac7-484b-9601-a67a47d4ca8c
 ---
 apiVersion: v1
 automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv'}
-  creationTimestamp: '2027-01-01T09:05:53Z'
+  creationTimestamp: '2027-01-01T09:46:03Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: steps
-  uid: 6c1873a2-7189-4678-b680-b1a14b55136e
+  uid: e1609591-4aad-4ba9-a2cc-2262c0ccc7e5
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:05:53Z'
+  creationTimestamp: '2027-01-01T09:46:03Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: steps
-  uid: ecc47676-e3b3-492e-90a7-337a098ad223
+  uid: dd3701ba-31b2-4dc6-a313-454d157cff50
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: steps}
@@ -4691,32 +4691,32 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:05:53Z'
+  creationTimestamp: '2027-01-01T09:46:03Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: steps
-  uid: 208f5881-caff-48a8-944d-abfc22173557
+  uid: 048eae29-bc5d-44a0-a6de-61b0807c2518
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: steps}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:05:51Z', name: test-users-countersign-approver-critical, namespace: steps, uid: 0aa7f879-275b-47b4-95ce-fed29c11604c}
+metadata: {creationTimestamp: '2027-01-01T09:46:01Z', name: test-users-countersign-approver-critical, namespace: steps, uid: 4a3729bb-9cfe-498b-93bd-3687a4e1d91c}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-critical}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:05:51Z', name: test-users-countersign-approver-high, namespace: steps, uid: 23f05315-de03-4a6d-96b7-45fb0caf116b}
+metadata: {creationTimestamp: '2027-01-01T09:46:01Z', name: test-users-countersign-approver-high, namespace: steps, uid: 396d7f39-670a-4dee-8385-683343589ccb}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-high}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:05:51Z', name: test-users-countersign-approver-low, namespace: steps, uid: 83bae97e-d21e-4501-809b-78c51853bb85}
+metadata: {creationTimestamp: '2027-01-01T09:46:01Z', name: test-users-countersign-approver-low, namespace: steps, uid: d99196d0-1d2c-4739-abe1-bbd7a4b53a67}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-low}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -4725,7 +4725,7 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:05:51Z', name: test-users-countersign-approver-medium, namespace: steps, uid: 9f65727b-cae8-4ffc-afd6-e98638e54a93}
+metadata: {creationTimestamp: '2027-01-01T09:46:01Z', name: test-users-countersign-approver-medium, namespace: steps, uid: e0fae5e6-1793-428d-b7cd-268ecb05bb8a}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-medium}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -4734,14 +4734,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:05:51Z', name: test-users-countersign-gitops-signer, namespace: steps, uid: 7e827e64-d854-40e8-a8cb-71b868cb77fc}
+metadata: {creationTimestamp: '2027-01-01T09:46:01Z', name: test-users-countersign-gitops-signer, namespace: steps, uid: fc275f6d-c13d-43e7-a68b-fc9f565d1555}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-gitops-signer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: gitops}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:05:51Z', name: test-users-countersign-proposer, namespace: steps, uid: 7f66e137-16e3-495e-bf2b-2498470c0818}
+metadata: {creationTimestamp: '2027-01-01T09:46:01Z', name: test-users-countersign-proposer, namespace: steps, uid: d90af261-0f55-474e-97bf-cbdbc39da7cb}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-proposer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -4751,14 +4751,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:05:51Z', name: test-users-countersign-viewer, namespace: steps, uid: 03b008d7-d019-4f96-98f9-f7d6dad0ddef}
+metadata: {creationTimestamp: '2027-01-01T09:46:01Z', name: test-users-countersign-viewer, namespace: steps, uid: 54a67b6e-836f-44c0-84af-b0756f3c4cec}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-viewer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: viewers}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:05:51Z', name: test-users-view, namespace: steps, uid: b251a807-b3b5-4248-91c4-8af1922cd812}
+metadata: {creationTimestamp: '2027-01-01T09:46:01Z', name: test-users-view, namespace: steps, uid: 05c96a59-2671-414e-8094-d2e1dc467902}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: agents}
@@ -4766,13 +4766,13 @@ subjects:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 30ea0160-d7a1-41c3-be62-843d56c641c2.0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:51Z'
+  annotations: {countersign.dev/executed: 0ca2dbea-be66-4c24-ab42-eddb7ac0c277.0, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:46:01Z'
   generation: 2
   labels: {app: after-2-1}
   name: after-2-1
   namespace: steps
-  uid: bc75e9e6-cbb0-4ee4-9494-d56e5615931d
+  uid: d65ce3b7-8908-4be2-af33-3d38b90ed0bb
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -4801,8 +4801,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:51Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: ReplicaSet "after-2-1-58cdc7c475" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:06:11Z', lastUpdateTime: '2027-01-01T09:06:11Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:01Z', lastUpdateTime: '2027-01-01T09:46:02Z', message: ReplicaSet "after-2-1-58cdc7c475" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:21Z', lastUpdateTime: '2027-01-01T09:46:21Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -4812,13 +4812,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 30ea0160-d7a1-41c3-be62-843d56c641c2.1, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:51Z'
+  annotations: {countersign.dev/executed: 0ca2dbea-be66-4c24-ab42-eddb7ac0c277.1, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:46:01Z'
   generation: 2
   labels: {app: after-2-2}
   name: after-2-2
   namespace: steps
-  uid: 12c2c9fc-a9d3-44c7-934f-069280968c1c
+  uid: 7b338f27-24a6-4f84-a416-5029d29d8295
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -4847,8 +4847,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:51Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: ReplicaSet "after-2-2-65cc4759c8" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:06:11Z', lastUpdateTime: '2027-01-01T09:06:11Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:01Z', lastUpdateTime: '2027-01-01T09:46:02Z', message: ReplicaSet "after-2-2-65cc4759c8" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:21Z', lastUpdateTime: '2027-01-01T09:46:21Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -4859,12 +4859,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:51Z'
+  creationTimestamp: '2027-01-01T09:46:01Z'
   generation: 1
   labels: {app: after-2-3}
   name: after-2-3
   namespace: steps
-  uid: d97b14e0-87e6-4df8-9a54-9d34b9f7431c
+  uid: 8edf6ec7-5754-4c3c-b23b-e991321b5394
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -4893,8 +4893,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:52Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:05:51Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: ReplicaSet "after-2-3-77c9b96b7c" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:02Z', lastUpdateTime: '2027-01-01T09:46:02Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:01Z', lastUpdateTime: '2027-01-01T09:46:02Z', message: ReplicaSet "after-2-3-77c9b96b7c" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -4904,13 +4904,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: fdcc0817-9391-45f7-b138-b6b4430f0277.64, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:51Z'
+  annotations: {countersign.dev/executed: 95fa49f0-0802-41f9-816f-4b03b7f71f6d.64, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:46:01Z'
   generation: 3
   labels: {app: after-back-1}
   name: after-back-1
   namespace: steps
-  uid: afcbe711-9a39-432b-9b37-74aa12ce2525
+  uid: a4a842ae-7805-4443-9242-52fcfa676173
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -4939,8 +4939,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:52Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: ReplicaSet "after-back-1-68c49fcb4d" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:06:18Z', lastUpdateTime: '2027-01-01T09:06:18Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:02Z', lastUpdateTime: '2027-01-01T09:46:02Z', message: ReplicaSet "after-back-1-68c49fcb4d" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:27Z', lastUpdateTime: '2027-01-01T09:46:27Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 3
   readyReplicas: 1
   replicas: 1
@@ -4950,13 +4950,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: fdcc0817-9391-45f7-b138-b6b4430f0277.63, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:52Z'
+  annotations: {countersign.dev/executed: 95fa49f0-0802-41f9-816f-4b03b7f71f6d.63, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:46:01Z'
   generation: 3
   labels: {app: after-back-2}
   name: after-back-2
   namespace: steps
-  uid: 0fc74e68-6605-47f3-b5a6-16c9fbf8d8e3
+  uid: 2324b1a5-2109-475a-87fe-b44edf9e33d6
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -4985,8 +4985,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:52Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: ReplicaSet "after-back-2-bdd795df7" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:06:18Z', lastUpdateTime: '2027-01-01T09:06:18Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:02Z', lastUpdateTime: '2027-01-01T09:46:02Z', message: ReplicaSet "after-back-2-bdd795df7" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:27Z', lastUpdateTime: '2027-01-01T09:46:27Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 3
   readyReplicas: 1
   replicas: 1
@@ -4997,12 +4997,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:52Z'
+  creationTimestamp: '2027-01-01T09:46:01Z'
   generation: 1
   labels: {app: after-back-3}
   name: after-back-3
   namespace: steps
-  uid: be617899-fa29-47e2-95bb-033e4199f649
+  uid: ffdec4ff-6fd4-4a13-babe-968436d76ad7
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -5031,8 +5031,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:52Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:05:52Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: ReplicaSet "after-back-3-6b7f7d755d" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:02Z', lastUpdateTime: '2027-01-01T09:46:02Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:02Z', lastUpdateTime: '2027-01-01T09:46:02Z', message: ReplicaSet "after-back-3-6b7f7d755d" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -5042,13 +5042,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 94297a14-58b0-4626-99bf-d4eb52fe08e7.64, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:52Z'
+  annotations: {countersign.dev/executed: 1c335221-3458-44ab-8309-0b30af1ea73d.64, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:46:01Z'
   generation: 3
   labels: {app: back-1}
   name: back-1
   namespace: steps
-  uid: 56b76d1f-1702-452e-9b36-9130b73b0c33
+  uid: d4216158-8e5e-485c-8397-402708b32c5e
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -5077,8 +5077,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:52Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: ReplicaSet "back-1-549b844985" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:06:04Z', lastUpdateTime: '2027-01-01T09:06:04Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:02Z', lastUpdateTime: '2027-01-01T09:46:02Z', message: ReplicaSet "back-1-549b844985" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:13Z', lastUpdateTime: '2027-01-01T09:46:13Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 3
   readyReplicas: 1
   replicas: 1
@@ -5088,13 +5088,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 94297a14-58b0-4626-99bf-d4eb52fe08e7.63, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:52Z'
+  annotations: {countersign.dev/executed: 1c335221-3458-44ab-8309-0b30af1ea73d.63, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:46:02Z'
   generation: 3
   labels: {app: back-2}
   name: back-2
   namespace: steps
-  uid: 7f34c6ed-565d-4fbe-9427-7e0a8ccd1573
+  uid: df1b37cc-7b7a-4748-a630-fdadce94b9e7
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -5123,8 +5123,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:52Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: ReplicaSet "back-2-6d58fbdbdd" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:06:04Z', lastUpdateTime: '2027-01-01T09:06:04Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:02Z', lastUpdateTime: '2027-01-01T09:46:02Z', message: ReplicaSet "back-2-6d58fbdbdd" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:13Z', lastUpdateTime: '2027-01-01T09:46:13Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 3
   readyReplicas: 1
   replicas: 1
@@ -5135,12 +5135,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:52Z'
+  creationTimestamp: '2027-01-01T09:46:02Z'
   generation: 1
   labels: {app: back-3}
   name: back-3
   namespace: steps
-  uid: 18028f79-330c-4c40-b9e6-a3cce90ac4bf
+  uid: b7baf728-926d-472f-90aa-bad958b3d661
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -5169,8 +5169,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:52Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:05:52Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: ReplicaSet "back-3-7898896675" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:02Z', lastUpdateTime: '2027-01-01T09:46:02Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:02Z', lastUpdateTime: '2027-01-01T09:46:02Z', message: ReplicaSet "back-3-7898896675" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -5180,13 +5180,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: fd439c90-a8e4-43b8-b201-e3f855f9bf21.0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:51Z'
+  annotations: {countersign.dev/executed: b9e480d7-3cda-4ee7-b157-ce4a31610f3e.0, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:46:01Z'
   generation: 2
   labels: {app: before-2-1}
   name: before-2-1
   namespace: steps
-  uid: 437d0772-1f91-4d6c-92fe-0d24ed884d97
+  uid: e3dd6415-b7d7-4ead-bccf-65e0331d3898
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -5215,8 +5215,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:51Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: ReplicaSet "before-2-1-78cbc9cbd6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:06:08Z', lastUpdateTime: '2027-01-01T09:06:08Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:01Z', lastUpdateTime: '2027-01-01T09:46:01Z', message: ReplicaSet "before-2-1-78cbc9cbd6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:18Z', lastUpdateTime: '2027-01-01T09:46:18Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -5227,12 +5227,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:51Z'
+  creationTimestamp: '2027-01-01T09:46:01Z'
   generation: 1
   labels: {app: before-2-2}
   name: before-2-2
   namespace: steps
-  uid: 3d10235e-7507-4cd2-8158-65822e67bcc9
+  uid: e8e9ca6b-5a8a-40af-ba65-17eac547dd8c
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -5261,8 +5261,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:51Z', lastUpdateTime: '2027-01-01T09:05:51Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:05:51Z', lastUpdateTime: '2027-01-01T09:05:51Z', message: ReplicaSet "before-2-2-5cccf6d687" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:01Z', lastUpdateTime: '2027-01-01T09:46:01Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:01Z', lastUpdateTime: '2027-01-01T09:46:01Z', message: ReplicaSet "before-2-2-5cccf6d687" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -5273,12 +5273,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:51Z'
+  creationTimestamp: '2027-01-01T09:46:01Z'
   generation: 1
   labels: {app: before-2-3}
   name: before-2-3
   namespace: steps
-  uid: 807ace2d-c39c-4c54-bb6d-7c5078c26cbe
+  uid: a5b0e261-d2ce-45e9-bd13-4c4d491ce400
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -5307,8 +5307,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:52Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:05:51Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: ReplicaSet "before-2-3-cb6659b56" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:01Z', lastUpdateTime: '2027-01-01T09:46:01Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:01Z', lastUpdateTime: '2027-01-01T09:46:01Z', message: ReplicaSet "before-2-3-cb6659b56" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -5318,13 +5318,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 2eb06cdb-bfb1-428a-9c33-1edfcc49b375.0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:51Z'
+  annotations: {countersign.dev/executed: 9fbe27ac-216c-410f-8d98-e920c4d99e8c.0, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:46:01Z'
   generation: 2
   labels: {app: before-back-1}
   name: before-back-1
   namespace: steps
-  uid: 90ce9653-08e1-4e21-85f4-2b100b509d09
+  uid: abf39c6f-7ac6-4fc0-b2f7-d8f08fefa98b
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -5353,8 +5353,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:52Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: ReplicaSet "before-back-1-78977b5c5" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:06:14Z', lastUpdateTime: '2027-01-01T09:06:14Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:01Z', lastUpdateTime: '2027-01-01T09:46:02Z', message: ReplicaSet "before-back-1-78977b5c5" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:24Z', lastUpdateTime: '2027-01-01T09:46:24Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -5364,13 +5364,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 2eb06cdb-bfb1-428a-9c33-1edfcc49b375.63, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:51Z'
+  annotations: {countersign.dev/executed: 9fbe27ac-216c-410f-8d98-e920c4d99e8c.63, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:46:01Z'
   generation: 3
   labels: {app: before-back-2}
   name: before-back-2
   namespace: steps
-  uid: 87b7fbd8-4567-4f68-a1e4-e113a4b62ecc
+  uid: 2ed4d544-22e1-451d-a385-a5a4449d1fe6
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -5399,8 +5399,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:52Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: ReplicaSet "before-back-2-7889fcf77d" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:06:14Z', lastUpdateTime: '2027-01-01T09:06:14Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:02Z', lastUpdateTime: '2027-01-01T09:46:02Z', message: ReplicaSet "before-back-2-7889fcf77d" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:24Z', lastUpdateTime: '2027-01-01T09:46:24Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 3
   readyReplicas: 1
   replicas: 1
@@ -5411,12 +5411,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:51Z'
+  creationTimestamp: '2027-01-01T09:46:01Z'
   generation: 1
   labels: {app: before-back-3}
   name: before-back-3
   namespace: steps
-  uid: a5f579ea-a2e8-45d7-a28b-65380611f498
+  uid: 6c531c2b-d167-4436-acfd-47a0a3c4f93a
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -5445,8 +5445,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:52Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:05:52Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: ReplicaSet "before-back-3-855bb568fc" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:02Z', lastUpdateTime: '2027-01-01T09:46:02Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:02Z', lastUpdateTime: '2027-01-01T09:46:02Z', message: ReplicaSet "before-back-3-855bb568fc" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -5456,13 +5456,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 3013a6a2-59fb-4150-84a1-adfb7970ee9b.0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:51Z'
+  annotations: {countersign.dev/executed: db8f493d-d3fe-437b-8934-0f543c8dae21.0, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:46:01Z'
   generation: 2
   labels: {app: observing-1}
   name: observing-1
   namespace: steps
-  uid: dcb48e64-81db-4e30-aca1-020e89859ee9
+  uid: 706071c1-e34d-4ed7-9dd9-34e63e292dea
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -5491,8 +5491,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:51Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: ReplicaSet "observing-1-d97bc4d49" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:06:21Z', lastUpdateTime: '2027-01-01T09:06:21Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:01Z', lastUpdateTime: '2027-01-01T09:46:02Z', message: ReplicaSet "observing-1-d97bc4d49" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:30Z', lastUpdateTime: '2027-01-01T09:46:30Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -5502,13 +5502,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 3013a6a2-59fb-4150-84a1-adfb7970ee9b.1, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:51Z'
+  annotations: {countersign.dev/executed: db8f493d-d3fe-437b-8934-0f543c8dae21.1, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:46:01Z'
   generation: 2
   labels: {app: observing-2}
   name: observing-2
   namespace: steps
-  uid: 14e10eb4-37a6-4b12-abb8-bdda60a21db2
+  uid: dd8f9f3e-28b1-4382-8c4b-3babe5b49625
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -5537,8 +5537,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:52Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: ReplicaSet "observing-2-6b79f5b964" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:06:21Z', lastUpdateTime: '2027-01-01T09:06:21Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:01Z', lastUpdateTime: '2027-01-01T09:46:02Z', message: ReplicaSet "observing-2-6b79f5b964" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:31Z', lastUpdateTime: '2027-01-01T09:46:31Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -5548,13 +5548,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 3013a6a2-59fb-4150-84a1-adfb7970ee9b.2, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:51Z'
+  annotations: {countersign.dev/executed: db8f493d-d3fe-437b-8934-0f543c8dae21.2, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:46:01Z'
   generation: 2
   labels: {app: observing-3}
   name: observing-3
   namespace: steps
-  uid: 7bb56cc2-701f-4223-9fa7-e6dee91845e1
+  uid: 6301d634-eb9b-44b2-a6d8-f6d4b823b500
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -5583,8 +5583,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:52Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: ReplicaSet "observing-3-5844f47b59" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:06:21Z', lastUpdateTime: '2027-01-01T09:06:21Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:01Z', lastUpdateTime: '2027-01-01T09:46:02Z', message: ReplicaSet "observing-3-5844f47b59" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:31Z', lastUpdateTime: '2027-01-01T09:46:31Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -5595,12 +5595,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:51Z'
+  creationTimestamp: '2027-01-01T09:46:01Z'
   generation: 1
   labels: {app: pending-1}
   name: pending-1
   namespace: steps
-  uid: 7508684c-1c78-4b92-aa51-ccaf9c95c63f
+  uid: 515b42b4-3e72-49ac-bfa1-41f88f21827a
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -5629,8 +5629,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:51Z', lastUpdateTime: '2027-01-01T09:05:51Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:05:51Z', lastUpdateTime: '2027-01-01T09:05:51Z', message: ReplicaSet "pending-1-5b4fcc685" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:01Z', lastUpdateTime: '2027-01-01T09:46:01Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:01Z', lastUpdateTime: '2027-01-01T09:46:01Z', message: ReplicaSet "pending-1-5b4fcc685" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -5641,12 +5641,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:51Z'
+  creationTimestamp: '2027-01-01T09:46:01Z'
   generation: 1
   labels: {app: pending-2}
   name: pending-2
   namespace: steps
-  uid: 74d5c270-3641-4d06-959c-b974343597e1
+  uid: 549215bf-fd49-4a06-a020-b2204be5d7d1
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -5675,8 +5675,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:51Z', lastUpdateTime: '2027-01-01T09:05:51Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:05:51Z', lastUpdateTime: '2027-01-01T09:05:51Z', message: ReplicaSet "pending-2-7489749f5b" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:01Z', lastUpdateTime: '2027-01-01T09:46:01Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:01Z', lastUpdateTime: '2027-01-01T09:46:01Z', message: ReplicaSet "pending-2-7489749f5b" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -5687,12 +5687,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:51Z'
+  creationTimestamp: '2027-01-01T09:46:01Z'
   generation: 1
   labels: {app: pending-3}
   name: pending-3
   namespace: steps
-  uid: 2d259a3c-2235-4786-89f2-72f7817d323f
+  uid: 6e143e50-f37d-4c06-8733-d6f8af577ea4
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -5721,8 +5721,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:52Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:05:51Z', lastUpdateTime: '2027-01-01T09:05:52Z', message: ReplicaSet "pending-3-84b545d98c" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:01Z', lastUpdateTime: '2027-01-01T09:46:01Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:46:01Z', lastUpdateTime: '2027-01-01T09:46:01Z', message: ReplicaSet "pending-3-84b545d98c" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -5732,7 +5732,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:06:09Z'
+  creationTimestamp: '2027-01-01T09:46:19Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -5749,7 +5749,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:06:11Z'
+    time: '2027-01-01T09:46:20Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -5771,7 +5771,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:06:09Z'
+    time: '2027-01-01T09:46:19Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -5779,10 +5779,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:06:11Z'
+    time: '2027-01-01T09:46:21Z'
   name: after-2
   namespace: steps
-  uid: 30ea0160-d7a1-41c3-be62-843d56c641c2
+  uid: 0ca2dbea-be66-4c24-ab42-eddb7ac0c277
 spec:
   cancelled: false
   dryRun: false
@@ -5795,7 +5795,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:15d3dec6a9e42342ec57846da8e2b53e16e7a0e0ed254183118a5917f84c168f
+    plan: sha256:1baa3f958ee4339db6bf23c2238cafa2a1142aadf8f664bc1aef2a70c29e5b43
     signer: alice
   steps:
   - {action: kubectl scale deployment/after-2-1 --replicas=2}
@@ -5806,11 +5806,11 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:06:11.262864Z'
+  approvedAt: '2027-01-01T09:46:20.830279Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:06:09.863665Z', message: '3 steps: Scale Deployment steps/after-2-1 from 1 to 2 replicas; Scale Deployment steps/after-2-2 from 1 to 2 replicas; Scale Deployment steps/after-2-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:06:11.262864Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:06:11.512882Z', message: 'Step 2 of 3: Scale Deployment steps/after-2-2 from 1 to 2 replicas.', observedGeneration: 2, reason: Running, status: Unknown, type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:46:19.435770Z', message: '3 steps: Scale Deployment steps/after-2-1 from 1 to 2 replicas; Scale Deployment steps/after-2-2 from 1 to 2 replicas; Scale Deployment steps/after-2-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:46:20.830279Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:46:21.005437Z', message: 'Step 2 of 3: Scale Deployment steps/after-2-2 from 1 to 2 replicas.', observedGeneration: 2, reason: Running, status: Unknown, type: Executed}
   message: 'Step 2 of 3: Scale Deployment steps/after-2-2 from 1 to 2 replicas.'
   missingSignatures: []
   operation: Steps
@@ -5823,8 +5823,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:15d3dec6a9e42342ec57846da8e2b53e16e7a0e0ed254183118a5917f84c168f
-    plannedAt: '2027-01-01T09:06:09.863665Z'
+    digest: sha256:1baa3f958ee4339db6bf23c2238cafa2a1142aadf8f664bc1aef2a70c29e5b43
+    plannedAt: '2027-01-01T09:46:19.435770Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -5853,7 +5853,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/after-2-1 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: after-2-1, namespace: steps, resourceVersion: '2826', uid: bc75e9e6-cbb0-4ee4-9494-d56e5615931d}
+      target: {apiVersion: apps/v1, kind: Deployment, name: after-2-1, namespace: steps, resourceVersion: '2843', uid: d65ce3b7-8908-4be2-af33-3d38b90ed0bb}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: after-2-1, namespace: steps}
@@ -5877,7 +5877,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/after-2-2 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: after-2-2, namespace: steps, resourceVersion: '2784', uid: 12c2c9fc-a9d3-44c7-934f-069280968c1c}
+      target: {apiVersion: apps/v1, kind: Deployment, name: after-2-2, namespace: steps, resourceVersion: '2814', uid: 7b338f27-24a6-4f84-a416-5029d29d8295}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: after-2-2, namespace: steps}
@@ -5901,7 +5901,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/after-2-3 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: after-2-3, namespace: steps, resourceVersion: '2816', uid: d97b14e0-87e6-4df8-9a54-9d34b9f7431c}
+      target: {apiVersion: apps/v1, kind: Deployment, name: after-2-3, namespace: steps, resourceVersion: '2801', uid: 8edf6ec7-5754-4c3c-b23b-e991321b5394}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: after-2-3, namespace: steps}
@@ -5915,29 +5915,29 @@ status:
     podSpecs: {Deployment steps/after-2-1: 884a14fd2268fb6b, Deployment steps/after-2-2: 884a14fd2268fb6b, Deployment steps/after-2-3: 884a14fd2268fb6b}
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:06:11.512796Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:06:11.691988Z'}
-    - {startedAt: '2027-01-01T09:06:11.711469Z', state: Started, step: 1}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:46:21.005352Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:46:21.120232Z'}
+    - {startedAt: '2027-01-01T09:46:21.127818Z', state: Started, step: 1}
     urlChecks: []
-    writer: 7aab91f3341bc6b9
+    writer: c4e970a5572f0c7e
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
   target: Deployment/after-2-1, after-2-2, after-2-3
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:06:09.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/after-2-1 from 1 to 2 replicas; Scale Deployment steps/after-2-2 from 1 to 2 replicas; Scale Deployment steps/after-2-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2027-01-01T09:06:09.863665Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:46:19.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/after-2-1 from 1 to 2 replicas; Scale Deployment steps/after-2-2 from 1 to 2 replicas; Scale Deployment steps/after-2-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2027-01-01T09:46:19.435770Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:06:11.262864Z'
+    time: '2027-01-01T09:46:20.830279Z'
     title: Approved
     type: sign
-  uid: 30ea0160-d7a1-41c3-be62-843d56c641c2
+  uid: 0ca2dbea-be66-4c24-ab42-eddb7ac0c277
   workloads:
   - baseline:
-      at: '2027-01-01T09:06:11.381180Z'
+      at: '2027-01-01T09:46:20.937592Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -5952,7 +5952,7 @@ status:
     ready: 1
     readyChanges: []
   - baseline:
-      at: '2027-01-01T09:06:11.381180Z'
+      at: '2027-01-01T09:46:20.937592Z'
       desired: 1
       failingPods: []
       probes: ad940cfe38a55baa
@@ -5966,7 +5966,7 @@ status:
     ready: 1
     readyChanges: []
   - baseline:
-      at: '2027-01-01T09:06:11.381180Z'
+      at: '2027-01-01T09:46:20.937592Z'
       desired: 1
       failingPods: []
       probes: 136b175c6ada0114
@@ -5983,7 +5983,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:06:16Z'
+  creationTimestamp: '2027-01-01T09:46:25Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -6000,7 +6000,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:06:17Z'
+    time: '2027-01-01T09:46:27Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -6022,7 +6022,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:06:16Z'
+    time: '2027-01-01T09:46:25Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -6030,10 +6030,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:06:18Z'
+    time: '2027-01-01T09:46:28Z'
   name: after-back
   namespace: steps
-  uid: fdcc0817-9391-45f7-b138-b6b4430f0277
+  uid: 95fa49f0-0802-41f9-816f-4b03b7f71f6d
 spec:
   cancelled: false
   dryRun: false
@@ -6046,7 +6046,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:cc6e7583a2b0a5e67866a8e79bc113e5b8c25e837b1d202d8fbf66352cd96301
+    plan: sha256:137c49668e17a023eb3f2728ae9155d00188c1610dd0c932a54ec8e5c924b144
     signer: alice
   steps:
   - {action: kubectl scale deployment/after-back-1 --replicas=2}
@@ -6057,11 +6057,11 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:06:17.915304Z'
+  approvedAt: '2027-01-01T09:46:27.426483Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:06:16.568478Z', message: '3 steps: Scale Deployment steps/after-back-1 from 1 to 2 replicas; Scale Deployment steps/after-back-2 from 1 to 2 replicas; Scale Deployment steps/after-back-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:06:17.915304Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:06:18.094917Z', message: 'Rolling back step 1 of 3: Scale Deployment steps/after-back-1 from 2 to 1 replicas.', observedGeneration: 2, reason: RollingBack, status: Unknown, type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:46:25.949631Z', message: '3 steps: Scale Deployment steps/after-back-1 from 1 to 2 replicas; Scale Deployment steps/after-back-2 from 1 to 2 replicas; Scale Deployment steps/after-back-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:46:27.426483Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:46:27.764371Z', message: 'Rolling back step 1 of 3: Scale Deployment steps/after-back-1 from 2 to 1 replicas.', observedGeneration: 2, reason: RollingBack, status: Unknown, type: Executed}
   message: 'Rolling back step 1 of 3: Scale Deployment steps/after-back-1 from 2 to 1 replicas.'
   missingSignatures: []
   operation: Steps
@@ -6074,8 +6074,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:cc6e7583a2b0a5e67866a8e79bc113e5b8c25e837b1d202d8fbf66352cd96301
-    plannedAt: '2027-01-01T09:06:16.568478Z'
+    digest: sha256:137c49668e17a023eb3f2728ae9155d00188c1610dd0c932a54ec8e5c924b144
+    plannedAt: '2027-01-01T09:46:25.949631Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -6104,7 +6104,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/after-back-1 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: after-back-1, namespace: steps, resourceVersion: '2894', uid: afcbe711-9a39-432b-9b37-74aa12ce2525}
+      target: {apiVersion: apps/v1, kind: Deployment, name: after-back-1, namespace: steps, resourceVersion: '2898', uid: a4a842ae-7805-4443-9242-52fcfa676173}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: after-back-1, namespace: steps}
@@ -6128,7 +6128,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/after-back-2 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: after-back-2, namespace: steps, resourceVersion: '2915', uid: 0fc74e68-6605-47f3-b5a6-16c9fbf8d8e3}
+      target: {apiVersion: apps/v1, kind: Deployment, name: after-back-2, namespace: steps, resourceVersion: '2903', uid: 2324b1a5-2109-475a-87fe-b44edf9e33d6}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: after-back-2, namespace: steps}
@@ -6152,7 +6152,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/after-back-3 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: after-back-3, namespace: steps, resourceVersion: '2925', uid: be617899-fa29-47e2-95bb-033e4199f649}
+      target: {apiVersion: apps/v1, kind: Deployment, name: after-back-3, namespace: steps, resourceVersion: '2907', uid: ffdec4ff-6fd4-4a13-babe-968436d76ad7}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: after-back-3, namespace: steps}
@@ -6172,43 +6172,43 @@ status:
         changes:
         - {after: '1', before: '2', field: spec.replicas}
         effect: sha256:0babb88059f39bfad71d4980fea6d0efab96930a96780514cdc557ff2e99686f
-        target: {apiVersion: apps/v1, executed: fdcc0817-9391-45f7-b138-b6b4430f0277.1, kind: Deployment, name: after-back-2, namespace: steps, resourceVersion: '3183', uid: 0fc74e68-6605-47f3-b5a6-16c9fbf8d8e3}
-      startedAt: '2027-01-01T09:06:18.573764Z'
+        target: {apiVersion: apps/v1, executed: 95fa49f0-0802-41f9-816f-4b03b7f71f6d.1, kind: Deployment, name: after-back-2, namespace: steps, resourceVersion: '3173', uid: 2324b1a5-2109-475a-87fe-b44edf9e33d6}
+      startedAt: '2027-01-01T09:46:28.096418Z'
       state: Succeeded
       step: 1
     - reversal:
         changes:
         - {after: '1', before: '2', field: spec.replicas}
         effect: sha256:0babb88059f39bfad71d4980fea6d0efab96930a96780514cdc557ff2e99686f
-        target: {apiVersion: apps/v1, executed: fdcc0817-9391-45f7-b138-b6b4430f0277.0, kind: Deployment, name: after-back-1, namespace: steps, resourceVersion: '3164', uid: afcbe711-9a39-432b-9b37-74aa12ce2525}
-      startedAt: '2027-01-01T09:06:18.636441Z'
+        target: {apiVersion: apps/v1, executed: 95fa49f0-0802-41f9-816f-4b03b7f71f6d.0, kind: Deployment, name: after-back-1, namespace: steps, resourceVersion: '3156', uid: a4a842ae-7805-4443-9242-52fcfa676173}
+      startedAt: '2027-01-01T09:46:28.151839Z'
       state: Started
       step: 0
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:06:18.094798Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:06:18.240014Z'}
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:06:18.248390Z', state: Succeeded, step: 1, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:06:18.396876Z'}
-    - {changed: false, message: 'The API server rejected the change: injected', startedAt: '2027-01-01T09:06:18.403871Z', state: Failed, step: 2}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:46:27.764298Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:46:27.884128Z'}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:46:27.890990Z', state: Succeeded, step: 1, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:46:27.990820Z'}
+    - {changed: false, message: 'The API server rejected the change: injected', startedAt: '2027-01-01T09:46:27.997483Z', state: Failed, step: 2}
     urlChecks: []
-    writer: f097784a389d8a13
+    writer: 621fb64587492a62
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
   target: Deployment/after-back-1, after-back-2, after-back-3
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:06:16.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/after-back-1 from 1 to 2 replicas; Scale Deployment steps/after-back-2 from 1 to 2 replicas; Scale Deployment steps/after-back-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2027-01-01T09:06:16.568478Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:46:25.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/after-back-1 from 1 to 2 replicas; Scale Deployment steps/after-back-2 from 1 to 2 replicas; Scale Deployment steps/after-back-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2027-01-01T09:46:25.949631Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:06:17.915304Z'
+    time: '2027-01-01T09:46:27.426483Z'
     title: Approved
     type: sign
-  uid: fdcc0817-9391-45f7-b138-b6b4430f0277
+  uid: 95fa49f0-0802-41f9-816f-4b03b7f71f6d
   workloads:
   - baseline:
-      at: '2027-01-01T09:06:18.020386Z'
+      at: '2027-01-01T09:46:27.695669Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -6222,9 +6222,9 @@ status:
     name: Deployment steps/after-back-1
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:06:18.442036Z', ready: 2}
+    - {at: '2027-01-01T09:46:28.046407Z', ready: 2}
   - baseline:
-      at: '2027-01-01T09:06:18.020386Z'
+      at: '2027-01-01T09:46:27.695669Z'
       desired: 1
       failingPods: []
       probes: debc9db3333a2944
@@ -6237,9 +6237,9 @@ status:
     name: Deployment steps/after-back-2
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:06:18.442036Z', ready: 2}
+    - {at: '2027-01-01T09:46:28.046407Z', ready: 2}
   - baseline:
-      at: '2027-01-01T09:06:18.020386Z'
+      at: '2027-01-01T09:46:27.695669Z'
       desired: 1
       failingPods: []
       probes: b401cbeb8bef8cf1
@@ -6255,7 +6255,7 @@ status:
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
-metadata: {creationTimestamp: '2027-01-01T09:06:02Z', generation: 2, name: back, namespace: steps, uid: 94297a14-58b0-4626-99bf-d4eb52fe08e7}
+metadata: {creationTimestamp: '2027-01-01T09:46:12Z', generation: 2, name: back, namespace: steps, uid: 1c335221-3458-44ab-8309-0b30af1ea73d}
 spec:
   cancelled: false
   dryRun: false
@@ -6268,7 +6268,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:8e2f920f10ec1f92871433e27b53b2fb8e4e9f08824b84bc03f30cfc167df8fa
+    plan: sha256:df211de2dbf826d70a432ff65899d20e6d2647b13520dd2daeafe45ba0eace92
     signer: alice
   steps:
   - {action: kubectl scale deployment/back-1 --replicas=2}
@@ -6279,19 +6279,19 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:06:04.030692Z'
+  approvedAt: '2027-01-01T09:46:13.293750Z'
   attempts:
-  - {error: injected, finishedAt: '2027-01-01T09:06:05.372897Z', startedAt: '2027-01-01T09:06:04.054438Z', transient: false}
+  - {error: injected, finishedAt: '2027-01-01T09:46:14.670971Z', startedAt: '2027-01-01T09:46:13.338873Z', transient: false}
   completedOn: '2027-01-01'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:06:02.444795Z', message: '3 steps: Scale Deployment steps/back-1 from 1 to 2 replicas; Scale Deployment steps/back-2 from 1 to 2 replicas; Scale Deployment steps/back-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:06:04.030692Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:06:05.403007Z', message: 'All pods of 2 workloads are ready now. Step 3 of 3 failed. Rolled back: step 1, step 2. Cause: The API server rejected the change: injected.', observedGeneration: 2, reason: Blocked, status: 'False', type: Executed}
-  - {lastTransitionTime: '2027-01-01T09:06:05.403007Z', message: 'All pods of 2 workloads are ready now. Step 3 of 3 failed. Rolled back: step 1, step 2. Cause: The API server rejected the change: injected.', observedGeneration: 2, reason: Failed, status: 'True', type: Finished}
-  - {lastTransitionTime: '2027-01-01T09:06:05.429180Z', message: 'ConfigMap countersign-system/countersign-knowledge-22, key 94297a14-58b0-4626-99bf-d4eb52fe08e7', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+  - {lastTransitionTime: '2027-01-01T09:46:12.041237Z', message: '3 steps: Scale Deployment steps/back-1 from 1 to 2 replicas; Scale Deployment steps/back-2 from 1 to 2 replicas; Scale Deployment steps/back-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:46:13.293750Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:46:14.699994Z', message: 'All pods of 2 workloads are ready now. Step 3 of 3 failed. Rolled back: step 1, step 2. Cause: The API server rejected the change: injected.', observedGeneration: 2, reason: Blocked, status: 'False', type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:46:14.699994Z', message: 'All pods of 2 workloads are ready now. Step 3 of 3 failed. Rolled back: step 1, step 2. Cause: The API server rejected the change: injected.', observedGeneration: 2, reason: Failed, status: 'True', type: Finished}
+  - {lastTransitionTime: '2027-01-01T09:46:14.722509Z', message: 'ConfigMap countersign-system/countersign-knowledge-15, key 1c335221-3458-44ab-8309-0b30af1ea73d', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
   effects:
-    knowledge: {since: '2027-01-01T09:06:05.429180Z', state: Done}
-  knowledge: {entry: 94297a14-58b0-4626-99bf-d4eb52fe08e7, location: 'ConfigMap countersign-system/countersign-knowledge-22, key 94297a14-58b0-4626-99bf-d4eb52fe08e7', store: configmap}
+    knowledge: {since: '2027-01-01T09:46:14.722509Z', state: Done}
+  knowledge: {entry: 1c335221-3458-44ab-8309-0b30af1ea73d, location: 'ConfigMap countersign-system/countersign-knowledge-15, key 1c335221-3458-44ab-8309-0b30af1ea73d', store: configmap}
   message: 'All pods of 2 workloads are ready now. Step 3 of 3 failed. Rolled back: step 1, step 2. Cause: The API server rejected the change: injected.'
   missingSignatures: []
   operation: Steps
@@ -6304,8 +6304,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:8e2f920f10ec1f92871433e27b53b2fb8e4e9f08824b84bc03f30cfc167df8fa
-    plannedAt: '2027-01-01T09:06:02.444795Z'
+    digest: sha256:df211de2dbf826d70a432ff65899d20e6d2647b13520dd2daeafe45ba0eace92
+    plannedAt: '2027-01-01T09:46:12.041237Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -6334,7 +6334,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/back-1 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: back-1, namespace: steps, resourceVersion: '2919', uid: 56b76d1f-1702-452e-9b36-9130b73b0c33}
+      target: {apiVersion: apps/v1, kind: Deployment, name: back-1, namespace: steps, resourceVersion: '2916', uid: d4216158-8e5e-485c-8397-402708b32c5e}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: back-1, namespace: steps}
@@ -6358,7 +6358,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/back-2 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: back-2, namespace: steps, resourceVersion: '2927', uid: 7f34c6ed-565d-4fbe-9427-7e0a8ccd1573}
+      target: {apiVersion: apps/v1, kind: Deployment, name: back-2, namespace: steps, resourceVersion: '2915', uid: df1b37cc-7b7a-4748-a630-fdadce94b9e7}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: back-2, namespace: steps}
@@ -6382,7 +6382,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/back-3 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: back-3, namespace: steps, resourceVersion: '2924', uid: 18028f79-330c-4c40-b9e6-a3cce90ac4bf}
+      target: {apiVersion: apps/v1, kind: Deployment, name: back-3, namespace: steps, resourceVersion: '2918', uid: b7baf728-926d-472f-90aa-bad958b3d661}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: back-3, namespace: steps}
@@ -6396,7 +6396,7 @@ status:
     failure: {message: 'The API server rejected the change: injected', reason: Blocked, rollBack: true, step: 2}
     improved: []
     podSpecs: {Deployment steps/back-1: 884a14fd2268fb6b, Deployment steps/back-2: 884a14fd2268fb6b, Deployment steps/back-3: 884a14fd2268fb6b}
-    recoveringSince: '2027-01-01T09:06:04.768212Z'
+    recoveringSince: '2027-01-01T09:46:13.992077Z'
     recovery:
     - {recovered: true, workload: Deployment steps/back-1}
     - {recovered: true, workload: Deployment steps/back-2}
@@ -6406,8 +6406,8 @@ status:
         changes:
         - {after: '1', before: '2', field: spec.replicas}
         effect: sha256:0babb88059f39bfad71d4980fea6d0efab96930a96780514cdc557ff2e99686f
-        target: {apiVersion: apps/v1, executed: 94297a14-58b0-4626-99bf-d4eb52fe08e7.1, kind: Deployment, name: back-2, namespace: steps, resourceVersion: '2987', uid: 7f34c6ed-565d-4fbe-9427-7e0a8ccd1573}
-      startedAt: '2027-01-01T09:06:04.634056Z'
+        target: {apiVersion: apps/v1, executed: 1c335221-3458-44ab-8309-0b30af1ea73d.1, kind: Deployment, name: back-2, namespace: steps, resourceVersion: '2977', uid: df1b37cc-7b7a-4748-a630-fdadce94b9e7}
+      startedAt: '2027-01-01T09:46:13.842789Z'
       state: Succeeded
       step: 1
     - changed: true
@@ -6415,20 +6415,20 @@ status:
         changes:
         - {after: '1', before: '2', field: spec.replicas}
         effect: sha256:0babb88059f39bfad71d4980fea6d0efab96930a96780514cdc557ff2e99686f
-        target: {apiVersion: apps/v1, executed: 94297a14-58b0-4626-99bf-d4eb52fe08e7.0, kind: Deployment, name: back-1, namespace: steps, resourceVersion: '2969', uid: 56b76d1f-1702-452e-9b36-9130b73b0c33}
-      startedAt: '2027-01-01T09:06:04.701443Z'
+        target: {apiVersion: apps/v1, executed: 1c335221-3458-44ab-8309-0b30af1ea73d.0, kind: Deployment, name: back-1, namespace: steps, resourceVersion: '2959', uid: d4216158-8e5e-485c-8397-402708b32c5e}
+      startedAt: '2027-01-01T09:46:13.910682Z'
       state: Succeeded
       step: 0
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:06:04.187249Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:06:04.340358Z'}
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:06:04.355710Z', state: Succeeded, step: 1, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:06:04.495750Z'}
-    - {changed: false, message: 'The API server rejected the change: injected', startedAt: '2027-01-01T09:06:04.512634Z', state: Failed, step: 2}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:46:13.472657Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:46:13.610580Z'}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:46:13.620627Z', state: Succeeded, step: 1, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:46:13.734611Z'}
+    - {changed: false, message: 'The API server rejected the change: injected', startedAt: '2027-01-01T09:46:13.744347Z', state: Failed, step: 2}
     urlChecks: []
-    writer: 37684e88850805d4
+    writer: 21b8cf4a6a115a75
   requiredSignatures: 1
   result:
     changed: true
-    durationMilliseconds: 1318
+    durationMilliseconds: 1332
     message: 'All pods of 2 workloads are ready now. Step 3 of 3 failed. Rolled back: step 1, step 2. Cause: The API server rejected the change: injected.'
     note: {cause: 'The API server rejected the change: injected.', happened: 'Step 3 of 3 failed. Rolled back: step 1, step 2.', needsAttention: false, state: All pods of 2 workloads are ready now.}
     podSpecs: {Deployment steps/back-1: 884a14fd2268fb6b, Deployment steps/back-2: 884a14fd2268fb6b, Deployment steps/back-3: 884a14fd2268fb6b}
@@ -6437,21 +6437,21 @@ status:
   signed: 1/1
   target: Deployment/back-1, back-2, back-3
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:06:02.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/back-1 from 1 to 2 replicas; Scale Deployment steps/back-2 from 1 to 2 replicas; Scale Deployment steps/back-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2027-01-01T09:06:02.444795Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:46:12.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/back-1 from 1 to 2 replicas; Scale Deployment steps/back-2 from 1 to 2 replicas; Scale Deployment steps/back-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2027-01-01T09:46:12.041237Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:06:04.030692Z'
+    time: '2027-01-01T09:46:13.293750Z'
     title: Approved
     type: sign
-  - {actor: countersign, actorRole: executor, description: 'All pods of 2 workloads are ready now. Step 3 of 3 failed. Rolled back: step 1, step 2. Cause: The API server rejected the change: injected.', status: error, time: '2027-01-01T09:06:05.403007Z', title: Failed, type: exec}
-  uid: 94297a14-58b0-4626-99bf-d4eb52fe08e7
+  - {actor: countersign, actorRole: executor, description: 'All pods of 2 workloads are ready now. Step 3 of 3 failed. Rolled back: step 1, step 2. Cause: The API server rejected the change: injected.', status: error, time: '2027-01-01T09:46:14.699994Z', title: Failed, type: exec}
+  uid: 1c335221-3458-44ab-8309-0b30af1ea73d
   workloads:
   - baseline:
-      at: '2027-01-01T09:06:04.122100Z'
+      at: '2027-01-01T09:46:13.404878Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -6465,10 +6465,10 @@ status:
     name: Deployment steps/back-1
     ready: 1
     readyChanges:
-    - {at: '2027-01-01T09:06:04.585210Z', ready: 2}
-    - {at: '2027-01-01T09:06:04.820027Z', ready: 1}
+    - {at: '2027-01-01T09:46:13.799070Z', ready: 2}
+    - {at: '2027-01-01T09:46:14.029717Z', ready: 1}
   - baseline:
-      at: '2027-01-01T09:06:04.122100Z'
+      at: '2027-01-01T09:46:13.404878Z'
       desired: 1
       failingPods: []
       probes: ff58408d0284d681
@@ -6481,10 +6481,10 @@ status:
     name: Deployment steps/back-2
     ready: 1
     readyChanges:
-    - {at: '2027-01-01T09:06:04.585210Z', ready: 2}
-    - {at: '2027-01-01T09:06:04.821544Z', ready: 1}
+    - {at: '2027-01-01T09:46:13.799070Z', ready: 2}
+    - {at: '2027-01-01T09:46:14.030281Z', ready: 1}
   - baseline:
-      at: '2027-01-01T09:06:04.122100Z'
+      at: '2027-01-01T09:46:13.404878Z'
       desired: 1
       failingPods: []
       probes: ec6e0ee5e481379f
@@ -6501,7 +6501,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:06:06Z'
+  creationTimestamp: '2027-01-01T09:46:16Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -6518,7 +6518,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:06:08Z'
+    time: '2027-01-01T09:46:17Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -6540,7 +6540,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:06:06Z'
+    time: '2027-01-01T09:46:16Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -6548,10 +6548,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:06:08Z'
+    time: '2027-01-01T09:46:18Z'
   name: before-2
   namespace: steps
-  uid: fd439c90-a8e4-43b8-b201-e3f855f9bf21
+  uid: b9e480d7-3cda-4ee7-b157-ce4a31610f3e
 spec:
   cancelled: false
   dryRun: false
@@ -6564,7 +6564,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:23ce4731f51bac27aa9c42ef7925ec3193939480ddfd5b9f2c01aaed643aaea2
+    plan: sha256:180eb882c12e244953d0996044478f03ee724c803ba080095b455af66f7fdcb4
     signer: alice
   steps:
   - {action: kubectl scale deployment/before-2-1 --replicas=2}
@@ -6575,11 +6575,11 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:06:08.091932Z'
+  approvedAt: '2027-01-01T09:46:17.825950Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:06:06.891455Z', message: '3 steps: Scale Deployment steps/before-2-1 from 1 to 2 replicas; Scale Deployment steps/before-2-2 from 1 to 2 replicas; Scale Deployment steps/before-2-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:06:08.091932Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:06:08.281918Z', message: 'Step 2 of 3: Scale Deployment steps/before-2-2 from 1 to 2 replicas.', observedGeneration: 2, reason: Running, status: Unknown, type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:46:16.559974Z', message: '3 steps: Scale Deployment steps/before-2-1 from 1 to 2 replicas; Scale Deployment steps/before-2-2 from 1 to 2 replicas; Scale Deployment steps/before-2-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:46:17.825950Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:46:17.979495Z', message: 'Step 2 of 3: Scale Deployment steps/before-2-2 from 1 to 2 replicas.', observedGeneration: 2, reason: Running, status: Unknown, type: Executed}
   message: 'Step 2 of 3: Scale Deployment steps/before-2-2 from 1 to 2 replicas.'
   missingSignatures: []
   operation: Steps
@@ -6592,8 +6592,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:23ce4731f51bac27aa9c42ef7925ec3193939480ddfd5b9f2c01aaed643aaea2
-    plannedAt: '2027-01-01T09:06:06.891455Z'
+    digest: sha256:180eb882c12e244953d0996044478f03ee724c803ba080095b455af66f7fdcb4
+    plannedAt: '2027-01-01T09:46:16.559974Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -6622,7 +6622,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/before-2-1 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: before-2-1, namespace: steps, resourceVersion: '2797', uid: 437d0772-1f91-4d6c-92fe-0d24ed884d97}
+      target: {apiVersion: apps/v1, kind: Deployment, name: before-2-1, namespace: steps, resourceVersion: '2760', uid: e3dd6415-b7d7-4ead-bccf-65e0331d3898}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: before-2-1, namespace: steps}
@@ -6646,7 +6646,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/before-2-2 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: before-2-2, namespace: steps, resourceVersion: '2774', uid: 3d10235e-7507-4cd2-8158-65822e67bcc9}
+      target: {apiVersion: apps/v1, kind: Deployment, name: before-2-2, namespace: steps, resourceVersion: '2782', uid: e8e9ca6b-5a8a-40af-ba65-17eac547dd8c}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: before-2-2, namespace: steps}
@@ -6670,7 +6670,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/before-2-3 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: before-2-3, namespace: steps, resourceVersion: '2809', uid: 807ace2d-c39c-4c54-bb6d-7c5078c26cbe}
+      target: {apiVersion: apps/v1, kind: Deployment, name: before-2-3, namespace: steps, resourceVersion: '2789', uid: a5b0e261-d2ce-45e9-bd13-4c4d491ce400}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: before-2-3, namespace: steps}
@@ -6684,29 +6684,29 @@ status:
     podSpecs: {Deployment steps/before-2-1: 884a14fd2268fb6b, Deployment steps/before-2-2: 884a14fd2268fb6b, Deployment steps/before-2-3: 884a14fd2268fb6b}
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:06:08.281848Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:06:08.416746Z'}
-    - {startedAt: '2027-01-01T09:06:08.431663Z', state: Started, step: 1}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:46:17.979428Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:46:18.089865Z'}
+    - {startedAt: '2027-01-01T09:46:18.097441Z', state: Started, step: 1}
     urlChecks: []
-    writer: 44487f297d1963b5
+    writer: c3997d0b010bfbc9
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
   target: Deployment/before-2-1, before-2-2, before-2-3
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:06:06.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/before-2-1 from 1 to 2 replicas; Scale Deployment steps/before-2-2 from 1 to 2 replicas; Scale Deployment steps/before-2-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2027-01-01T09:06:06.891455Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:46:16.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/before-2-1 from 1 to 2 replicas; Scale Deployment steps/before-2-2 from 1 to 2 replicas; Scale Deployment steps/before-2-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2027-01-01T09:46:16.559974Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:06:08.091932Z'
+    time: '2027-01-01T09:46:17.825950Z'
     title: Approved
     type: sign
-  uid: fd439c90-a8e4-43b8-b201-e3f855f9bf21
+  uid: b9e480d7-3cda-4ee7-b157-ce4a31610f3e
   workloads:
   - baseline:
-      at: '2027-01-01T09:06:08.222276Z'
+      at: '2027-01-01T09:46:17.929656Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -6721,7 +6721,7 @@ status:
     ready: 1
     readyChanges: []
   - baseline:
-      at: '2027-01-01T09:06:08.222276Z'
+      at: '2027-01-01T09:46:17.929656Z'
       desired: 1
       failingPods: []
       probes: d152532b61e4b782
@@ -6735,7 +6735,7 @@ status:
     ready: 1
     readyChanges: []
   - baseline:
-      at: '2027-01-01T09:06:08.222276Z'
+      at: '2027-01-01T09:46:17.929656Z'
       desired: 1
       failingPods: []
       probes: 6d3066a37fd231bb
@@ -6752,7 +6752,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:06:12Z'
+  creationTimestamp: '2027-01-01T09:46:22Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -6769,7 +6769,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:06:14Z'
+    time: '2027-01-01T09:46:23Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -6791,7 +6791,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:06:12Z'
+    time: '2027-01-01T09:46:22Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -6799,10 +6799,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:06:15Z'
+    time: '2027-01-01T09:46:24Z'
   name: before-back
   namespace: steps
-  uid: 2eb06cdb-bfb1-428a-9c33-1edfcc49b375
+  uid: 9fbe27ac-216c-410f-8d98-e920c4d99e8c
 spec:
   cancelled: false
   dryRun: false
@@ -6815,7 +6815,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:404721eda10446d5fc49bbc93c988bdedcd3e868b446d34b3245c5b8b74c5095
+    plan: sha256:ee9b153c676d31ca640a27a8dda057153e38c177a3ac95bcf023d792ec6f524c
     signer: alice
   steps:
   - {action: kubectl scale deployment/before-back-1 --replicas=2}
@@ -6826,11 +6826,11 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:06:14.404974Z'
+  approvedAt: '2027-01-01T09:46:23.794595Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:06:13.006555Z', message: '3 steps: Scale Deployment steps/before-back-1 from 1 to 2 replicas; Scale Deployment steps/before-back-2 from 1 to 2 replicas; Scale Deployment steps/before-back-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:06:14.404974Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:06:14.563446Z', message: 'Rolling back step 1 of 3: Scale Deployment steps/before-back-1 from 2 to 1 replicas.', observedGeneration: 2, reason: RollingBack, status: Unknown, type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:46:22.483593Z', message: '3 steps: Scale Deployment steps/before-back-1 from 1 to 2 replicas; Scale Deployment steps/before-back-2 from 1 to 2 replicas; Scale Deployment steps/before-back-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:46:23.794595Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:46:23.941225Z', message: 'Rolling back step 1 of 3: Scale Deployment steps/before-back-1 from 2 to 1 replicas.', observedGeneration: 2, reason: RollingBack, status: Unknown, type: Executed}
   message: 'Rolling back step 1 of 3: Scale Deployment steps/before-back-1 from 2 to 1 replicas.'
   missingSignatures: []
   operation: Steps
@@ -6843,8 +6843,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:404721eda10446d5fc49bbc93c988bdedcd3e868b446d34b3245c5b8b74c5095
-    plannedAt: '2027-01-01T09:06:13.006555Z'
+    digest: sha256:ee9b153c676d31ca640a27a8dda057153e38c177a3ac95bcf023d792ec6f524c
+    plannedAt: '2027-01-01T09:46:22.483593Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -6873,7 +6873,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/before-back-1 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: before-back-1, namespace: steps, resourceVersion: '2865', uid: 90ce9653-08e1-4e21-85f4-2b100b509d09}
+      target: {apiVersion: apps/v1, kind: Deployment, name: before-back-1, namespace: steps, resourceVersion: '2884', uid: abf39c6f-7ac6-4fc0-b2f7-d8f08fefa98b}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: before-back-1, namespace: steps}
@@ -6897,7 +6897,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/before-back-2 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: before-back-2, namespace: steps, resourceVersion: '2890', uid: 87b7fbd8-4567-4f68-a1e4-e113a4b62ecc}
+      target: {apiVersion: apps/v1, kind: Deployment, name: before-back-2, namespace: steps, resourceVersion: '2883', uid: 2ed4d544-22e1-451d-a385-a5a4449d1fe6}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: before-back-2, namespace: steps}
@@ -6921,7 +6921,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/before-back-3 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: before-back-3, namespace: steps, resourceVersion: '2888', uid: a5f579ea-a2e8-45d7-a28b-65380611f498}
+      target: {apiVersion: apps/v1, kind: Deployment, name: before-back-3, namespace: steps, resourceVersion: '2896', uid: 6c531c2b-d167-4436-acfd-47a0a3c4f93a}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: before-back-3, namespace: steps}
@@ -6941,43 +6941,43 @@ status:
         changes:
         - {after: '1', before: '2', field: spec.replicas}
         effect: sha256:0babb88059f39bfad71d4980fea6d0efab96930a96780514cdc557ff2e99686f
-        target: {apiVersion: apps/v1, executed: 2eb06cdb-bfb1-428a-9c33-1edfcc49b375.1, kind: Deployment, name: before-back-2, namespace: steps, resourceVersion: '3127', uid: 87b7fbd8-4567-4f68-a1e4-e113a4b62ecc}
-      startedAt: '2027-01-01T09:06:14.957650Z'
+        target: {apiVersion: apps/v1, executed: 9fbe27ac-216c-410f-8d98-e920c4d99e8c.1, kind: Deployment, name: before-back-2, namespace: steps, resourceVersion: '3118', uid: 2ed4d544-22e1-451d-a385-a5a4449d1fe6}
+      startedAt: '2027-01-01T09:46:24.346831Z'
       state: Succeeded
       step: 1
     - reversal:
         changes:
         - {after: '1', before: '2', field: spec.replicas}
         effect: sha256:0babb88059f39bfad71d4980fea6d0efab96930a96780514cdc557ff2e99686f
-        target: {apiVersion: apps/v1, executed: 2eb06cdb-bfb1-428a-9c33-1edfcc49b375.0, kind: Deployment, name: before-back-1, namespace: steps, resourceVersion: '3109', uid: 90ce9653-08e1-4e21-85f4-2b100b509d09}
-      startedAt: '2027-01-01T09:06:15.028730Z'
+        target: {apiVersion: apps/v1, executed: 9fbe27ac-216c-410f-8d98-e920c4d99e8c.0, kind: Deployment, name: before-back-1, namespace: steps, resourceVersion: '3100', uid: abf39c6f-7ac6-4fc0-b2f7-d8f08fefa98b}
+      startedAt: '2027-01-01T09:46:24.404744Z'
       state: Started
       step: 0
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:06:14.563329Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:06:14.709187Z'}
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:06:14.719082Z', state: Succeeded, step: 1, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:06:14.846230Z'}
-    - {changed: false, message: 'The API server rejected the change: injected', startedAt: '2027-01-01T09:06:14.860315Z', state: Failed, step: 2}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:46:23.941155Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:46:24.099212Z'}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:46:24.105852Z', state: Succeeded, step: 1, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:46:24.212915Z'}
+    - {changed: false, message: 'The API server rejected the change: injected', startedAt: '2027-01-01T09:46:24.219405Z', state: Failed, step: 2}
     urlChecks: []
-    writer: ea4be43b3e232be1
+    writer: 77b1ca029ae25eef
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
   target: Deployment/before-back-1, before-back-2, before-back-3
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:06:12.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/before-back-1 from 1 to 2 replicas; Scale Deployment steps/before-back-2 from 1 to 2 replicas; Scale Deployment steps/before-back-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2027-01-01T09:06:13.006555Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:46:22.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/before-back-1 from 1 to 2 replicas; Scale Deployment steps/before-back-2 from 1 to 2 replicas; Scale Deployment steps/before-back-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2027-01-01T09:46:22.483593Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:06:14.404974Z'
+    time: '2027-01-01T09:46:23.794595Z'
     title: Approved
     type: sign
-  uid: 2eb06cdb-bfb1-428a-9c33-1edfcc49b375
+  uid: 9fbe27ac-216c-410f-8d98-e920c4d99e8c
   workloads:
   - baseline:
-      at: '2027-01-01T09:06:14.489764Z'
+      at: '2027-01-01T09:46:23.882283Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -6991,9 +6991,9 @@ status:
     name: Deployment steps/before-back-1
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:06:14.907475Z', ready: 2}
+    - {at: '2027-01-01T09:46:24.263596Z', ready: 2}
   - baseline:
-      at: '2027-01-01T09:06:14.489764Z'
+      at: '2027-01-01T09:46:23.882283Z'
       desired: 1
       failingPods: []
       probes: 1d9ddbe923f4a381
@@ -7006,9 +7006,9 @@ status:
     name: Deployment steps/before-back-2
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:06:14.907475Z', ready: 2}
+    - {at: '2027-01-01T09:46:24.263596Z', ready: 2}
   - baseline:
-      at: '2027-01-01T09:06:14.489764Z'
+      at: '2027-01-01T09:46:23.882283Z'
       desired: 1
       failingPods: []
       probes: c9cf81d960a60153
@@ -7025,7 +7025,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:06:19Z'
+  creationTimestamp: '2027-01-01T09:46:29Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -7042,7 +7042,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:06:21Z'
+    time: '2027-01-01T09:46:30Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -7064,7 +7064,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:06:19Z'
+    time: '2027-01-01T09:46:29Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -7072,10 +7072,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:06:52Z'
+    time: '2027-01-01T09:47:01Z'
   name: observing
   namespace: steps
-  uid: 3013a6a2-59fb-4150-84a1-adfb7970ee9b
+  uid: db8f493d-d3fe-437b-8934-0f543c8dae21
 spec:
   cancelled: false
   dryRun: false
@@ -7088,7 +7088,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:b5f96dab97a1d72833d3e352997555ae7588a5ab34cf99282049f198e215fff4
+    plan: sha256:8bf1fb550154216f3ed5313ca4423f174bd12db3b78479c35d42d1a1322abce4
     signer: alice
   steps:
   - {action: kubectl scale deployment/observing-1 --replicas=2}
@@ -7099,13 +7099,13 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:06:21.052876Z'
+  approvedAt: '2027-01-01T09:46:30.699594Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:06:19.828050Z', message: '3 steps: Scale Deployment steps/observing-1 from 1 to 2 replicas; Scale Deployment steps/observing-2 from 1 to 2 replicas; Scale Deployment steps/observing-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:06:21.052876Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:06:21.563471Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2027-01-01T09:06:21.563471Z', message: 'All steps are applied. Observing until 2027-01-01T09:16:21Z. Deployment steps/observing-1 has 2 of 2 pods ready.', observedGeneration: 2, reason: Observing, status: Unknown, type: Verified}
-  message: All steps are applied. Observing until 2027-01-01T09:16:21Z. Deployment steps/observing-1 has 2 of 2 pods ready.
+  - {lastTransitionTime: '2027-01-01T09:46:29.373027Z', message: '3 steps: Scale Deployment steps/observing-1 from 1 to 2 replicas; Scale Deployment steps/observing-2 from 1 to 2 replicas; Scale Deployment steps/observing-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:46:30.699594Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:46:31.182381Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:46:31.182381Z', message: 'All steps are applied. Observing until 2027-01-01T09:56:31Z. Deployment steps/observing-1 has 2 of 2 pods ready.', observedGeneration: 2, reason: Observing, status: Unknown, type: Verified}
+  message: All steps are applied. Observing until 2027-01-01T09:56:31Z. Deployment steps/observing-1 has 2 of 2 pods ready.
   missingSignatures: []
   operation: Steps
   phase: Executing
@@ -7117,8 +7117,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:b5f96dab97a1d72833d3e352997555ae7588a5ab34cf99282049f198e215fff4
-    plannedAt: '2027-01-01T09:06:19.828050Z'
+    digest: sha256:8bf1fb550154216f3ed5313ca4423f174bd12db3b78479c35d42d1a1322abce4
+    plannedAt: '2027-01-01T09:46:29.373027Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards: {observeSeconds: 600, rollback: true}
@@ -7147,7 +7147,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/observing-1 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: observing-1, namespace: steps, resourceVersion: '2843', uid: dcb48e64-81db-4e30-aca1-020e89859ee9}
+      target: {apiVersion: apps/v1, kind: Deployment, name: observing-1, namespace: steps, resourceVersion: '2824', uid: 706071c1-e34d-4ed7-9dd9-34e63e292dea}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: observing-1, namespace: steps}
@@ -7171,7 +7171,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/observing-2 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: observing-2, namespace: steps, resourceVersion: '2873', uid: 14e10eb4-37a6-4b12-abb8-bdda60a21db2}
+      target: {apiVersion: apps/v1, kind: Deployment, name: observing-2, namespace: steps, resourceVersion: '2852', uid: dd8f9f3e-28b1-4382-8c4b-3babe5b49625}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: observing-2, namespace: steps}
@@ -7195,7 +7195,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/observing-3 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: observing-3, namespace: steps, resourceVersion: '2855', uid: 7bb56cc2-701f-4223-9fa7-e6dee91845e1}
+      target: {apiVersion: apps/v1, kind: Deployment, name: observing-3, namespace: steps, resourceVersion: '2877', uid: 6301d634-eb9b-44b2-a6d8-f6d4b823b500}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: observing-3, namespace: steps}
@@ -7206,34 +7206,34 @@ status:
   - {digest: 'sha256:1bbedcdb849147ef7648b476ee79e7d59e664d7ac6bee32e6a1f0f68d2d65110', name: default}
   progress:
     checks: []
-    observedSince: '2027-01-01T09:06:21.758552Z'
+    observedSince: '2027-01-01T09:46:31.278048Z'
     podSpecs: {Deployment steps/observing-1: 884a14fd2268fb6b, Deployment steps/observing-2: 884a14fd2268fb6b, Deployment steps/observing-3: 884a14fd2268fb6b}
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:06:21.212725Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:06:21.401415Z'}
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:06:21.407738Z', state: Succeeded, step: 1, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:06:21.522419Z'}
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:06:21.529527Z', state: Succeeded, step: 2, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:06:21.756710Z'}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:46:30.888827Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:46:30.998051Z'}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:46:31.005305Z', state: Succeeded, step: 1, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:46:31.135527Z'}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:46:31.146477Z', state: Succeeded, step: 2, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:46:31.275676Z'}
     urlChecks: []
-    writer: df54fcd83a9f2233
+    writer: 1e0c0ef9de4d7fca
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
   target: Deployment/observing-1, observing-2, observing-3
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:06:19.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/observing-1 from 1 to 2 replicas; Scale Deployment steps/observing-2 from 1 to 2 replicas; Scale Deployment steps/observing-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2027-01-01T09:06:19.828050Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:46:29.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/observing-1 from 1 to 2 replicas; Scale Deployment steps/observing-2 from 1 to 2 replicas; Scale Deployment steps/observing-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2027-01-01T09:46:29.373027Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:06:21.052876Z'
+    time: '2027-01-01T09:46:30.699594Z'
     title: Approved
     type: sign
-  uid: 3013a6a2-59fb-4150-84a1-adfb7970ee9b
+  uid: db8f493d-d3fe-437b-8934-0f543c8dae21
   workloads:
   - baseline:
-      at: '2027-01-01T09:06:21.136111Z'
+      at: '2027-01-01T09:46:30.791563Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -7251,9 +7251,9 @@ status:
     name: Deployment steps/observing-1
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:06:21.856015Z', ready: 2}
+    - {at: '2027-01-01T09:46:31.357581Z', ready: 2}
   - baseline:
-      at: '2027-01-01T09:06:21.136111Z'
+      at: '2027-01-01T09:46:30.791563Z'
       desired: 1
       failingPods: []
       probes: 1741a6d3474f8577
@@ -7270,9 +7270,9 @@ status:
     name: Deployment steps/observing-2
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:06:21.856015Z', ready: 2}
+    - {at: '2027-01-01T09:46:31.357581Z', ready: 2}
   - baseline:
-      at: '2027-01-01T09:06:21.136111Z'
+      at: '2027-01-01T09:46:30.791563Z'
       desired: 1
       failingPods: []
       probes: 2dcf3c60c6b603b4
@@ -7289,12 +7289,12 @@ status:
     name: Deployment steps/observing-3
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:06:21.856015Z', ready: 2}
+    - {at: '2027-01-01T09:46:31.357581Z', ready: 2}
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:05:58Z'
+  creationTimestamp: '2027-01-01T09:46:08Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -7311,7 +7311,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:06:00Z'
+    time: '2027-01-01T09:46:10Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -7333,7 +7333,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:05:58Z'
+    time: '2027-01-01T09:46:08Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -7341,10 +7341,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:06:00Z'
+    time: '2027-01-01T09:46:10Z'
   name: pending
   namespace: steps
-  uid: 91e10b7c-374b-4d71-8e25-d899b9da0bef
+  uid: 1af94e46-7197-4c6b-a806-48e6364f13d1
 spec:
   cancelled: false
   dryRun: false
@@ -7357,7 +7357,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:9d17353db331bb91d0ddcbe8c49de253fcd07cdfd2a7b6c1155c55cabc727864
+    plan: sha256:e3088177273a3cdfb0823d842516f53783927851c166ad12e3cb6c8700efd370
     signer: alice
   steps:
   - {action: kubectl scale deployment/pending-1 --replicas=2}
@@ -7369,8 +7369,8 @@ status:
     groups: [sre-leads, sre]
     names: sre-leads, sre
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:58.518607Z', message: '3 steps: Scale Deployment steps/pending-1 from 1 to 2 replicas; Scale Deployment steps/pending-2 from 1 to 2 replicas; Scale Deployment steps/pending-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:05:58.518607Z', message: 'Waiting for approval (1 of 2, approved by alice).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:46:08.856799Z', message: '3 steps: Scale Deployment steps/pending-1 from 1 to 2 replicas; Scale Deployment steps/pending-2 from 1 to 2 replicas; Scale Deployment steps/pending-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:46:08.856799Z', message: 'Waiting for approval (1 of 2, approved by alice).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
   message: Waiting for approval (1 of 2, approved by alice).
   missingSignatures:
   - {count: 1, what: any approver}
@@ -7384,8 +7384,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:9d17353db331bb91d0ddcbe8c49de253fcd07cdfd2a7b6c1155c55cabc727864
-    plannedAt: '2027-01-01T09:05:58.518607Z'
+    digest: sha256:e3088177273a3cdfb0823d842516f53783927851c166ad12e3cb6c8700efd370
+    plannedAt: '2027-01-01T09:46:08.856799Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -7414,7 +7414,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/pending-1 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: pending-1, namespace: steps, resourceVersion: '2699', uid: 7508684c-1c78-4b92-aa51-ccaf9c95c63f}
+      target: {apiVersion: apps/v1, kind: Deployment, name: pending-1, namespace: steps, resourceVersion: '2688', uid: 515b42b4-3e72-49ac-bfa1-41f88f21827a}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: pending-1, namespace: steps}
@@ -7438,7 +7438,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/pending-2 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: pending-2, namespace: steps, resourceVersion: '2729', uid: 74d5c270-3641-4d06-959c-b974343597e1}
+      target: {apiVersion: apps/v1, kind: Deployment, name: pending-2, namespace: steps, resourceVersion: '2724', uid: 549215bf-fd49-4a06-a020-b2204be5d7d1}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: pending-2, namespace: steps}
@@ -7462,7 +7462,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/pending-3 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: pending-3, namespace: steps, resourceVersion: '2827', uid: 2d259a3c-2235-4786-89f2-72f7817d323f}
+      target: {apiVersion: apps/v1, kind: Deployment, name: pending-3, namespace: steps, resourceVersion: '2762', uid: 6e143e50-f37d-4c06-8733-d6f8af577ea4}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: pending-3, namespace: steps}
@@ -7477,37 +7477,37 @@ status:
   signed: 1/2
   target: Deployment/pending-1, pending-2, pending-3
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:05:58.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/pending-1 from 1 to 2 replicas; Scale Deployment steps/pending-2 from 1 to 2 replicas; Scale Deployment steps/pending-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2027-01-01T09:05:58.518607Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:46:08.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/pending-1 from 1 to 2 replicas; Scale Deployment steps/pending-2 from 1 to 2 replicas; Scale Deployment steps/pending-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2027-01-01T09:46:08.856799Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Waiting for approval (1 of 2, approved by alice).
     signers: [alice]
     status: success
-    time: '2027-01-01T09:06:00.202136Z'
+    time: '2027-01-01T09:46:10.537230Z'
     title: Approvals 1/2
     type: sign
-  uid: 91e10b7c-374b-4d71-8e25-d899b9da0bef
+  uid: 1af94e46-7197-4c6b-a806-48e6364f13d1
 ---
 apiVersion: v1
 automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv'}
-  creationTimestamp: '2027-01-01T09:02:31Z'
+  creationTimestamp: '2027-01-01T09:42:54Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: held
-  uid: bdef5d48-48b2-417b-aaa4-54b3296c881c
+  uid: ea232ca1-3fcd-4220-a7aa-5bb82e379375
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:02:31Z'
+  creationTimestamp: '2027-01-01T09:42:54Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: held
-  uid: 9ec15581-3025-4912-8eab-eff12c837a15
+  uid: 97009e96-fe8b-4b6f-a67e-87cb2dc3c65f
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: held}
@@ -7515,32 +7515,32 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:02:31Z'
+  creationTimestamp: '2027-01-01T09:42:54Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: held
-  uid: c25da635-3bbf-4381-9628-abcc80667759
+  uid: 962e4b4b-2f3d-42f9-bd2c-e9eab4558999
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: held}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:30Z', name: test-users-countersign-approver-critical, namespace: held, uid: e503bc79-d101-4ee2-b4c1-9a9a7abe9863}
+metadata: {creationTimestamp: '2027-01-01T09:42:53Z', name: test-users-countersign-approver-critical, namespace: held, uid: 47bd76f0-e8a6-4b40-84ec-88e8513145b0}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-critical}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:30Z', name: test-users-countersign-approver-high, namespace: held, uid: fd75a7e2-7cd2-4d49-9ffa-f44348a45c20}
+metadata: {creationTimestamp: '2027-01-01T09:42:53Z', name: test-users-countersign-approver-high, namespace: held, uid: ff61b846-6213-426f-a8b7-a45e50116ef7}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-high}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:30Z', name: test-users-countersign-approver-low, namespace: held, uid: 7c3e899c-8839-4f72-9453-aac00fb3a365}
+metadata: {creationTimestamp: '2027-01-01T09:42:53Z', name: test-users-countersign-approver-low, namespace: held, uid: 1da631ee-0174-4b03-a830-14b6e4c7f9c7}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-low}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -7549,7 +7549,7 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:30Z', name: test-users-countersign-approver-medium, namespace: held, uid: d6a83f2c-0d82-4721-ae8c-2b3ee4bb3d26}
+metadata: {creationTimestamp: '2027-01-01T09:42:53Z', name: test-users-countersign-approver-medium, namespace: held, uid: 5a4389a6-c301-45d5-b257-d83c4cd83c8a}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-medium}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -7558,14 +7558,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:29Z', name: test-users-countersign-gitops-signer, namespace: held, uid: 2808a43a-fe9d-4ee4-ae66-fdb7b6c31017}
+metadata: {creationTimestamp: '2027-01-01T09:42:53Z', name: test-users-countersign-gitops-signer, namespace: held, uid: 550059f0-74d0-44de-a852-5acc288c8690}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-gitops-signer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: gitops}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:30Z', name: test-users-countersign-proposer, namespace: held, uid: 802c79ad-cd52-439b-8745-cb350795d6c5}
+metadata: {creationTimestamp: '2027-01-01T09:42:53Z', name: test-users-countersign-proposer, namespace: held, uid: 28c803f7-2fc5-4f03-b68d-ef1433f16c83}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-proposer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -7575,14 +7575,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:29Z', name: test-users-countersign-viewer, namespace: held, uid: c030fea3-8331-4e36-9869-beeabf6f61fc}
+metadata: {creationTimestamp: '2027-01-01T09:42:53Z', name: test-users-countersign-viewer, namespace: held, uid: 6d9c7e4a-4e7b-44f7-a674-b031f2535328}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-viewer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: viewers}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:30Z', name: test-users-view, namespace: held, uid: 770094e1-ce0a-4326-ae9e-0abb43e2bed2}
+metadata: {creationTimestamp: '2027-01-01T09:42:53Z', name: test-users-view, namespace: held, uid: d1febcfa-c988-4db5-bb01-e680b93136a1}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: agents}
@@ -7590,10 +7590,10 @@ subjects:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 02f5443d-8640-4b5e-853a-897fb552da6c.0, countersign.dev/hold: "spec/replicas\t1\t2\t2027-01-02T09:02:36Z\t02f5443d-8640-4b5e-853a-897fb552da6c", deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:02:32Z'
+  annotations: {countersign.dev/executed: fe64dd9e-5d92-47ab-b72e-0d52f32112a6.0, countersign.dev/hold: "spec/replicas\t1\t2\t2027-01-02T09:42:58Z\tfe64dd9e-5d92-47ab-b72e-0d52f32112a6", deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:42:54Z'
   generation: 2
-  labels: {app: web, countersign.dev/held: 79cb7739-ac80-48de-9b2a-25447203783d}
+  labels: {app: web, countersign.dev/held: f06a2421-c3b8-43af-b015-844c34537778}
   managedFields:
   - apiVersion: apps/v1
     fieldsType: FieldsV1
@@ -7616,7 +7616,7 @@ metadata:
             f:terminationGracePeriodSeconds: {}
     manager: kustomize-controller
     operation: Apply
-    time: '2027-01-01T09:02:32Z'
+    time: '2027-01-01T09:42:54Z'
   - apiVersion: apps/v1
     fieldsType: FieldsV1
     fieldsV1:
@@ -7630,7 +7630,7 @@ metadata:
         f:replicas: {}
     manager: countersign
     operation: Update
-    time: '2027-01-01T09:02:36Z'
+    time: '2027-01-01T09:42:58Z'
   - apiVersion: apps/v1
     fieldsType: FieldsV1
     fieldsV1:
@@ -7666,10 +7666,10 @@ metadata:
     manager: kube-controller-manager
     operation: Update
     subresource: status
-    time: '2027-01-01T09:02:37Z'
+    time: '2027-01-01T09:42:58Z'
   name: web
   namespace: held
-  uid: 79cb7739-ac80-48de-9b2a-25447203783d
+  uid: f06a2421-c3b8-43af-b015-844c34537778
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -7698,8 +7698,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:02:32Z', lastUpdateTime: '2027-01-01T09:02:32Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:02:37Z', lastUpdateTime: '2027-01-01T09:02:37Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:42:54Z', lastUpdateTime: '2027-01-01T09:42:54Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:42:58Z', lastUpdateTime: '2027-01-01T09:42:58Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -7708,7 +7708,7 @@ status:
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
-metadata: {creationTimestamp: '2027-01-01T09:02:34Z', generation: 2, name: hold, namespace: held, uid: 02f5443d-8640-4b5e-853a-897fb552da6c}
+metadata: {creationTimestamp: '2027-01-01T09:42:56Z', generation: 2, name: hold, namespace: held, uid: fe64dd9e-5d92-47ab-b72e-0d52f32112a6}
 spec:
   cancelled: false
   dryRun: false
@@ -7720,7 +7720,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:e16239bee639fc978d26e52282e262d63d0181a25090001d5bb71b84a027459f
+    plan: sha256:297d0d7d92f8285ba411df73277959f2d14a37f0d636460867cee56a88bb01a9
     signer: alice
   steps:
   - {action: kubectl scale deployment/web --replicas=2}
@@ -7729,31 +7729,31 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:02:36.698362Z'
+  approvedAt: '2027-01-01T09:42:58.458962Z'
   attempts:
-  - {finishedAt: '2027-01-01T09:02:57.214704Z', startedAt: '2027-01-01T09:02:36.750413Z'}
+  - {finishedAt: '2027-01-01T09:43:18.975714Z', startedAt: '2027-01-01T09:42:58.524572Z'}
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:02:34.900930Z', message: 'With a hold of 24h: Scale Deployment held/web from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:02:36.698362Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:02:36.982722Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2027-01-01T09:02:57.235980Z', message: 'Scale Deployment held/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Observed for 20s: The change is still in effect. Only readiness was checked.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
-  - {lastTransitionTime: '2027-01-01T09:02:57.235980Z', message: 'Scale Deployment held/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Observed for 20s: The change is still in effect. Only readiness was checked.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
-  - {lastTransitionTime: '2027-01-01T09:07:57.307878Z', message: 'ConfigMap countersign-system/countersign-knowledge-06, key 02f5443d-8640-4b5e-853a-897fb552da6c', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+  - {lastTransitionTime: '2027-01-01T09:42:56.453943Z', message: 'With a hold of 24h: Scale Deployment held/web from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:42:58.458962Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:42:58.713746Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:43:19.008610Z', message: 'Scale Deployment held/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Observed for 20s: The change is still in effect. Only readiness was checked.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
+  - {lastTransitionTime: '2027-01-01T09:43:19.008610Z', message: 'Scale Deployment held/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Observed for 20s: The change is still in effect. Only readiness was checked.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
+  - {lastTransitionTime: '2027-01-01T09:48:19.101769Z', message: 'ConfigMap countersign-system/countersign-knowledge-18, key fe64dd9e-5d92-47ab-b72e-0d52f32112a6', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
   effects:
-    hold: {since: '2027-01-01T09:02:57.236280Z', state: Pending}
-    knowledge: {since: '2027-01-01T09:02:57.254281Z', state: Done}
-    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2027-01-01T09:02:57.236280Z', state: Skipped}
-    revert-check: {message: 'Deployment held/web has 2 of 2 pods ready, and had 1 before the request. Changed probes, added replicas or starting pods can explain that.', since: '2027-01-01T09:07:57.307878Z', state: Done}
-  helped: {answer: Unknown, at: '2027-01-01T09:07:57.248739Z', message: 'Deployment held/web has 2 of 2 pods ready, and had 1 before the request. Changed probes, added replicas or starting pods can explain that.', reason: NotObservable}
+    hold: {since: '2027-01-01T09:43:19.008992Z', state: Pending}
+    knowledge: {since: '2027-01-01T09:43:19.043617Z', state: Done}
+    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2027-01-01T09:43:19.008992Z', state: Skipped}
+    revert-check: {message: 'Deployment held/web has 2 of 2 pods ready, and had 1 before the request. Changed probes, added replicas or starting pods can explain that.', since: '2027-01-01T09:48:19.101769Z', state: Done}
+  helped: {answer: Unknown, at: '2027-01-01T09:48:19.023499Z', message: 'Deployment held/web has 2 of 2 pods ready, and had 1 before the request. Changed probes, added replicas or starting pods can explain that.', reason: NotObservable}
   hold:
-    message: The change is held until 2027-01-02T09:02:36Z.
+    message: The change is held until 2027-01-02T09:42:58Z.
     objects:
     - fields: [spec.replicas]
       state: Held
       step: 0
     state: Held
-    until: '2027-01-02T09:02:36.000000Z'
-  knowledge: {entry: 02f5443d-8640-4b5e-853a-897fb552da6c, location: 'ConfigMap countersign-system/countersign-knowledge-06, key 02f5443d-8640-4b5e-853a-897fb552da6c', store: configmap}
+    until: '2027-01-02T09:42:58.000000Z'
+  knowledge: {entry: fe64dd9e-5d92-47ab-b72e-0d52f32112a6, location: 'ConfigMap countersign-system/countersign-knowledge-18, key fe64dd9e-5d92-47ab-b72e-0d52f32112a6', store: configmap}
   message: 'Scale Deployment held/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Observed for 20s: The change is still in effect. Only readiness was checked.'
   missingSignatures: []
   operation: Scale
@@ -7766,9 +7766,9 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:e16239bee639fc978d26e52282e262d63d0181a25090001d5bb71b84a027459f
+    digest: sha256:297d0d7d92f8285ba411df73277959f2d14a37f0d636460867cee56a88bb01a9
     managedBy: [Flux]
-    plannedAt: '2027-01-01T09:02:34.900930Z'
+    plannedAt: '2027-01-01T09:42:56.453943Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards: {holdSeconds: 86400}
@@ -7797,7 +7797,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment held/web from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: held, resourceVersion: '1180', uid: 79cb7739-ac80-48de-9b2a-25447203783d}
+      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: held, resourceVersion: '1225', uid: f06a2421-c3b8-43af-b015-844c34537778}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: web, namespace: held}
@@ -7809,17 +7809,17 @@ status:
   progress:
     checks: []
     observation: 'Observed for 20s: The change is still in effect.'
-    observedSince: '2027-01-01T09:02:37.161937Z'
+    observedSince: '2027-01-01T09:42:58.920323Z'
     podSpecs: {Deployment held/web: 884a14fd2268fb6b}
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:02:36.863509Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:02:37.153760Z'}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:42:58.618178Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:42:58.910712Z'}
     urlChecks: []
-    writer: ef67ce69c7275627
+    writer: 00475187326a597a
   requiredSignatures: 1
   result:
     changed: true
-    durationMilliseconds: 20464
+    durationMilliseconds: 20451
     message: 'Scale Deployment held/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Observed for 20s: The change is still in effect. Only readiness was checked.'
     note: {needsAttention: false, state: 'Done; 2 of 2 replicas are available. Observed for 20s: The change is still in effect. Only readiness was checked.'}
     podSpecs: {Deployment held/web: 884a14fd2268fb6b}
@@ -7828,21 +7828,21 @@ status:
   signed: 1/1
   target: Deployment/web
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:02:34.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: 'With a hold of 24h: Scale Deployment held/web from 1 to 2 replicas', status: success, time: '2027-01-01T09:02:34.900930Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:42:56.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: 'With a hold of 24h: Scale Deployment held/web from 1 to 2 replicas', status: success, time: '2027-01-01T09:42:56.453943Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:02:36.698362Z'
+    time: '2027-01-01T09:42:58.458962Z'
     title: Approved
     type: sign
-  - {actor: countersign, actorRole: executor, description: 'Deployment/web @ held, 20464 ms. Scale Deployment held/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Observed for 20s: The change is still in effect. Only readiness was checked.', status: success, time: '2027-01-01T09:02:57.235980Z', title: Executed, type: exec}
-  uid: 02f5443d-8640-4b5e-853a-897fb552da6c
+  - {actor: countersign, actorRole: executor, description: 'Deployment/web @ held, 20451 ms. Scale Deployment held/web from 1 to 2 replicas: done; 2 of 2 replicas are available. Observed for 20s: The change is still in effect. Only readiness was checked.', status: success, time: '2027-01-01T09:43:19.008610Z', title: Executed, type: exec}
+  uid: fe64dd9e-5d92-47ab-b72e-0d52f32112a6
   workloads:
   - baseline:
-      at: '2027-01-01T09:02:36.794546Z'
+      at: '2027-01-01T09:42:58.576406Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -7860,27 +7860,27 @@ status:
     name: Deployment held/web
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:03:07.275849Z', ready: 2}
+    - {at: '2027-01-01T09:43:29.024193Z', ready: 2}
 ---
 apiVersion: v1
 automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv'}
-  creationTimestamp: '2027-01-01T09:02:58Z'
+  creationTimestamp: '2027-01-01T09:43:20Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: held-client-side
-  uid: be35de0e-d01a-4111-b7b6-d188b38e685d
+  uid: ae1fd27d-e95f-49f6-bb15-ed37f5ef4f68
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:02:58Z'
+  creationTimestamp: '2027-01-01T09:43:20Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: held-client-side
-  uid: 9ae490b8-fb77-4f18-97d3-c2b8e9ca3059
+  uid: 84e968f2-9d84-45e4-901b-84c5f2a635d6
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: held-client-side}
@@ -7888,32 +7888,32 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:02:58Z'
+  creationTimestamp: '2027-01-01T09:43:20Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: held-client-side
-  uid: 37d767fb-d398-4053-bf6b-9162ce24f047
+  uid: 3969f512-cd8f-4eec-9987-431b3e1dc5cf
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: held-client-side}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:57Z', name: test-users-countersign-approver-critical, namespace: held-client-side, uid: 5c4a256d-ac9b-42a6-aadd-94ce45df4a88}
+metadata: {creationTimestamp: '2027-01-01T09:43:19Z', name: test-users-countersign-approver-critical, namespace: held-client-side, uid: 3e6ecd83-f22d-457d-8f0e-062655488a6a}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-critical}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:57Z', name: test-users-countersign-approver-high, namespace: held-client-side, uid: 39207676-bf35-401e-8ecb-94b23849e7c7}
+metadata: {creationTimestamp: '2027-01-01T09:43:19Z', name: test-users-countersign-approver-high, namespace: held-client-side, uid: 9c02f86e-5046-4757-af13-fa46d175003e}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-high}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:57Z', name: test-users-countersign-approver-low, namespace: held-client-side, uid: cb9a6ac0-cc1f-4423-ad31-11e587b1f9aa}
+metadata: {creationTimestamp: '2027-01-01T09:43:19Z', name: test-users-countersign-approver-low, namespace: held-client-side, uid: df1989c6-d4bf-40fd-9a4d-65d4c238a005}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-low}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -7922,7 +7922,7 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:57Z', name: test-users-countersign-approver-medium, namespace: held-client-side, uid: b992cc16-69c9-4f69-a8ae-3bff24511538}
+metadata: {creationTimestamp: '2027-01-01T09:43:19Z', name: test-users-countersign-approver-medium, namespace: held-client-side, uid: 919ed5a1-3c33-48ea-afd7-a9ec191c2168}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-medium}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -7931,14 +7931,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:57Z', name: test-users-countersign-gitops-signer, namespace: held-client-side, uid: eee649ef-8615-4bb4-ade4-bbadae9fb386}
+metadata: {creationTimestamp: '2027-01-01T09:43:19Z', name: test-users-countersign-gitops-signer, namespace: held-client-side, uid: c8f50ce4-53f3-4b46-9b72-9d6081a84796}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-gitops-signer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: gitops}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:57Z', name: test-users-countersign-proposer, namespace: held-client-side, uid: ccb8be8b-ea2c-4891-8241-6b04eed6f353}
+metadata: {creationTimestamp: '2027-01-01T09:43:19Z', name: test-users-countersign-proposer, namespace: held-client-side, uid: 4f0796c0-7d37-437e-8f22-df427d51f29b}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-proposer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -7948,14 +7948,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:57Z', name: test-users-countersign-viewer, namespace: held-client-side, uid: b0e74740-e7c4-49ed-9ac4-108c821852aa}
+metadata: {creationTimestamp: '2027-01-01T09:43:19Z', name: test-users-countersign-viewer, namespace: held-client-side, uid: e89247d2-63f4-477f-817c-062f45c74d8b}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-viewer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: viewers}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:02:57Z', name: test-users-view, namespace: held-client-side, uid: ca214f12-d9c2-4765-9391-ba051b85470d}
+metadata: {creationTimestamp: '2027-01-01T09:43:19Z', name: test-users-view, namespace: held-client-side, uid: f3dd1b75-11bc-4d68-9278-90084bd55a90}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: agents}
@@ -7963,12 +7963,12 @@ subjects:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 29eab13e-4f50-40cc-bad4-38730752309a.1, countersign.dev/hold: "spec/replicas\t1\t2\t2027-01-02T09:03:03Z\t29eab13e-4f50-40cc-bad4-38730752309a\nspec/template/spec/containers/main/env/QUEUE/value\t\"old\"\t\"new\"\t2027-01-02T09:03:03Z\t29eab13e-4f50-40cc-bad4-38730752309a", countersign.dev/hold-marker.01281: '', deployment.kubernetes.io/revision: '2', kubectl.kubernetes.io/last-applied-configuration: '{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"annotations":{"countersign.dev/hold-marker.01281":""},"labels":{"app":"web"},"name":"web","namespace":"held-client-side"},"spec":{"replicas":1,"selector":{"matchLabels":{"app":"web"}},"template":{"metadata":{"labels":{"app":"web"}},"spec":{"containers":[{"env":[{"name":"QUEUE","value":"old"}],"image":"example/web:1","name":"main"}],"terminationGracePeriodSeconds":0}}}}
+  annotations: {countersign.dev/executed: 04c3728b-138c-4f56-92e5-a99a56f7af08.1, countersign.dev/hold: "spec/replicas\t1\t2\t2027-01-02T09:43:23Z\t04c3728b-138c-4f56-92e5-a99a56f7af08\nspec/template/spec/containers/main/env/QUEUE/value\t\"old\"\t\"new\"\t2027-01-02T09:43:23Z\t04c3728b-138c-4f56-92e5-a99a56f7af08", countersign.dev/hold-marker.01324: '', deployment.kubernetes.io/revision: '2', kubectl.kubernetes.io/last-applied-configuration: '{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"annotations":{"countersign.dev/hold-marker.01324":""},"labels":{"app":"web"},"name":"web","namespace":"held-client-side"},"spec":{"replicas":1,"selector":{"matchLabels":{"app":"web"}},"template":{"metadata":{"labels":{"app":"web"}},"spec":{"containers":[{"env":[{"name":"QUEUE","value":"old"}],"image":"example/web:1","name":"main"}],"terminationGracePeriodSeconds":0}}}}
 
       '}
-  creationTimestamp: '2027-01-01T09:02:59Z'
+  creationTimestamp: '2027-01-01T09:43:20Z'
   generation: 3
-  labels: {app: web, countersign.dev/held: bf09404b-2602-4f88-80f7-54a3de17e9dc}
+  labels: {app: web, countersign.dev/held: 2a936d1f-c584-45d5-b762-9d5d6aca3b63}
   managedFields:
   - apiVersion: apps/v1
     fieldsType: FieldsV1
@@ -7981,7 +7981,7 @@ metadata:
           f:countersign.dev/held: {}
     manager: countersign
     operation: Update
-    time: '2027-01-01T09:03:03Z'
+    time: '2027-01-01T09:43:23Z'
   - apiVersion: apps/v1
     fieldsType: FieldsV1
     fieldsV1:
@@ -8016,7 +8016,7 @@ metadata:
     manager: kube-controller-manager
     operation: Update
     subresource: status
-    time: '2027-01-01T09:03:03Z'
+    time: '2027-01-01T09:43:23Z'
   - apiVersion: apps/v1
     fieldsType: FieldsV1
     fieldsV1:
@@ -8066,10 +8066,10 @@ metadata:
             f:terminationGracePeriodSeconds: {}
     manager: argocd-controller
     operation: Update
-    time: '2027-01-01T09:03:24Z'
+    time: '2027-01-01T09:43:44Z'
   name: web
   namespace: held-client-side
-  uid: bf09404b-2602-4f88-80f7-54a3de17e9dc
+  uid: 2a936d1f-c584-45d5-b762-9d5d6aca3b63
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -8100,8 +8100,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:03Z', lastUpdateTime: '2027-01-01T09:03:03Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:02:59Z', lastUpdateTime: '2027-01-01T09:03:03Z', message: ReplicaSet "web-7ccf87c55c" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:43:23Z', lastUpdateTime: '2027-01-01T09:43:23Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:43:20Z', lastUpdateTime: '2027-01-01T09:43:23Z', message: ReplicaSet "web-7ccf87c55c" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 3
   readyReplicas: 2
   replicas: 2
@@ -8110,7 +8110,7 @@ status:
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
-metadata: {creationTimestamp: '2027-01-01T09:03:01Z', generation: 2, name: hold, namespace: held-client-side, uid: 29eab13e-4f50-40cc-bad4-38730752309a}
+metadata: {creationTimestamp: '2027-01-01T09:43:21Z', generation: 2, name: hold, namespace: held-client-side, uid: 04c3728b-138c-4f56-92e5-a99a56f7af08}
 spec:
   cancelled: false
   dryRun: false
@@ -8122,7 +8122,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:129ac0dd7f4386c8bae9a3e077c15ba1cf5d8abe81206816ea4628344bf14312
+    plan: sha256:b5de208ec638c513a066f96a3b8d5524f870c7a7f12905c208eeeddff4d92936
     signer: alice
   steps:
   - {action: kubectl scale deployment/web --replicas=2}
@@ -8132,30 +8132,30 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:03:03.246718Z'
+  approvedAt: '2027-01-01T09:43:23.141002Z'
   attempts:
-  - {finishedAt: '2027-01-01T09:03:24.027948Z', startedAt: '2027-01-01T09:03:03.306817Z'}
+  - {finishedAt: '2027-01-01T09:43:43.864187Z', startedAt: '2027-01-01T09:43:23.174310Z'}
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:01.358960Z', message: 'With a hold of 24h: 2 steps: Scale Deployment held-client-side/web from 1 to 2 replicas; Set QUEUE in all containers of Deployment held-client-side/web (2 pods)', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:03:03.246718Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:03:03.687454Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2027-01-01T09:03:24.058204Z', message: 'All 2 steps succeeded. Observed for 20s: The change is still in effect. Only readiness was checked.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
-  - {lastTransitionTime: '2027-01-01T09:03:24.058204Z', message: 'All 2 steps succeeded. Observed for 20s: The change is still in effect. Only readiness was checked.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
-  - {lastTransitionTime: '2027-01-01T09:03:24.058583Z', message: 'Pending tasks: revert-check.', observedGeneration: 2, reason: Outstanding, status: 'False', type: Recorded}
+  - {lastTransitionTime: '2027-01-01T09:43:21.996194Z', message: 'With a hold of 24h: 2 steps: Scale Deployment held-client-side/web from 1 to 2 replicas; Set QUEUE in all containers of Deployment held-client-side/web (2 pods)', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:43:23.141002Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:43:23.584013Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:43:43.883883Z', message: 'All 2 steps succeeded. Observed for 20s: The change is still in effect. Only readiness was checked.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
+  - {lastTransitionTime: '2027-01-01T09:43:43.883883Z', message: 'All 2 steps succeeded. Observed for 20s: The change is still in effect. Only readiness was checked.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
+  - {lastTransitionTime: '2027-01-01T09:43:43.884197Z', message: 'Pending tasks: revert-check.', observedGeneration: 2, reason: Outstanding, status: 'False', type: Recorded}
   effects:
-    hold: {since: '2027-01-01T09:03:24.058583Z', state: Pending}
-    knowledge: {since: '2027-01-01T09:03:24.081689Z', state: Done}
-    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2027-01-01T09:03:24.058583Z', state: Skipped}
-    revert-check: {since: '2027-01-01T09:03:24.058583Z', state: Pending}
+    hold: {since: '2027-01-01T09:43:43.884197Z', state: Pending}
+    knowledge: {since: '2027-01-01T09:43:43.896342Z', state: Done}
+    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2027-01-01T09:43:43.884197Z', state: Skipped}
+    revert-check: {since: '2027-01-01T09:43:43.884197Z', state: Pending}
   hold:
-    message: The change is held until 2027-01-02T09:03:03Z.
+    message: The change is held until 2027-01-02T09:43:23Z.
     objects:
     - fields: [spec.replicas, spec.template.spec.containers.main.env.QUEUE.value]
       state: Held
       step: 0
     state: Held
-    until: '2027-01-02T09:03:03.000000Z'
-  knowledge: {entry: 29eab13e-4f50-40cc-bad4-38730752309a, location: 'ConfigMap countersign-system/countersign-knowledge-25, key 29eab13e-4f50-40cc-bad4-38730752309a', store: configmap}
+    until: '2027-01-02T09:43:23.000000Z'
+  knowledge: {entry: 04c3728b-138c-4f56-92e5-a99a56f7af08, location: 'ConfigMap countersign-system/countersign-knowledge-11, key 04c3728b-138c-4f56-92e5-a99a56f7af08', store: configmap}
   message: 'All 2 steps succeeded. Observed for 20s: The change is still in effect. Only readiness was checked.'
   missingSignatures: []
   operation: Steps
@@ -8169,9 +8169,9 @@ status:
       pods: 2
       services: []
       workloads: ['Deployment held-client-side/web: 2 pods']
-    digest: sha256:129ac0dd7f4386c8bae9a3e077c15ba1cf5d8abe81206816ea4628344bf14312
+    digest: sha256:b5de208ec638c513a066f96a3b8d5524f870c7a7f12905c208eeeddff4d92936
     managedBy: [Argo CD]
-    plannedAt: '2027-01-01T09:03:01.358960Z'
+    plannedAt: '2027-01-01T09:43:21.996194Z'
     revision: 1
     riskReasons: [pods may be replaced]
     safeguards: {holdSeconds: 86400}
@@ -8200,7 +8200,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment held-client-side/web from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: held-client-side, resourceVersion: '1256', uid: bf09404b-2602-4f88-80f7-54a3de17e9dc}
+      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: held-client-side, resourceVersion: '1300', uid: 2a936d1f-c584-45d5-b762-9d5d6aca3b63}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: web, namespace: held-client-side}
@@ -8224,7 +8224,7 @@ status:
       risk: medium
       serverWarnings: []
       summary: Set QUEUE in all containers of Deployment held-client-side/web (2 pods)
-      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: held-client-side, resourceVersion: '1256', uid: bf09404b-2602-4f88-80f7-54a3de17e9dc}
+      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: held-client-side, resourceVersion: '1300', uid: 2a936d1f-c584-45d5-b762-9d5d6aca3b63}
       undo:
         setEnv:
           container: main
@@ -8238,18 +8238,18 @@ status:
   progress:
     checks: []
     observation: 'Observed for 20s: The change is still in effect.'
-    observedSince: '2027-01-01T09:03:03.975245Z'
+    observedSince: '2027-01-01T09:43:23.823905Z'
     podSpecs: {Deployment held-client-side/web: c40e892c49410127}
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:03:03.422752Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:03:03.589500Z'}
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:03:03.601763Z', state: Succeeded, step: 1, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:03:03.894682Z'}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:43:23.277701Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:43:23.498832Z'}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:43:23.503558Z', state: Succeeded, step: 1, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:43:23.778965Z'}
     urlChecks: []
-    writer: c0687c8832684843
+    writer: 1907bdd984ce4fea
   requiredSignatures: 1
   result:
     changed: true
-    durationMilliseconds: 20721
+    durationMilliseconds: 20690
     message: 'All 2 steps succeeded. Observed for 20s: The change is still in effect. Only readiness was checked.'
     note: {needsAttention: false, state: 'All 2 steps succeeded. Observed for 20s: The change is still in effect. Only readiness was checked.'}
     podSpecs: {Deployment held-client-side/web: c40e892c49410127}
@@ -8258,21 +8258,21 @@ status:
   signed: 1/1
   target: Deployment/web
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:03:01.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: 'With a hold of 24h: 2 steps: Scale Deployment held-client-side/web from 1 to 2 replicas; Set QUEUE in all containers of Deployment held-client-side/web (2 pods)', status: success, time: '2027-01-01T09:03:01.358960Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:43:21.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: 'With a hold of 24h: 2 steps: Scale Deployment held-client-side/web from 1 to 2 replicas; Set QUEUE in all containers of Deployment held-client-side/web (2 pods)', status: success, time: '2027-01-01T09:43:21.996194Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:03:03.246718Z'
+    time: '2027-01-01T09:43:23.141002Z'
     title: Approved
     type: sign
-  - {actor: countersign, actorRole: executor, description: 'Deployment/web @ held-client-side, 20721 ms. All 2 steps succeeded. Observed for 20s: The change is still in effect. Only readiness was checked.', status: success, time: '2027-01-01T09:03:24.058204Z', title: Executed, type: exec}
-  uid: 29eab13e-4f50-40cc-bad4-38730752309a
+  - {actor: countersign, actorRole: executor, description: 'Deployment/web @ held-client-side, 20690 ms. All 2 steps succeeded. Observed for 20s: The change is still in effect. Only readiness was checked.', status: success, time: '2027-01-01T09:43:43.883883Z', title: Executed, type: exec}
+  uid: 04c3728b-138c-4f56-92e5-a99a56f7af08
   workloads:
   - baseline:
-      at: '2027-01-01T09:03:03.397671Z'
+      at: '2027-01-01T09:43:23.234621Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -8290,27 +8290,27 @@ status:
     name: Deployment held-client-side/web
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:03:03.957640Z', ready: 2}
+    - {at: '2027-01-01T09:43:23.811706Z', ready: 2}
 ---
 apiVersion: v1
 automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv'}
-  creationTimestamp: '2027-01-01T09:03:25Z'
+  creationTimestamp: '2027-01-01T09:43:45Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: chat
-  uid: 1e8815d6-7fc9-4d52-82fb-74441ed102fe
+  uid: 559fa059-5b5f-491c-91c7-9c459ff8861d
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:03:26Z'
+  creationTimestamp: '2027-01-01T09:43:45Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: chat
-  uid: a49197c1-2c6b-4b6e-bd00-d2d0e1c010f8
+  uid: f97779ae-2b9c-41cd-84dd-0bb6f3a109c7
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: chat}
@@ -8318,46 +8318,46 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:03:26Z'
+  creationTimestamp: '2027-01-01T09:43:45Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: chat
-  uid: 5b0fbfdc-752a-4d4e-b2fa-b01307ab222e
+  uid: f5fa94ed-af0c-467e-be8a-d1ef16c8e83a
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: chat}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:26Z', name: countersign-relay-low, namespace: chat, uid: 0d96de84-8e22-48d3-9661-5dd97ce95ebc}
+metadata: {creationTimestamp: '2027-01-01T09:43:45Z', name: countersign-relay-low, namespace: chat, uid: 629f2dd3-dc58-4964-a20b-a1afb97d17d1}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-relay-low}
 subjects:
 - {kind: ServiceAccount, name: countersign-relay, namespace: countersign-system}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:26Z', name: countersign-relay-medium, namespace: chat, uid: a77a937e-4f6b-45f3-813e-46891cc98689}
+metadata: {creationTimestamp: '2027-01-01T09:43:45Z', name: countersign-relay-medium, namespace: chat, uid: cb34822a-2f53-4c84-a657-7eea09b73b9d}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-relay-medium}
 subjects:
 - {kind: ServiceAccount, name: countersign-relay, namespace: countersign-system}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:24Z', name: test-users-countersign-approver-critical, namespace: chat, uid: c2e8395f-c55c-4148-92f8-0b38a42ec25b}
+metadata: {creationTimestamp: '2027-01-01T09:43:44Z', name: test-users-countersign-approver-critical, namespace: chat, uid: 35db74d4-20b4-4102-a056-f70648033a2e}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-critical}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:24Z', name: test-users-countersign-approver-high, namespace: chat, uid: 97419cbe-bc1d-43a2-a300-79855f2d8fcf}
+metadata: {creationTimestamp: '2027-01-01T09:43:44Z', name: test-users-countersign-approver-high, namespace: chat, uid: 46ac9b39-5cf3-47d1-a7cf-d6efd3812839}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-high}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:24Z', name: test-users-countersign-approver-low, namespace: chat, uid: 3d97c286-3b7e-4f7b-9f13-125d3c68eb8a}
+metadata: {creationTimestamp: '2027-01-01T09:43:44Z', name: test-users-countersign-approver-low, namespace: chat, uid: 6f8b889d-d234-4a10-9123-e3f9a3caef3d}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-low}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -8366,7 +8366,7 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:24Z', name: test-users-countersign-approver-medium, namespace: chat, uid: 9f76a5a0-a51c-44cc-8e27-e0ca140b3e21}
+metadata: {creationTimestamp: '2027-01-01T09:43:44Z', name: test-users-countersign-approver-medium, namespace: chat, uid: 121b22a9-23ae-473e-a36b-7ba717dd43ce}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-medium}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -8375,14 +8375,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:24Z', name: test-users-countersign-gitops-signer, namespace: chat, uid: dcb21007-85bb-408f-bf8c-6434336ef96f}
+metadata: {creationTimestamp: '2027-01-01T09:43:44Z', name: test-users-countersign-gitops-signer, namespace: chat, uid: f653d469-0082-4508-b3c6-751deedbc60f}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-gitops-signer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: gitops}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:24Z', name: test-users-countersign-proposer, namespace: chat, uid: 36dc1610-4610-478b-8cba-340107ef5aab}
+metadata: {creationTimestamp: '2027-01-01T09:43:44Z', name: test-users-countersign-proposer, namespace: chat, uid: cfb55e7e-bf3c-4294-95af-a3a28d09f5de}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-proposer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -8392,14 +8392,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:24Z', name: test-users-countersign-viewer, namespace: chat, uid: 5fbc3624-3e81-426f-99dc-b7d273f9a020}
+metadata: {creationTimestamp: '2027-01-01T09:43:44Z', name: test-users-countersign-viewer, namespace: chat, uid: 82caa1f2-75ec-47ac-8f1c-17ef2483390d}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-viewer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: viewers}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:24Z', name: test-users-view, namespace: chat, uid: 833327f6-6783-4a6f-95ca-c2e8a1172344}
+metadata: {creationTimestamp: '2027-01-01T09:43:44Z', name: test-users-view, namespace: chat, uid: f952c32e-376e-4c8e-bb8d-8e4f124aab3e}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: agents}
@@ -8408,12 +8408,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:03:24Z'
+  creationTimestamp: '2027-01-01T09:43:44Z'
   generation: 1
   labels: {app: web}
   name: web
   namespace: chat
-  uid: a83ca65d-01f6-4ad3-abd4-5b326ce3d2c8
+  uid: 58c6b0fb-17e5-406a-ac77-67204ad25cbd
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -8442,8 +8442,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:24Z', lastUpdateTime: '2027-01-01T09:03:24Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:03:24Z', lastUpdateTime: '2027-01-01T09:03:24Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:43:44Z', lastUpdateTime: '2027-01-01T09:43:44Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:43:44Z', lastUpdateTime: '2027-01-01T09:43:44Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -8453,7 +8453,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:03:27Z'
+  creationTimestamp: '2027-01-01T09:43:46Z'
   generation: 1
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -8475,7 +8475,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:03:27Z'
+    time: '2027-01-01T09:43:46Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -8483,10 +8483,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:03:28Z'
+    time: '2027-01-01T09:43:47Z'
   name: unsigned
   namespace: chat
-  uid: 2a4bc1e7-56b0-44e7-902b-b32be3ab1569
+  uid: 561ebe07-c185-44fd-8c7e-f34b97d4f3c6
 spec:
   action: kubectl scale deployment/web --replicas=2
   cancelled: false
@@ -8500,8 +8500,8 @@ status:
     groups: [sre]
     names: sre
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:27.977904Z', message: Scale Deployment chat/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:03:27.977904Z', message: Waiting for approval (0 of 1)., observedGeneration: 1, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:43:46.987161Z', message: Scale Deployment chat/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:43:46.987161Z', message: Waiting for approval (0 of 1)., observedGeneration: 1, reason: SignaturesMissing, status: 'False', type: Approved}
   message: Scale Deployment chat/web from 1 to 2 replicas. Waiting for approval (0 of 1).
   missingSignatures:
   - {count: 1, what: any approver}
@@ -8515,8 +8515,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:f18834dcf875e2160d32b3f9f38ac3ed02b8c6d5c8390e267ded749a33f26bcf
-    plannedAt: '2027-01-01T09:03:27.977904Z'
+    digest: sha256:38bdece08b30bcdb1a03bb718e665a793d4b1537d79fe6003f7400d869d67d6c
+    plannedAt: '2027-01-01T09:43:46.987161Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -8536,7 +8536,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment chat/web from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: chat, resourceVersion: '1370', uid: a83ca65d-01f6-4ad3-abd4-5b326ce3d2c8}
+      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: chat, resourceVersion: '1415', uid: 58c6b0fb-17e5-406a-ac77-67204ad25cbd}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: web, namespace: chat}
@@ -8550,9 +8550,9 @@ status:
   signed: 0/1
   target: Deployment/web
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:03:27.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment chat/web from 1 to 2 replicas, status: success, time: '2027-01-01T09:03:27.977904Z', title: Planned, type: plan}
-  uid: 2a4bc1e7-56b0-44e7-902b-b32be3ab1569
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:43:46.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment chat/web from 1 to 2 replicas, status: success, time: '2027-01-01T09:43:46.987161Z', title: Planned, type: plan}
+  uid: 561ebe07-c185-44fd-8c7e-f34b97d4f3c6
   undo:
     scale: {replicas: 1}
     target: {kind: Deployment, name: web, namespace: chat}
@@ -8563,20 +8563,20 @@ automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv, Apply, DeleteResource, Label, Annotate, Patch, SetBounds'}
-  creationTimestamp: '2027-01-01T09:04:07Z'
+  creationTimestamp: '2027-01-01T09:44:14Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: waits
-  uid: 271a7056-b083-4afb-84f6-979519d85b5b
+  uid: 60e17b7e-ec58-4f6f-93de-d023dbd2e957
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:04:09Z'
+  creationTimestamp: '2027-01-01T09:44:16Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-objects
   namespace: waits
-  uid: be8a2a2c-58d1-4e0c-99e7-1308679e6f5c
+  uid: 78b98fd2-a08a-44f9-a0f1-8baacaa4a3b2
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-objects}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: waits}
@@ -8584,11 +8584,11 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:04:07Z'
+  creationTimestamp: '2027-01-01T09:44:14Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: waits
-  uid: 946cb5c2-03a1-4ae3-9227-d4eba6f8593b
+  uid: 71bdb5e5-ee07-4136-91f5-c18700f13fe3
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: waits}
@@ -8596,32 +8596,32 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:04:07Z'
+  creationTimestamp: '2027-01-01T09:44:14Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: waits
-  uid: 05ef8fd1-faa3-4dce-94b5-da08eac98aea
+  uid: 72312cf7-49f1-406d-a3a8-3bb600137e68
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: waits}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:05Z', name: test-users-countersign-approver-critical, namespace: waits, uid: 50425fc7-13ec-410d-87a2-0b14c2b67634}
+metadata: {creationTimestamp: '2027-01-01T09:44:12Z', name: test-users-countersign-approver-critical, namespace: waits, uid: 06aa75e2-9920-4fea-9803-171fb5a45ffa}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-critical}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:05Z', name: test-users-countersign-approver-high, namespace: waits, uid: 3e6043b7-84b2-41b1-ada7-fb8cb18f0917}
+metadata: {creationTimestamp: '2027-01-01T09:44:12Z', name: test-users-countersign-approver-high, namespace: waits, uid: db694cd2-238b-43db-b008-faf844868875}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-high}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:05Z', name: test-users-countersign-approver-low, namespace: waits, uid: 6599f2bb-10d6-4e82-9ad9-d671b19d73ec}
+metadata: {creationTimestamp: '2027-01-01T09:44:12Z', name: test-users-countersign-approver-low, namespace: waits, uid: 8bac1ffc-897f-4801-9faf-b92f64f22c86}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-low}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -8630,7 +8630,7 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:05Z', name: test-users-countersign-approver-medium, namespace: waits, uid: ce736b04-8f8b-4f98-8afa-7ee625273425}
+metadata: {creationTimestamp: '2027-01-01T09:44:12Z', name: test-users-countersign-approver-medium, namespace: waits, uid: 2bb7a3a3-ffb4-4dfa-8a1f-b12e3c96e839}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-medium}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -8639,14 +8639,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:05Z', name: test-users-countersign-gitops-signer, namespace: waits, uid: 83cd5aa7-de4b-4c6b-a7b6-08ad877e631d}
+metadata: {creationTimestamp: '2027-01-01T09:44:12Z', name: test-users-countersign-gitops-signer, namespace: waits, uid: a81ac0ee-8bd2-47d2-b338-1da3a89422fc}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-gitops-signer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: gitops}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:05Z', name: test-users-countersign-proposer, namespace: waits, uid: 807ed5d0-99ed-476c-9b59-a2376b99e556}
+metadata: {creationTimestamp: '2027-01-01T09:44:12Z', name: test-users-countersign-proposer, namespace: waits, uid: 05cbdb78-f647-47c6-98c8-0a1e7b2b6fb6}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-proposer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -8656,14 +8656,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:05Z', name: test-users-countersign-viewer, namespace: waits, uid: 98b7e6dd-e70f-476a-bab0-0e4cc37a5211}
+metadata: {creationTimestamp: '2027-01-01T09:44:12Z', name: test-users-countersign-viewer, namespace: waits, uid: d8876d4a-8fdb-49da-9272-3ed7748bd9bd}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-viewer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: viewers}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:05Z', name: test-users-view, namespace: waits, uid: 15858e2c-91e7-46bf-9667-7a1838e1e60e}
+metadata: {creationTimestamp: '2027-01-01T09:44:12Z', name: test-users-view, namespace: waits, uid: 77b3a2bf-8c98-4a95-b74e-aa5d4c00695d}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: agents}
@@ -8672,12 +8672,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:04:05Z'
+  creationTimestamp: '2027-01-01T09:44:12Z'
   generation: 1
   labels: {app: pending-1}
   name: pending-1
   namespace: waits
-  uid: 5e56154f-f971-4e72-bfba-aac79f7dca16
+  uid: 5e94a722-6d64-4ad6-a3b1-f0d3011bd79e
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -8706,8 +8706,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:05Z', lastUpdateTime: '2027-01-01T09:04:05Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:04:05Z', lastUpdateTime: '2027-01-01T09:04:05Z', message: ReplicaSet "pending-1-5b4fcc685" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:44:12Z', lastUpdateTime: '2027-01-01T09:44:12Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:44:12Z', lastUpdateTime: '2027-01-01T09:44:12Z', message: ReplicaSet "pending-1-5b4fcc685" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -8718,12 +8718,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:04:05Z'
+  creationTimestamp: '2027-01-01T09:44:12Z'
   generation: 1
   labels: {app: pending-2}
   name: pending-2
   namespace: waits
-  uid: 16c9c7f1-77aa-4875-8b64-a90d459c5359
+  uid: ea930f99-f8b7-4946-ac73-a873d76cd3cf
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -8752,8 +8752,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:05Z', lastUpdateTime: '2027-01-01T09:04:05Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:04:05Z', lastUpdateTime: '2027-01-01T09:04:05Z', message: ReplicaSet "pending-2-7489749f5b" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:44:12Z', lastUpdateTime: '2027-01-01T09:44:12Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:44:12Z', lastUpdateTime: '2027-01-01T09:44:12Z', message: ReplicaSet "pending-2-7489749f5b" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -8763,13 +8763,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: efd1eff5-9cb1-4288-a8de-d8da7803b513.0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:04:05Z'
+  annotations: {countersign.dev/executed: c35fcad5-978d-4318-86ff-b7041d613b01.0, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:44:12Z'
   generation: 2
   labels: {app: suspended-1}
   name: suspended-1
   namespace: waits
-  uid: 24f07b1b-00b3-44f2-b071-c07ece67464b
+  uid: a21fd0fe-f6a4-4ab4-8b93-3cf5f438ad0d
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -8798,8 +8798,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:05Z', lastUpdateTime: '2027-01-01T09:04:06Z', message: ReplicaSet "suspended-1-c4785b7bc" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:04:20Z', lastUpdateTime: '2027-01-01T09:04:20Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:44:12Z', lastUpdateTime: '2027-01-01T09:44:12Z', message: ReplicaSet "suspended-1-c4785b7bc" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:44:25Z', lastUpdateTime: '2027-01-01T09:44:25Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -8810,12 +8810,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:04:05Z'
+  creationTimestamp: '2027-01-01T09:44:12Z'
   generation: 1
   labels: {app: suspended-2}
   name: suspended-2
   namespace: waits
-  uid: 7e25f92c-7b39-452e-b4d8-24256e921a66
+  uid: 4202aabb-2e7d-45eb-ae38-ef44ab874a30
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -8844,8 +8844,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:06Z', lastUpdateTime: '2027-01-01T09:04:06Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:04:05Z', lastUpdateTime: '2027-01-01T09:04:06Z', message: ReplicaSet "suspended-2-6769667546" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:44:13Z', lastUpdateTime: '2027-01-01T09:44:13Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:44:12Z', lastUpdateTime: '2027-01-01T09:44:13Z', message: ReplicaSet "suspended-2-6769667546" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -8855,13 +8855,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 5cbec0b3-3218-467b-a132-c5063fdeee49.0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:04:05Z'
+  annotations: {countersign.dev/executed: cb3dee9c-ae20-4511-9489-c5d899206a5b.0, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:44:12Z'
   generation: 2
   labels: {app: waiting-1}
   name: waiting-1
   namespace: waits
-  uid: 0471007d-bb3c-4585-9fb9-6630f98913c0
+  uid: c1c1d389-05bc-4e6e-99b7-7364fb3be765
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -8890,8 +8890,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:05Z', lastUpdateTime: '2027-01-01T09:04:05Z', message: ReplicaSet "waiting-1-6c9d457d57" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:04:15Z', lastUpdateTime: '2027-01-01T09:04:15Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:44:12Z', lastUpdateTime: '2027-01-01T09:44:12Z', message: ReplicaSet "waiting-1-6c9d457d57" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:44:22Z', lastUpdateTime: '2027-01-01T09:44:22Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -8902,12 +8902,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:04:05Z'
+  creationTimestamp: '2027-01-01T09:44:12Z'
   generation: 1
   labels: {app: waiting-2}
   name: waiting-2
   namespace: waits
-  uid: 8d437fe6-6214-497a-9ed9-740cea604d7e
+  uid: 54c85512-c523-41fe-aaf9-d0749cf0d91a
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -8936,8 +8936,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:06Z', lastUpdateTime: '2027-01-01T09:04:06Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:04:05Z', lastUpdateTime: '2027-01-01T09:04:06Z', message: ReplicaSet "waiting-2-5c6c648484" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:44:13Z', lastUpdateTime: '2027-01-01T09:44:13Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:44:12Z', lastUpdateTime: '2027-01-01T09:44:13Z', message: ReplicaSet "waiting-2-5c6c648484" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -8947,7 +8947,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:04:11Z'
+  creationTimestamp: '2027-01-01T09:44:18Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -8964,7 +8964,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:04:12Z'
+    time: '2027-01-01T09:44:19Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -8984,7 +8984,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:04:11Z'
+    time: '2027-01-01T09:44:18Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -8992,10 +8992,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:04:12Z'
+    time: '2027-01-01T09:44:19Z'
   name: pending
   namespace: waits
-  uid: cde7d17c-1353-4da7-9b0d-110888075db3
+  uid: 95a530ac-a62e-4b19-9f23-73babf605e85
 spec:
   cancelled: false
   dryRun: false
@@ -9006,7 +9006,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:d118ceced87cbed8502207f0b0e6d484b96bc65cf8b377e2a2523fcd3df2d10a
+    plan: sha256:409139319cde7c4a0bc16ce94e4c26a99785c23f03f354fe3896c96f27b5adf6
     signer: alice
   steps:
   - {action: kubectl scale deployment/pending-1 --replicas=2}
@@ -9019,8 +9019,8 @@ status:
     groups: [sre]
     names: sre
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:11.313964Z', message: '2 steps: Scale Deployment waits/pending-1 from 1 to 2 replicas; Scale Deployment waits/pending-2 from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:04:11.313964Z', message: 'Waiting for approval (1 of 2, approved by alice).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:44:18.130896Z', message: '2 steps: Scale Deployment waits/pending-1 from 1 to 2 replicas; Scale Deployment waits/pending-2 from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:44:18.130896Z', message: 'Waiting for approval (1 of 2, approved by alice).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
   message: Waiting for approval (1 of 2, approved by alice).
   missingSignatures:
   - {count: 1, what: any approver}
@@ -9034,8 +9034,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:d118ceced87cbed8502207f0b0e6d484b96bc65cf8b377e2a2523fcd3df2d10a
-    plannedAt: '2027-01-01T09:04:11.313964Z'
+    digest: sha256:409139319cde7c4a0bc16ce94e4c26a99785c23f03f354fe3896c96f27b5adf6
+    plannedAt: '2027-01-01T09:44:18.130896Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -9062,7 +9062,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment waits/pending-1 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: pending-1, namespace: waits, resourceVersion: '1772', uid: 5e56154f-f971-4e72-bfba-aac79f7dca16}
+      target: {apiVersion: apps/v1, kind: Deployment, name: pending-1, namespace: waits, resourceVersion: '1769', uid: 5e94a722-6d64-4ad6-a3b1-f0d3011bd79e}
       timeoutSeconds: 840
       undo:
         scale: {replicas: 1}
@@ -9092,7 +9092,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment waits/pending-2 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: pending-2, namespace: waits, resourceVersion: '1773', uid: 16c9c7f1-77aa-4875-8b64-a90d459c5359}
+      target: {apiVersion: apps/v1, kind: Deployment, name: pending-2, namespace: waits, resourceVersion: '1775', uid: ea930f99-f8b7-4946-ac73-a873d76cd3cf}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: pending-2, namespace: waits}
@@ -9107,22 +9107,22 @@ status:
   signed: 1/2
   target: Deployment/pending-1, pending-2
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:04:11.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '2 steps: Scale Deployment waits/pending-1 from 1 to 2 replicas; Scale Deployment waits/pending-2 from 1 to 2 replicas', status: success, time: '2027-01-01T09:04:11.313964Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:44:18.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '2 steps: Scale Deployment waits/pending-1 from 1 to 2 replicas; Scale Deployment waits/pending-2 from 1 to 2 replicas', status: success, time: '2027-01-01T09:44:18.130896Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Waiting for approval (1 of 2, approved by alice).
     signers: [alice]
     status: success
-    time: '2027-01-01T09:04:12.643813Z'
+    time: '2027-01-01T09:44:19.665719Z'
     title: Approvals 1/2
     type: sign
-  uid: cde7d17c-1353-4da7-9b0d-110888075db3
+  uid: 95a530ac-a62e-4b19-9f23-73babf605e85
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:04:17Z'
+  creationTimestamp: '2027-01-01T09:44:23Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -9139,7 +9139,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:04:19Z'
+    time: '2027-01-01T09:44:25Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -9159,7 +9159,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:04:17Z'
+    time: '2027-01-01T09:44:23Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -9167,10 +9167,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:04:23Z'
+    time: '2027-01-01T09:44:28Z'
   name: suspended
   namespace: waits
-  uid: efd1eff5-9cb1-4288-a8de-d8da7803b513
+  uid: c35fcad5-978d-4318-86ff-b7041d613b01
 spec:
   cancelled: false
   dryRun: false
@@ -9181,7 +9181,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:e7ccc2edef563d81c474a21c1a3a9841aa88e7d4a80fcec9127af1e2ef2ed088
+    plan: sha256:fd47925ff2528551b927038dacbfad36237448c530fa2da37aea0f865d11305c
     signer: alice
   steps:
   - {action: kubectl scale deployment/suspended-1 --replicas=2}
@@ -9193,11 +9193,11 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:04:19.970791Z'
+  approvedAt: '2027-01-01T09:44:25.109559Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:17.910247Z', message: '2 steps: Scale Deployment waits/suspended-1 from 1 to 2 replicas; Scale Deployment waits/suspended-2 from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:04:19.970791Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:04:20.205421Z', message: Suspended by policy waits-stop., observedGeneration: 2, reason: Suspended, status: Unknown, type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:44:23.817508Z', message: '2 steps: Scale Deployment waits/suspended-1 from 1 to 2 replicas; Scale Deployment waits/suspended-2 from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:44:25.109559Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:44:25.206098Z', message: Suspended by policy waits-stop., observedGeneration: 2, reason: Suspended, status: Unknown, type: Executed}
   message: 'Applied: step 1. Waiting before step 2. Suspended by policy waits-stop.'
   missingSignatures: []
   operation: Steps
@@ -9210,8 +9210,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:e7ccc2edef563d81c474a21c1a3a9841aa88e7d4a80fcec9127af1e2ef2ed088
-    plannedAt: '2027-01-01T09:04:17.910247Z'
+    digest: sha256:fd47925ff2528551b927038dacbfad36237448c530fa2da37aea0f865d11305c
+    plannedAt: '2027-01-01T09:44:23.817508Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -9238,7 +9238,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment waits/suspended-1 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: suspended-1, namespace: waits, resourceVersion: '1785', uid: 24f07b1b-00b3-44f2-b071-c07ece67464b}
+      target: {apiVersion: apps/v1, kind: Deployment, name: suspended-1, namespace: waits, resourceVersion: '1770', uid: a21fd0fe-f6a4-4ab4-8b93-3cf5f438ad0d}
       timeoutSeconds: 840
       undo:
         scale: {replicas: 1}
@@ -9268,7 +9268,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment waits/suspended-2 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: suspended-2, namespace: waits, resourceVersion: '1788', uid: 7e25f92c-7b39-452e-b4d8-24256e921a66}
+      target: {apiVersion: apps/v1, kind: Deployment, name: suspended-2, namespace: waits, resourceVersion: '1777', uid: 4202aabb-2e7d-45eb-ae38-ef44ab874a30}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: suspended-2, namespace: waits}
@@ -9282,29 +9282,29 @@ status:
     podSpecs: {Deployment waits/suspended-1: 884a14fd2268fb6b, Deployment waits/suspended-2: 884a14fd2268fb6b}
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:04:20.205298Z', state: Succeeded, step: 0, verified: true, verifyingSince: '2027-01-01T09:04:20.299574Z', waited: 2}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:44:25.205959Z', state: Succeeded, step: 0, verified: true, verifyingSince: '2027-01-01T09:44:25.246460Z', waited: 2}
     urlChecks: []
-    writer: a52269c1831e08c0
+    writer: 56908c870ab160d9
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
   target: Deployment/suspended-1, suspended-2
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:04:17.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '2 steps: Scale Deployment waits/suspended-1 from 1 to 2 replicas; Scale Deployment waits/suspended-2 from 1 to 2 replicas', status: success, time: '2027-01-01T09:04:17.910247Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:44:23.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '2 steps: Scale Deployment waits/suspended-1 from 1 to 2 replicas; Scale Deployment waits/suspended-2 from 1 to 2 replicas', status: success, time: '2027-01-01T09:44:23.817508Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:04:19.970791Z'
+    time: '2027-01-01T09:44:25.109559Z'
     title: Approved
     type: sign
-  - {actor: countersign, actorRole: policy, description: 'Applied: step 1. Waiting before step 2. Suspended by policy waits-stop.', status: warning, time: '2027-01-01T09:04:23.546411Z', title: Suspended, type: exec}
-  uid: efd1eff5-9cb1-4288-a8de-d8da7803b513
+  - {actor: countersign, actorRole: policy, description: 'Applied: step 1. Waiting before step 2. Suspended by policy waits-stop.', status: warning, time: '2027-01-01T09:44:28.423396Z', title: Suspended, type: exec}
+  uid: c35fcad5-978d-4318-86ff-b7041d613b01
   workloads:
   - baseline:
-      at: '2027-01-01T09:04:20.114207Z'
+      at: '2027-01-01T09:44:25.169798Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -9318,9 +9318,9 @@ status:
     name: Deployment waits/suspended-1
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:04:21.988377Z', ready: 2}
+    - {at: '2027-01-01T09:44:26.871511Z', ready: 2}
   - baseline:
-      at: '2027-01-01T09:04:20.114207Z'
+      at: '2027-01-01T09:44:25.169798Z'
       desired: 1
       failingPods: []
       probes: cecfc09e8cc7d280
@@ -9337,7 +9337,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:04:14Z'
+  creationTimestamp: '2027-01-01T09:44:21Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -9354,7 +9354,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:04:15Z'
+    time: '2027-01-01T09:44:22Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -9374,7 +9374,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:04:14Z'
+    time: '2027-01-01T09:44:21Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -9382,10 +9382,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:04:47Z'
+    time: '2027-01-01T09:44:54Z'
   name: waiting
   namespace: waits
-  uid: 5cbec0b3-3218-467b-a132-c5063fdeee49
+  uid: cb3dee9c-ae20-4511-9489-c5d899206a5b
 spec:
   cancelled: false
   dryRun: false
@@ -9396,7 +9396,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:523f194269e24496dc6dd826d596d1cd98cf4e00d7caf45648b34fb4ea9df882
+    plan: sha256:ac8cfc405dca74464debc71f24e547b67fb97a3d9b8b44aad70962c47d19a5cb
     signer: alice
   steps:
   - {action: kubectl scale deployment/waiting-1 --replicas=2}
@@ -9408,12 +9408,12 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:04:15.452155Z'
+  approvedAt: '2027-01-01T09:44:22.402256Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:14.085676Z', message: '2 steps: Scale Deployment waits/waiting-1 from 1 to 2 replicas; Scale Deployment waits/waiting-2 from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:04:15.452155Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:04:15.645955Z', message: 'Step 1 of 2: applied; waiting for ConfigMap waits/waiting, until 2027-01-01T09:18:15Z at most. Deployment waits/waiting-1 has 2 of 2 pods ready.', observedGeneration: 2, reason: Running, status: Unknown, type: Executed}
-  message: 'Step 1 of 2: applied; waiting for ConfigMap waits/waiting, until 2027-01-01T09:18:15Z at most. Deployment waits/waiting-1 has 2 of 2 pods ready.'
+  - {lastTransitionTime: '2027-01-01T09:44:21.150377Z', message: '2 steps: Scale Deployment waits/waiting-1 from 1 to 2 replicas; Scale Deployment waits/waiting-2 from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:44:22.402256Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:44:22.539804Z', message: 'Step 1 of 2: applied; waiting for ConfigMap waits/waiting, until 2027-01-01T09:58:22Z at most. Deployment waits/waiting-1 has 2 of 2 pods ready.', observedGeneration: 2, reason: Running, status: Unknown, type: Executed}
+  message: 'Step 1 of 2: applied; waiting for ConfigMap waits/waiting, until 2027-01-01T09:58:22Z at most. Deployment waits/waiting-1 has 2 of 2 pods ready.'
   missingSignatures: []
   operation: Steps
   phase: Executing
@@ -9425,8 +9425,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:523f194269e24496dc6dd826d596d1cd98cf4e00d7caf45648b34fb4ea9df882
-    plannedAt: '2027-01-01T09:04:14.085676Z'
+    digest: sha256:ac8cfc405dca74464debc71f24e547b67fb97a3d9b8b44aad70962c47d19a5cb
+    plannedAt: '2027-01-01T09:44:21.150377Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -9453,7 +9453,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment waits/waiting-1 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: waiting-1, namespace: waits, resourceVersion: '1782', uid: 0471007d-bb3c-4585-9fb9-6630f98913c0}
+      target: {apiVersion: apps/v1, kind: Deployment, name: waiting-1, namespace: waits, resourceVersion: '1768', uid: c1c1d389-05bc-4e6e-99b7-7364fb3be765}
       timeoutSeconds: 840
       undo:
         scale: {replicas: 1}
@@ -9483,7 +9483,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment waits/waiting-2 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: waiting-2, namespace: waits, resourceVersion: '1779', uid: 8d437fe6-6214-497a-9ed9-740cea604d7e}
+      target: {apiVersion: apps/v1, kind: Deployment, name: waiting-2, namespace: waits, resourceVersion: '1776', uid: 54c85512-c523-41fe-aaf9-d0749cf0d91a}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: waiting-2, namespace: waits}
@@ -9497,28 +9497,28 @@ status:
     podSpecs: {Deployment waits/waiting-1: 884a14fd2268fb6b, Deployment waits/waiting-2: 884a14fd2268fb6b}
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:04:15.645832Z', state: Succeeded, step: 0, verified: true, verifyingSince: '2027-01-01T09:04:15.694677Z', waitingSince: '2027-01-01T09:04:15.837945Z'}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:44:22.539739Z', state: Succeeded, step: 0, verified: true, verifyingSince: '2027-01-01T09:44:22.595556Z', waitingSince: '2027-01-01T09:44:22.703663Z'}
     urlChecks: []
-    writer: 2159a3a1f1dce426
+    writer: a5cd6485e572f844
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
   target: Deployment/waiting-1, waiting-2
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:04:14.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '2 steps: Scale Deployment waits/waiting-1 from 1 to 2 replicas; Scale Deployment waits/waiting-2 from 1 to 2 replicas', status: success, time: '2027-01-01T09:04:14.085676Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:44:21.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '2 steps: Scale Deployment waits/waiting-1 from 1 to 2 replicas; Scale Deployment waits/waiting-2 from 1 to 2 replicas', status: success, time: '2027-01-01T09:44:21.150377Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:04:15.452155Z'
+    time: '2027-01-01T09:44:22.402256Z'
     title: Approved
     type: sign
-  uid: 5cbec0b3-3218-467b-a132-c5063fdeee49
+  uid: cb3dee9c-ae20-4511-9489-c5d899206a5b
   workloads:
   - baseline:
-      at: '2027-01-01T09:04:15.558309Z'
+      at: '2027-01-01T09:44:22.484149Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -9536,9 +9536,9 @@ status:
     name: Deployment waits/waiting-1
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:04:17.372472Z', ready: 2}
+    - {at: '2027-01-01T09:44:24.241543Z', ready: 2}
   - baseline:
-      at: '2027-01-01T09:04:15.558309Z'
+      at: '2027-01-01T09:44:22.484149Z'
       desired: 1
       failingPods: []
       probes: ef79581766e7b99a
@@ -9555,32 +9555,32 @@ status:
 apiVersion: v1
 data: {colour: red}
 kind: ConfigMap
-metadata: {creationTimestamp: '2027-01-01T09:04:09Z', name: pending, namespace: waits, uid: 1637546b-55d4-4a5e-bd96-3f2bc5229057}
+metadata: {creationTimestamp: '2027-01-01T09:44:16Z', name: pending, namespace: waits, uid: 021d637b-3c1d-4b73-b201-81cc2ef5cf3c}
 ---
 apiVersion: v1
 data: {colour: red}
 kind: ConfigMap
-metadata: {creationTimestamp: '2027-01-01T09:04:09Z', name: waiting, namespace: waits, uid: ec832f6d-7601-48bf-9ef4-4c73bd6945f9}
+metadata: {creationTimestamp: '2027-01-01T09:44:16Z', name: waiting, namespace: waits, uid: ca9eff60-52b7-442b-836f-c0b2bdf27103}
 ---
 apiVersion: v1
 automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv, Apply, DeleteResource, Label, Annotate, Patch, SetBounds'}
-  creationTimestamp: '2027-01-01T09:04:25Z'
+  creationTimestamp: '2027-01-01T09:44:29Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: copies
-  uid: dd1d4847-51bf-42ee-bf20-b05b1029e017
+  uid: 19394a95-118e-4f78-bd44-8dfdaadea163
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:04:27Z'
+  creationTimestamp: '2027-01-01T09:44:32Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-objects
   namespace: copies
-  uid: 047864cb-6c31-44e6-a090-54ae8ae96521
+  uid: cfde51b4-9ec8-4641-9bf5-b2de144143ff
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-objects}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: copies}
@@ -9588,11 +9588,11 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:04:25Z'
+  creationTimestamp: '2027-01-01T09:44:29Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: copies
-  uid: fffd4e87-5cff-4a2f-95e8-24fc13e2da8b
+  uid: 4822ef37-9da8-459c-9827-dc52046ee040
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: copies}
@@ -9600,32 +9600,32 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:04:25Z'
+  creationTimestamp: '2027-01-01T09:44:29Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: copies
-  uid: a148b959-55c0-45d5-a4b7-ffb89b63b984
+  uid: 52dcd641-73e4-4c85-a76b-727f04ea1d5f
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: copies}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:24Z', name: test-users-countersign-approver-critical, namespace: copies, uid: 1d313f36-b538-42a9-ae66-c20066f51ceb}
+metadata: {creationTimestamp: '2027-01-01T09:44:28Z', name: test-users-countersign-approver-critical, namespace: copies, uid: 6542472e-e44b-421b-9f0e-01423a2818da}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-critical}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:24Z', name: test-users-countersign-approver-high, namespace: copies, uid: ba265d83-adfb-4e07-9a2f-80ee21742f0d}
+metadata: {creationTimestamp: '2027-01-01T09:44:28Z', name: test-users-countersign-approver-high, namespace: copies, uid: 67153fab-fed1-4521-8a67-f3eddd906bf8}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-high}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:23Z', name: test-users-countersign-approver-low, namespace: copies, uid: b7ee3715-6ee1-48f2-ada4-d8fde770f58a}
+metadata: {creationTimestamp: '2027-01-01T09:44:28Z', name: test-users-countersign-approver-low, namespace: copies, uid: 4afbd5c2-6d2e-43b5-a7ef-56d175d8123a}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-low}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -9634,7 +9634,7 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:24Z', name: test-users-countersign-approver-medium, namespace: copies, uid: 2230f51e-df72-4a88-b4bb-a2703e3cdbf8}
+metadata: {creationTimestamp: '2027-01-01T09:44:28Z', name: test-users-countersign-approver-medium, namespace: copies, uid: f7614090-8410-44c1-a68b-21873f295cd7}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-medium}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -9643,14 +9643,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:23Z', name: test-users-countersign-gitops-signer, namespace: copies, uid: 0b92b0f8-9665-41b6-a22d-68bc9330aae3}
+metadata: {creationTimestamp: '2027-01-01T09:44:28Z', name: test-users-countersign-gitops-signer, namespace: copies, uid: 3b413219-a82e-43db-9dfd-db12828870be}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-gitops-signer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: gitops}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:23Z', name: test-users-countersign-proposer, namespace: copies, uid: d43b152d-208a-477e-905b-fc7dbbaf02f0}
+metadata: {creationTimestamp: '2027-01-01T09:44:28Z', name: test-users-countersign-proposer, namespace: copies, uid: b99b0e6e-6bb4-441b-a171-794d005b0bb1}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-proposer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -9660,14 +9660,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:23Z', name: test-users-countersign-viewer, namespace: copies, uid: 5dfb17ad-422c-45a0-88a4-92dc430d2a0b}
+metadata: {creationTimestamp: '2027-01-01T09:44:28Z', name: test-users-countersign-viewer, namespace: copies, uid: 7aa1e306-2316-4efe-83b3-ccafb5080390}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-viewer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: viewers}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:23Z', name: test-users-view, namespace: copies, uid: 3db8043a-0dd0-47c3-82c4-b8bf310ef8d8}
+metadata: {creationTimestamp: '2027-01-01T09:44:28Z', name: test-users-view, namespace: copies, uid: 78c51928-ed6a-4717-9dc2-108a7aa36e24}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: agents}
@@ -9676,12 +9676,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:04:24Z'
+  creationTimestamp: '2027-01-01T09:44:28Z'
   generation: 1
   labels: {app: rejected}
   name: rejected
   namespace: copies
-  uid: 9569ce28-25c3-47b6-b4a5-90ceacc39965
+  uid: 4eb60e78-0198-4ff6-9bd4-eb13609be27f
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -9710,8 +9710,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:24Z', lastUpdateTime: '2027-01-01T09:04:24Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:04:24Z', lastUpdateTime: '2027-01-01T09:04:24Z', message: ReplicaSet "rejected-54c4895bc8" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:44:28Z', lastUpdateTime: '2027-01-01T09:44:28Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:44:28Z', lastUpdateTime: '2027-01-01T09:44:28Z', message: ReplicaSet "rejected-54c4895bc8" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -9721,13 +9721,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 09f0557f-54c2-4fd7-bbc8-8998d9206064.1, deployment.kubernetes.io/revision: '3'}
-  creationTimestamp: '2027-01-01T09:04:24Z'
+  annotations: {countersign.dev/executed: 0a3d3245-c1c2-470c-aea4-982e06c24168.1, deployment.kubernetes.io/revision: '3'}
+  creationTimestamp: '2027-01-01T09:44:28Z'
   generation: 3
   labels: {app: rolling-back}
   name: rolling-back
   namespace: copies
-  uid: 40114d0e-d6e3-4265-acb0-7237ef821508
+  uid: b5775e5c-992f-4ba1-968d-da4d4686e695
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -9739,7 +9739,7 @@ spec:
     type: RollingUpdate
   template:
     metadata:
-      annotations: {kubectl.kubernetes.io/restartedAt: '2027-01-01T09:04:35.890021Z'}
+      annotations: {kubectl.kubernetes.io/restartedAt: '2027-01-01T09:44:41.508853Z'}
       labels: {app: rolling-back}
     spec:
       containers:
@@ -9761,8 +9761,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:24Z', lastUpdateTime: '2027-01-01T09:04:24Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:04:24Z', lastUpdateTime: '2027-01-01T09:04:36Z', message: ReplicaSet "rolling-back-68b669d9df" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:44:28Z', lastUpdateTime: '2027-01-01T09:44:28Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:44:28Z', lastUpdateTime: '2027-01-01T09:44:41Z', message: ReplicaSet "rolling-back-5b77954dc9" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 3
   readyReplicas: 1
   replicas: 1
@@ -9772,13 +9772,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 79c05b26-d182-4167-aab1-85afaa2ed814.1, deployment.kubernetes.io/revision: '3'}
-  creationTimestamp: '2027-01-01T09:04:24Z'
+  annotations: {countersign.dev/executed: 37da3477-30eb-46d5-9519-dcaede8ffd4e.1, deployment.kubernetes.io/revision: '3'}
+  creationTimestamp: '2027-01-01T09:44:28Z'
   generation: 3
   labels: {app: succeeded}
   name: succeeded
   namespace: copies
-  uid: 481d7ad3-8a58-409a-a451-8087085c3fa0
+  uid: 9fa663f4-3c71-4550-9bfa-3482abbd9b08
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -9790,7 +9790,7 @@ spec:
     type: RollingUpdate
   template:
     metadata:
-      annotations: {kubectl.kubernetes.io/restartedAt: '2027-01-01T09:04:30.374744Z'}
+      annotations: {kubectl.kubernetes.io/restartedAt: '2027-01-01T09:44:36.413019Z'}
       labels: {app: succeeded}
     spec:
       containers:
@@ -9812,8 +9812,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:24Z', lastUpdateTime: '2027-01-01T09:04:24Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:04:24Z', lastUpdateTime: '2027-01-01T09:04:30Z', message: ReplicaSet "succeeded-bf7d8cbb5" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:44:28Z', lastUpdateTime: '2027-01-01T09:44:28Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:44:28Z', lastUpdateTime: '2027-01-01T09:44:37Z', message: ReplicaSet "succeeded-747bcb55b8" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 3
   readyReplicas: 1
   replicas: 1
@@ -9823,7 +9823,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:04:34Z'
+  creationTimestamp: '2027-01-01T09:44:40Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -9840,7 +9840,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:04:35Z'
+    time: '2027-01-01T09:44:41Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -9862,7 +9862,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:04:34Z'
+    time: '2027-01-01T09:44:40Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -9870,10 +9870,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:04:36Z'
+    time: '2027-01-01T09:44:42Z'
   name: rolling-back
   namespace: copies
-  uid: 09f0557f-54c2-4fd7-bbc8-8998d9206064
+  uid: 0a3d3245-c1c2-470c-aea4-982e06c24168
 spec:
   cancelled: false
   dryRun: false
@@ -9886,7 +9886,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:de4f905e8ca12ffda8c16f88f05f14e6ef5c8d52a9b5f0392bbce4d313ccadbb
+    plan: sha256:dbab978801b71797cbe7c3aac04543b055b3a5bc65328209814f7c8f88d71591
     signer: alice
   steps:
   - {action: 'kubectl patch configmap/rolling-back -p ''{"data": {"pool": "new"}}'''}
@@ -9897,11 +9897,11 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:04:35.890021Z'
+  approvedAt: '2027-01-01T09:44:41.508853Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:34.094371Z', message: '3 steps: Patch ConfigMap copies/rolling-back: data.pool; Restart Deployment copies/rolling-back (1 pod); Scale Deployment copies/rejected from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:04:35.890021Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:04:36.160033Z', message: 'Rolling back step 1 of 3: Restore ConfigMap copies/rolling-back: data.pool.', observedGeneration: 2, reason: RollingBack, status: Unknown, type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:44:40.229518Z', message: '3 steps: Patch ConfigMap copies/rolling-back: data.pool; Restart Deployment copies/rolling-back (1 pod); Scale Deployment copies/rejected from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:44:41.508853Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:44:41.731899Z', message: 'Rolling back step 1 of 3: Restore ConfigMap copies/rolling-back: data.pool.', observedGeneration: 2, reason: RollingBack, status: Unknown, type: Executed}
   message: 'Rolling back step 1 of 3: Restore ConfigMap copies/rolling-back: data.pool.'
   missingSignatures: []
   operation: Steps
@@ -9915,9 +9915,9 @@ status:
       pods: 1
       services: []
       workloads: ['Deployment copies/rolling-back: 1 pod']
-    digest: sha256:de4f905e8ca12ffda8c16f88f05f14e6ef5c8d52a9b5f0392bbce4d313ccadbb
+    digest: sha256:dbab978801b71797cbe7c3aac04543b055b3a5bc65328209814f7c8f88d71591
     keepsOldValuesSeconds: 604800
-    plannedAt: '2027-01-01T09:04:34.094371Z'
+    plannedAt: '2027-01-01T09:44:40.229518Z'
     revision: 1
     riskReasons: [a ConfigMap is changed]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -9931,10 +9931,10 @@ status:
       - {how: Configuration, name: Deployment copies/rolling-back}
       allChanges: []
       changes:
-      - {after: new, before: (hidden) version 1932, field: data.pool}
+      - {after: new, before: (hidden) version 1919, field: data.pool}
       dangers: []
       deletes: []
-      effect: sha256:ac0f0a8ecadb8bf0a031b51d59be6e385672ff073240b4045eb743877b44a94e
+      effect: sha256:b8daa286b065a16054b48cf361336a189a753b90afcb14703e71e6c9189f996f
       format: 5
       operation:
         patch: {patch: '{"data": {"pool": "new"}}', type: strategic}
@@ -9945,12 +9945,12 @@ status:
       rollback: true
       serverWarnings: []
       summary: 'Patch ConfigMap copies/rolling-back: data.pool'
-      target: {apiVersion: v1, kind: ConfigMap, name: rolling-back, namespace: copies, resourceVersion: '1932', uid: 3a542db1-bc32-462b-992d-cb01f5e5c766}
+      target: {apiVersion: v1, kind: ConfigMap, name: rolling-back, namespace: copies, resourceVersion: '1919', uid: ceb87462-48bd-4206-8ace-051dd0352eda}
       undo:
         patch:
           patch: '[{"op":"restore","path":["data","pool"],"saved":true,"was":"new"}]'
           type: json
-          valuesFrom: {name: countersign-09f0557f-54c2-4fd7-bbc8-8998d9206064-1}
+          valuesFrom: {name: countersign-0a3d3245-c1c2-470c-aea4-982e06c24168-1}
         target: {kind: ConfigMap, name: rolling-back, namespace: copies}
         type: Patch
     - affects:
@@ -9971,7 +9971,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Restart Deployment copies/rolling-back (1 pod)
-      target: {apiVersion: apps/v1, kind: Deployment, name: rolling-back, namespace: copies, resourceVersion: '2022', uid: 40114d0e-d6e3-4265-acb0-7237ef821508}
+      target: {apiVersion: apps/v1, kind: Deployment, name: rolling-back, namespace: copies, resourceVersion: '2008', uid: b5775e5c-992f-4ba1-968d-da4d4686e695}
     - affects:
       - {how: Spec, name: Deployment copies/rejected}
       allChanges: []
@@ -9991,7 +9991,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment copies/rejected from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: rejected, namespace: copies, resourceVersion: '1924', uid: 9569ce28-25c3-47b6-b4a5-90ceacc39965}
+      target: {apiVersion: apps/v1, kind: Deployment, name: rejected, namespace: copies, resourceVersion: '1908', uid: 4eb60e78-0198-4ff6-9bd4-eb13609be27f}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: rejected, namespace: copies}
@@ -10010,35 +10010,35 @@ status:
         changes:
         - {after: (hidden), before: (hidden), field: data.pool}
         effect: sha256:47234f4c14bd8e5c24eac2345dda8ea2057078c55b0d9e4f0b2c7472d2b7f323
-        target: {apiVersion: v1, executed: 09f0557f-54c2-4fd7-bbc8-8998d9206064.0, kind: ConfigMap, name: rolling-back, namespace: copies, resourceVersion: '2033', uid: 3a542db1-bc32-462b-992d-cb01f5e5c766}
-      startedAt: '2027-01-01T09:04:36.708806Z'
+        target: {apiVersion: v1, executed: 0a3d3245-c1c2-470c-aea4-982e06c24168.0, kind: ConfigMap, name: rolling-back, namespace: copies, resourceVersion: '2019', uid: ceb87462-48bd-4206-8ace-051dd0352eda}
+      startedAt: '2027-01-01T09:44:42.106891Z'
       state: Started
       step: 0
     steps:
-    - {changed: true, copyUid: 118d87b8-0f31-4838-8134-b8650c440d99, startedAt: '2027-01-01T09:04:36.159957Z', state: Succeeded, step: 0, verifyingSince: '2027-01-01T09:04:36.305183Z'}
-    - {changed: true, message: 1 of 1 replicas are available, startedAt: '2027-01-01T09:04:36.336416Z', state: Succeeded, step: 1, updatedPods: 1, verified: true, verifyingSince: '2027-01-01T09:04:36.530508Z'}
-    - {changed: false, message: 'The API server rejected the change: injected', startedAt: '2027-01-01T09:04:36.568507Z', state: Failed, step: 2}
+    - {changed: true, copyUid: 3eab431c-706f-488f-bc71-438c656c107d, startedAt: '2027-01-01T09:44:41.731749Z', state: Succeeded, step: 0, verifyingSince: '2027-01-01T09:44:41.829512Z'}
+    - {changed: true, message: 1 of 1 replicas are available, startedAt: '2027-01-01T09:44:41.855899Z', state: Succeeded, step: 1, updatedPods: 1, verified: true, verifyingSince: '2027-01-01T09:44:41.966785Z'}
+    - {changed: false, message: 'The API server rejected the change: injected', startedAt: '2027-01-01T09:44:42.002448Z', state: Failed, step: 2}
     urlChecks: []
-    writer: 69405a5bf672312f
+    writer: 0f6da871652f728c
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
   target: ConfigMap/rolling-back, Deployment/rolling-back, Deployment/rejected
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:04:34.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '3 steps: Patch ConfigMap copies/rolling-back: data.pool; Restart Deployment copies/rolling-back (1 pod); Scale Deployment copies/rejected from 1 to 2 replicas; rolls back on failure', status: success, time: '2027-01-01T09:04:34.094371Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:44:40.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '3 steps: Patch ConfigMap copies/rolling-back: data.pool; Restart Deployment copies/rolling-back (1 pod); Scale Deployment copies/rejected from 1 to 2 replicas; rolls back on failure', status: success, time: '2027-01-01T09:44:40.229518Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:04:35.890021Z'
+    time: '2027-01-01T09:44:41.508853Z'
     title: Approved
     type: sign
-  uid: 09f0557f-54c2-4fd7-bbc8-8998d9206064
+  uid: 0a3d3245-c1c2-470c-aea4-982e06c24168
   workloads:
   - baseline:
-      at: '2027-01-01T09:04:36.079874Z'
+      at: '2027-01-01T09:44:41.652739Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -10053,7 +10053,7 @@ status:
     ready: 1
     readyChanges: []
   - baseline:
-      at: '2027-01-01T09:04:36.079874Z'
+      at: '2027-01-01T09:44:41.652739Z'
       desired: 1
       failingPods: []
       probes: 92ffb90f60dcfaec
@@ -10069,7 +10069,7 @@ status:
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
-metadata: {creationTimestamp: '2027-01-01T09:04:29Z', generation: 2, name: succeeded, namespace: copies, uid: 79c05b26-d182-4167-aab1-85afaa2ed814}
+metadata: {creationTimestamp: '2027-01-01T09:44:34Z', generation: 2, name: succeeded, namespace: copies, uid: 37da3477-30eb-46d5-9519-dcaede8ffd4e}
 spec:
   cancelled: false
   dryRun: false
@@ -10082,7 +10082,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:3af0d2ea7b5d9e1aba91f88ef0a91a48059eb9eb9f6156a03c5ff0899ff23826
+    plan: sha256:0e68d77263f5e8afb6132d09a5248885dcfeb44b892cb5198cff6d1250996c61
     signer: alice
   steps:
   - {action: 'kubectl patch configmap/succeeded -p ''{"data": {"pool": "new"}}'''}
@@ -10092,24 +10092,24 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:04:30.374744Z'
+  approvedAt: '2027-01-01T09:44:36.413019Z'
   attempts:
-  - {finishedAt: '2027-01-01T09:04:31.911119Z', startedAt: '2027-01-01T09:04:30.397127Z'}
+  - {finishedAt: '2027-01-01T09:44:38.123114Z', startedAt: '2027-01-01T09:44:36.461645Z'}
   completedOn: '2027-01-01'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:29.041323Z', message: '2 steps: Patch ConfigMap copies/succeeded: data.pool; Restart Deployment copies/succeeded (1 pod); rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:04:30.374744Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:04:30.698065Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2027-01-01T09:04:31.933551Z', message: 'All 2 steps succeeded. Observed for 1s: Deployment copies/succeeded has 1 of 1 pods ready, and had 1 before the request. Only readiness was checked.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
-  - {lastTransitionTime: '2027-01-01T09:04:31.933551Z', message: 'All 2 steps succeeded. Observed for 1s: Deployment copies/succeeded has 1 of 1 pods ready, and had 1 before the request. Only readiness was checked.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
-  - {lastTransitionTime: '2027-01-01T09:04:31.955593Z', message: 'ConfigMap countersign-system/countersign-knowledge-03, key 79c05b26-d182-4167-aab1-85afaa2ed814', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+  - {lastTransitionTime: '2027-01-01T09:44:34.674286Z', message: '2 steps: Patch ConfigMap copies/succeeded: data.pool; Restart Deployment copies/succeeded (1 pod); rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:44:36.413019Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:44:36.822433Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:44:38.146649Z', message: 'All 2 steps succeeded. Observed for 1s: Deployment copies/succeeded has 1 of 1 pods ready, and had 1 before the request. Only readiness was checked.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
+  - {lastTransitionTime: '2027-01-01T09:44:38.146649Z', message: 'All 2 steps succeeded. Observed for 1s: Deployment copies/succeeded has 1 of 1 pods ready, and had 1 before the request. Only readiness was checked.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
+  - {lastTransitionTime: '2027-01-01T09:44:38.170419Z', message: 'ConfigMap countersign-system/countersign-knowledge-23, key 37da3477-30eb-46d5-9519-dcaede8ffd4e', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
   effects:
-    knowledge: {since: '2027-01-01T09:04:31.955593Z', state: Done}
-    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2027-01-01T09:04:31.934784Z', state: Skipped}
-  knowledge: {entry: 79c05b26-d182-4167-aab1-85afaa2ed814, location: 'ConfigMap countersign-system/countersign-knowledge-03, key 79c05b26-d182-4167-aab1-85afaa2ed814', store: configmap}
+    knowledge: {since: '2027-01-01T09:44:38.170419Z', state: Done}
+    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2027-01-01T09:44:38.147814Z', state: Skipped}
+  knowledge: {entry: 37da3477-30eb-46d5-9519-dcaede8ffd4e, location: 'ConfigMap countersign-system/countersign-knowledge-23, key 37da3477-30eb-46d5-9519-dcaede8ffd4e', store: configmap}
   message: 'All 2 steps succeeded. Observed for 1s: Deployment copies/succeeded has 1 of 1 pods ready, and had 1 before the request. Only readiness was checked.'
   missingSignatures: []
-  oldValues: {state: Kept, until: '2027-01-08T09:04:31.933551Z'}
+  oldValues: {state: Kept, until: '2027-01-08T09:44:38.146649Z'}
   operation: Steps
   phase: Succeeded
   plan:
@@ -10121,9 +10121,9 @@ status:
       pods: 1
       services: []
       workloads: ['Deployment copies/succeeded: 1 pod']
-    digest: sha256:3af0d2ea7b5d9e1aba91f88ef0a91a48059eb9eb9f6156a03c5ff0899ff23826
+    digest: sha256:0e68d77263f5e8afb6132d09a5248885dcfeb44b892cb5198cff6d1250996c61
     keepsOldValuesSeconds: 604800
-    plannedAt: '2027-01-01T09:04:29.041323Z'
+    plannedAt: '2027-01-01T09:44:34.674286Z'
     revision: 1
     riskReasons: [a ConfigMap is changed]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -10137,10 +10137,10 @@ status:
       - {how: Configuration, name: Deployment copies/succeeded}
       allChanges: []
       changes:
-      - {after: new, before: (hidden) version 1931, field: data.pool}
+      - {after: new, before: (hidden) version 1918, field: data.pool}
       dangers: []
       deletes: []
-      effect: sha256:3c4bea0858e1bd3094c58df45ac036749a917ac5bcb930097a58bc6efd2e9605
+      effect: sha256:3fd647fb868ab52fb53b5b24e338a4480be7b252bf5ade2ee27bf13b56595e17
       format: 5
       operation:
         patch: {patch: '{"data": {"pool": "new"}}', type: strategic}
@@ -10151,12 +10151,12 @@ status:
       rollback: true
       serverWarnings: []
       summary: 'Patch ConfigMap copies/succeeded: data.pool'
-      target: {apiVersion: v1, kind: ConfigMap, name: succeeded, namespace: copies, resourceVersion: '1931', uid: 864f5c15-f197-4e86-8c8d-9863538bd33a}
+      target: {apiVersion: v1, kind: ConfigMap, name: succeeded, namespace: copies, resourceVersion: '1918', uid: 7cc8014c-9f9a-4437-b25e-44c4c951ba14}
       undo:
         patch:
           patch: '[{"op":"restore","path":["data","pool"],"saved":true,"was":"new"}]'
           type: json
-          valuesFrom: {name: countersign-79c05b26-d182-4167-aab1-85afaa2ed814-1}
+          valuesFrom: {name: countersign-37da3477-30eb-46d5-9519-dcaede8ffd4e-1}
         target: {kind: ConfigMap, name: succeeded, namespace: copies}
         type: Patch
     - affects:
@@ -10177,7 +10177,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Restart Deployment copies/succeeded (1 pod)
-      target: {apiVersion: apps/v1, kind: Deployment, name: succeeded, namespace: copies, resourceVersion: '1956', uid: 481d7ad3-8a58-409a-a451-8087085c3fa0}
+      target: {apiVersion: apps/v1, kind: Deployment, name: succeeded, namespace: copies, resourceVersion: '1942', uid: 9fa663f4-3c71-4550-9bfa-3482abbd9b08}
     summary: '2 steps: Patch ConfigMap copies/succeeded: data.pool; Restart Deployment copies/succeeded (1 pod); rolls back on failure'
     warnings: []
   policies:
@@ -10185,18 +10185,18 @@ status:
   progress:
     checks: []
     observation: 'Observed for 1s: Deployment copies/succeeded has 1 of 1 pods ready, and had 1 before the request.'
-    observedSince: '2027-01-01T09:04:30.845889Z'
+    observedSince: '2027-01-01T09:44:37.043194Z'
     podSpecs: {Deployment copies/succeeded: 958057866b9e5f6d}
     rollback: []
     steps:
-    - {changed: true, copyUid: fab14884-2b2d-4655-8095-7049b6cc4177, startedAt: '2027-01-01T09:04:30.517428Z', state: Succeeded, step: 0, verified: true, verifyingSince: '2027-01-01T09:04:30.624663Z'}
-    - {changed: true, message: 1 of 1 replicas are available, startedAt: '2027-01-01T09:04:30.651245Z', state: Succeeded, step: 1, updatedPods: 1, verified: true, verifyingSince: '2027-01-01T09:04:30.816491Z'}
+    - {changed: true, copyUid: 2540a1c4-c9ca-46a7-bafe-393d41b71ab0, startedAt: '2027-01-01T09:44:36.595866Z', state: Succeeded, step: 0, verified: true, verifyingSince: '2027-01-01T09:44:36.725763Z'}
+    - {changed: true, message: 1 of 1 replicas are available, startedAt: '2027-01-01T09:44:36.762216Z', state: Succeeded, step: 1, updatedPods: 1, verified: true, verifyingSince: '2027-01-01T09:44:37.011221Z'}
     urlChecks: []
-    writer: 450fb0812e01baa1
+    writer: bd545b8e48a3a1f0
   requiredSignatures: 1
   result:
     changed: true
-    durationMilliseconds: 1514
+    durationMilliseconds: 1661
     message: 'All 2 steps succeeded. Observed for 1s: Deployment copies/succeeded has 1 of 1 pods ready, and had 1 before the request. Only readiness was checked.'
     note: {needsAttention: false, state: 'All 2 steps succeeded. Observed for 1s: Deployment copies/succeeded has 1 of 1 pods ready, and had 1 before the request. Only readiness was checked.'}
     podSpecs: {Deployment copies/succeeded: 958057866b9e5f6d}
@@ -10205,21 +10205,21 @@ status:
   signed: 1/1
   target: ConfigMap/succeeded, Deployment/succeeded
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:04:29.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '2 steps: Patch ConfigMap copies/succeeded: data.pool; Restart Deployment copies/succeeded (1 pod); rolls back on failure', status: success, time: '2027-01-01T09:04:29.041323Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:44:34.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '2 steps: Patch ConfigMap copies/succeeded: data.pool; Restart Deployment copies/succeeded (1 pod); rolls back on failure', status: success, time: '2027-01-01T09:44:34.674286Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:04:30.374744Z'
+    time: '2027-01-01T09:44:36.413019Z'
     title: Approved
     type: sign
-  - {actor: countersign, actorRole: executor, description: 'ConfigMap/succeeded, Deployment/succeeded @ copies, 1514 ms. All 2 steps succeeded. Observed for 1s: Deployment copies/succeeded has 1 of 1 pods ready, and had 1 before the request. Only readiness was checked.', status: success, time: '2027-01-01T09:04:31.933551Z', title: Executed, type: exec}
-  uid: 79c05b26-d182-4167-aab1-85afaa2ed814
+  - {actor: countersign, actorRole: executor, description: 'ConfigMap/succeeded, Deployment/succeeded @ copies, 1661 ms. All 2 steps succeeded. Observed for 1s: Deployment copies/succeeded has 1 of 1 pods ready, and had 1 before the request. Only readiness was checked.', status: success, time: '2027-01-01T09:44:38.146649Z', title: Executed, type: exec}
+  uid: 37da3477-30eb-46d5-9519-dcaede8ffd4e
   workloads:
   - baseline:
-      at: '2027-01-01T09:04:30.477529Z'
+      at: '2027-01-01T09:44:36.563877Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -10239,64 +10239,64 @@ data: {values.json: '[{"path":["data","pool"],"value":"old"}]'}
 immutable: true
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-01T09:04:36Z'
-  name: countersign-09f0557f-54c2-4fd7-bbc8-8998d9206064-1
+  creationTimestamp: '2027-01-01T09:44:41Z'
+  name: countersign-0a3d3245-c1c2-470c-aea4-982e06c24168-1
   namespace: copies
   ownerReferences:
-  - {apiVersion: countersign.dev/v1alpha1, kind: ApprovalRequest, name: rolling-back, uid: 09f0557f-54c2-4fd7-bbc8-8998d9206064}
-  uid: 118d87b8-0f31-4838-8134-b8650c440d99
+  - {apiVersion: countersign.dev/v1alpha1, kind: ApprovalRequest, name: rolling-back, uid: 0a3d3245-c1c2-470c-aea4-982e06c24168}
+  uid: 3eab431c-706f-488f-bc71-438c656c107d
 ---
 apiVersion: v1
 data: {values.json: '[{"path":["data","pool"],"value":"old"}]'}
 immutable: true
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-01T09:04:30Z'
-  name: countersign-79c05b26-d182-4167-aab1-85afaa2ed814-1
+  creationTimestamp: '2027-01-01T09:44:36Z'
+  name: countersign-37da3477-30eb-46d5-9519-dcaede8ffd4e-1
   namespace: copies
   ownerReferences:
-  - {apiVersion: countersign.dev/v1alpha1, kind: ApprovalRequest, name: succeeded, uid: 79c05b26-d182-4167-aab1-85afaa2ed814}
-  uid: fab14884-2b2d-4655-8095-7049b6cc4177
+  - {apiVersion: countersign.dev/v1alpha1, kind: ApprovalRequest, name: succeeded, uid: 37da3477-30eb-46d5-9519-dcaede8ffd4e}
+  uid: 2540a1c4-c9ca-46a7-bafe-393d41b71ab0
 ---
 apiVersion: v1
 data: {pool: new}
 kind: ConfigMap
 metadata:
-  annotations: {countersign.dev/executed: 09f0557f-54c2-4fd7-bbc8-8998d9206064.0}
-  creationTimestamp: '2027-01-01T09:04:27Z'
+  annotations: {countersign.dev/executed: 0a3d3245-c1c2-470c-aea4-982e06c24168.0}
+  creationTimestamp: '2027-01-01T09:44:32Z'
   name: rolling-back
   namespace: copies
-  uid: 3a542db1-bc32-462b-992d-cb01f5e5c766
+  uid: ceb87462-48bd-4206-8ace-051dd0352eda
 ---
 apiVersion: v1
 data: {pool: new}
 kind: ConfigMap
 metadata:
-  annotations: {countersign.dev/executed: 79c05b26-d182-4167-aab1-85afaa2ed814.0}
-  creationTimestamp: '2027-01-01T09:04:27Z'
+  annotations: {countersign.dev/executed: 37da3477-30eb-46d5-9519-dcaede8ffd4e.0}
+  creationTimestamp: '2027-01-01T09:44:32Z'
   name: succeeded
   namespace: copies
-  uid: 864f5c15-f197-4e86-8c8d-9863538bd33a
+  uid: 7cc8014c-9f9a-4437-b25e-44c4c951ba14
 ---
 apiVersion: v1
 automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv, Apply, DeleteResource, Label, Annotate, Patch, SetBounds'}
-  creationTimestamp: '2027-01-01T09:04:38Z'
+  creationTimestamp: '2027-01-01T09:44:43Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: checks
-  uid: 3bb8b68c-5752-4f74-8f08-1de3ddf7fa2b
+  uid: 0579c588-f2ac-4159-a433-83fd5904e78c
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:04:40Z'
+  creationTimestamp: '2027-01-01T09:44:45Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-objects
   namespace: checks
-  uid: b6f1d900-f8e0-4ffc-bec6-f9bcba767930
+  uid: 15da6b42-a50d-4fa2-b8bd-4f7ae58456f9
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-objects}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: checks}
@@ -10304,11 +10304,11 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:04:38Z'
+  creationTimestamp: '2027-01-01T09:44:43Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: checks
-  uid: 75c414d1-db0e-4f22-8436-4e1ba9e320ea
+  uid: 4c90529c-7ccf-4c6e-8b98-8637f84697e6
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: checks}
@@ -10316,32 +10316,32 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:04:38Z'
+  creationTimestamp: '2027-01-01T09:44:43Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: checks
-  uid: 548ee73c-7bcf-46e8-8466-75ee92f511a7
+  uid: 84f76f4f-0cc4-4d29-acf7-40ccc45e4904
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: checks}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:36Z', name: test-users-countersign-approver-critical, namespace: checks, uid: 5ca3b29a-94f7-4709-99eb-06993d611eb9}
+metadata: {creationTimestamp: '2027-01-01T09:44:42Z', name: test-users-countersign-approver-critical, namespace: checks, uid: 970621c5-c1d0-4f54-b31f-d88f135ac135}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-critical}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:36Z', name: test-users-countersign-approver-high, namespace: checks, uid: 65b1c0f1-ec7a-4c6f-af9c-5d652f883156}
+metadata: {creationTimestamp: '2027-01-01T09:44:42Z', name: test-users-countersign-approver-high, namespace: checks, uid: 1c6e680b-f207-4f2d-abf3-ade5eedbe284}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-high}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:36Z', name: test-users-countersign-approver-low, namespace: checks, uid: a2606045-5d4e-4cb0-992e-75a703a6690d}
+metadata: {creationTimestamp: '2027-01-01T09:44:42Z', name: test-users-countersign-approver-low, namespace: checks, uid: a60b5edb-ee40-4a1a-80d3-99ca37dca087}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-low}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -10350,7 +10350,7 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:36Z', name: test-users-countersign-approver-medium, namespace: checks, uid: 7126b190-de8e-4202-aab9-3a99dc229dc0}
+metadata: {creationTimestamp: '2027-01-01T09:44:42Z', name: test-users-countersign-approver-medium, namespace: checks, uid: e2ba52a0-1388-407d-82eb-8314a1ffe6f3}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-medium}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -10359,14 +10359,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:36Z', name: test-users-countersign-gitops-signer, namespace: checks, uid: 2f56ed87-311a-46e4-9443-f05d0d890e86}
+metadata: {creationTimestamp: '2027-01-01T09:44:42Z', name: test-users-countersign-gitops-signer, namespace: checks, uid: e5fe9c76-fd42-4ac0-901e-63703e8a3c24}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-gitops-signer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: gitops}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:36Z', name: test-users-countersign-proposer, namespace: checks, uid: 9b9eeb51-05fa-4888-a075-dc7cbde74ee3}
+metadata: {creationTimestamp: '2027-01-01T09:44:42Z', name: test-users-countersign-proposer, namespace: checks, uid: 11d47f91-d17e-4a4b-ad46-64241f8b2410}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-proposer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -10376,14 +10376,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:36Z', name: test-users-countersign-viewer, namespace: checks, uid: d6b77f22-19a8-4576-a69b-26d25becfd29}
+metadata: {creationTimestamp: '2027-01-01T09:44:42Z', name: test-users-countersign-viewer, namespace: checks, uid: 07ba27bb-617b-48d0-b899-a1529613477f}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-viewer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: viewers}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:36Z', name: test-users-view, namespace: checks, uid: ed7cba94-bedd-4fa6-8697-3a86381a9b22}
+metadata: {creationTimestamp: '2027-01-01T09:44:42Z', name: test-users-view, namespace: checks, uid: aa197d2a-c412-4130-ad5c-f08cf441e931}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: agents}
@@ -10392,12 +10392,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:04:36Z'
+  creationTimestamp: '2027-01-01T09:44:42Z'
   generation: 1
   labels: {app: between}
   name: between
   namespace: checks
-  uid: 6f6ba9d1-0cec-41c8-a117-f9ba5d8f0fa7
+  uid: 4b498805-6be0-4042-ac57-d26b3aed45e8
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -10426,8 +10426,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:37Z', lastUpdateTime: '2027-01-01T09:04:37Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:04:37Z', lastUpdateTime: '2027-01-01T09:04:37Z', message: ReplicaSet "between-75587f796d" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:44:42Z', lastUpdateTime: '2027-01-01T09:44:42Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:44:42Z', lastUpdateTime: '2027-01-01T09:44:42Z', message: ReplicaSet "between-75587f796d" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -10438,12 +10438,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:04:36Z'
+  creationTimestamp: '2027-01-01T09:44:42Z'
   generation: 1
   labels: {app: checking}
   name: checking
   namespace: checks
-  uid: 2ff06533-4e83-4039-b5de-70f835650f6e
+  uid: 67120cb1-e9a7-41c5-9175-162ea8f8f634
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -10472,8 +10472,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:37Z', lastUpdateTime: '2027-01-01T09:04:37Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:04:36Z', lastUpdateTime: '2027-01-01T09:04:37Z', message: ReplicaSet "checking-84f8d84bbd" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:44:42Z', lastUpdateTime: '2027-01-01T09:44:42Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:44:42Z', lastUpdateTime: '2027-01-01T09:44:42Z', message: ReplicaSet "checking-84f8d84bbd" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -10483,13 +10483,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: f5793470-8f41-4a24-93e4-6bbe25b8a38a.0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:04:36Z'
+  annotations: {countersign.dev/executed: 6d89fad3-1261-4453-af93-d77b4dc0b50d.0, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:44:42Z'
   generation: 2
   labels: {app: first}
   name: first
   namespace: checks
-  uid: eef3e12f-4a84-4110-9da0-3084461bbec8
+  uid: 0a4c6eb1-8d1a-4b02-b20c-4003e03b1643
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -10518,8 +10518,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:37Z', lastUpdateTime: '2027-01-01T09:04:37Z', message: ReplicaSet "first-6bb88d7df4" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:04:52Z', lastUpdateTime: '2027-01-01T09:04:52Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:44:42Z', lastUpdateTime: '2027-01-01T09:44:42Z', message: ReplicaSet "first-6bb88d7df4" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:44:59Z', lastUpdateTime: '2027-01-01T09:44:59Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -10530,12 +10530,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:04:36Z'
+  creationTimestamp: '2027-01-01T09:44:42Z'
   generation: 1
   labels: {app: pending}
   name: pending
   namespace: checks
-  uid: 17aea588-5b47-434e-87a9-bd64322f6847
+  uid: b0f3d58c-b24a-437d-90c1-5f590b6c2dcb
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -10564,8 +10564,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:37Z', lastUpdateTime: '2027-01-01T09:04:37Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:04:36Z', lastUpdateTime: '2027-01-01T09:04:37Z', message: ReplicaSet "pending-6cd7f8ccf5" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:44:42Z', lastUpdateTime: '2027-01-01T09:44:42Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:44:42Z', lastUpdateTime: '2027-01-01T09:44:42Z', message: ReplicaSet "pending-6cd7f8ccf5" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -10575,7 +10575,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:04:50Z'
+  creationTimestamp: '2027-01-01T09:44:56Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -10592,7 +10592,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:04:52Z'
+    time: '2027-01-01T09:44:58Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -10614,7 +10614,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:04:50Z'
+    time: '2027-01-01T09:44:56Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -10622,10 +10622,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:05:24Z'
+    time: '2027-01-01T09:45:31Z'
   name: between
   namespace: checks
-  uid: f5793470-8f41-4a24-93e4-6bbe25b8a38a
+  uid: 6d89fad3-1261-4453-af93-d77b4dc0b50d
 spec:
   cancelled: false
   dryRun: false
@@ -10638,7 +10638,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:43a9e83d17d8acaea034a655ef57c7b7b1aa84f27c75769874eb9eb44c34b1fb
+    plan: sha256:a68e7021b4f5c06e8d00ddcc200edf66c62163813f25b595d362e486d54a481c
     signer: alice
   steps:
   - {action: kubectl scale deployment/first --replicas=2}
@@ -10649,12 +10649,12 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:04:52.074501Z'
+  approvedAt: '2027-01-01T09:44:58.822547Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:50.685166Z', message: '2 steps: Scale Deployment checks/first from 1 to 2 replicas; Scale Deployment checks/between from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:04:52.074501Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:04:52.274854Z', message: 'Step 1 of 2: applied; waiting for ConfigMap checks/between, until 2027-01-01T09:18:52Z at most. Deployment checks/first has 2 of 2 pods ready.', observedGeneration: 2, reason: Running, status: Unknown, type: Executed}
-  message: 'Step 1 of 2: applied; waiting for ConfigMap checks/between, until 2027-01-01T09:18:52Z at most. Deployment checks/first has 2 of 2 pods ready.'
+  - {lastTransitionTime: '2027-01-01T09:44:56.932690Z', message: '2 steps: Scale Deployment checks/first from 1 to 2 replicas; Scale Deployment checks/between from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:44:58.822547Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:44:59.003804Z', message: 'Step 1 of 2: applied; waiting for ConfigMap checks/between, until 2027-01-01T09:58:59Z at most. Deployment checks/first has 2 of 2 pods ready.', observedGeneration: 2, reason: Running, status: Unknown, type: Executed}
+  message: 'Step 1 of 2: applied; waiting for ConfigMap checks/between, until 2027-01-01T09:58:59Z at most. Deployment checks/first has 2 of 2 pods ready.'
   missingSignatures: []
   operation: Steps
   phase: Executing
@@ -10666,8 +10666,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:43a9e83d17d8acaea034a655ef57c7b7b1aa84f27c75769874eb9eb44c34b1fb
-    plannedAt: '2027-01-01T09:04:50.685166Z'
+    digest: sha256:a68e7021b4f5c06e8d00ddcc200edf66c62163813f25b595d362e486d54a481c
+    plannedAt: '2027-01-01T09:44:56.932690Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -10696,7 +10696,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment checks/first from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: first, namespace: checks, resourceVersion: '2127', uid: eef3e12f-4a84-4110-9da0-3084461bbec8}
+      target: {apiVersion: apps/v1, kind: Deployment, name: first, namespace: checks, resourceVersion: '2118', uid: 0a4c6eb1-8d1a-4b02-b20c-4003e03b1643}
       timeoutSeconds: 840
       undo:
         scale: {replicas: 1}
@@ -10728,7 +10728,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment checks/between from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: between, namespace: checks, resourceVersion: '2126', uid: 6f6ba9d1-0cec-41c8-a117-f9ba5d8f0fa7}
+      target: {apiVersion: apps/v1, kind: Deployment, name: between, namespace: checks, resourceVersion: '2117', uid: 4b498805-6be0-4042-ac57-d26b3aed45e8}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: between, namespace: checks}
@@ -10742,28 +10742,28 @@ status:
     podSpecs: {Deployment checks/between: 884a14fd2268fb6b, Deployment checks/first: 884a14fd2268fb6b}
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:04:52.274784Z', state: Succeeded, step: 0, verified: true, verifyingSince: '2027-01-01T09:04:52.389699Z', waitingSince: '2027-01-01T09:04:52.712634Z'}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:44:59.003734Z', state: Succeeded, step: 0, verified: true, verifyingSince: '2027-01-01T09:44:59.097375Z', waitingSince: '2027-01-01T09:44:59.399536Z'}
     urlChecks: []
-    writer: 404eede68fbe6126
+    writer: 5a1710281a63afbb
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
   target: Deployment/first, between
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:04:50.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '2 steps: Scale Deployment checks/first from 1 to 2 replicas; Scale Deployment checks/between from 1 to 2 replicas; rolls back on failure', status: success, time: '2027-01-01T09:04:50.685166Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:44:56.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '2 steps: Scale Deployment checks/first from 1 to 2 replicas; Scale Deployment checks/between from 1 to 2 replicas; rolls back on failure', status: success, time: '2027-01-01T09:44:56.932690Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:04:52.074501Z'
+    time: '2027-01-01T09:44:58.822547Z'
     title: Approved
     type: sign
-  uid: f5793470-8f41-4a24-93e4-6bbe25b8a38a
+  uid: 6d89fad3-1261-4453-af93-d77b4dc0b50d
   workloads:
   - baseline:
-      at: '2027-01-01T09:04:52.202708Z'
+      at: '2027-01-01T09:44:58.943918Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -10781,9 +10781,9 @@ status:
     name: Deployment checks/first
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:04:54.321873Z', ready: 2}
+    - {at: '2027-01-01T09:45:00.952318Z', ready: 2}
   - baseline:
-      at: '2027-01-01T09:04:52.202708Z'
+      at: '2027-01-01T09:44:58.943918Z'
       desired: 1
       failingPods: []
       probes: 6ab93fa956e2a57d
@@ -10800,7 +10800,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:04:45Z'
+  creationTimestamp: '2027-01-01T09:44:51Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -10817,7 +10817,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:04:46Z'
+    time: '2027-01-01T09:44:52Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -10839,7 +10839,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:04:45Z'
+    time: '2027-01-01T09:44:51Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -10847,10 +10847,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:04:46Z'
+    time: '2027-01-01T09:44:52Z'
   name: checking
   namespace: checks
-  uid: 4cefb070-c6b0-47e1-85df-e3444a13241b
+  uid: 977100df-ec58-4c7b-b3d0-97c76c549ec3
 spec:
   cancelled: false
   dryRun: false
@@ -10863,7 +10863,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:34f8bcf05194520fadc9fe4b662c489f7355f06dda86e7d62258d026623a9202
+    plan: sha256:7419e8d9e32b62a633827cefe34bd1a72cf04bce961e194e0897e68aa1bfc015
     signer: alice
   steps:
   - {action: kubectl wait --for=create configmap/checking --timeout=14m &&}
@@ -10873,11 +10873,11 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:04:46.546878Z'
+  approvedAt: '2027-01-01T09:44:52.665379Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:45.243378Z', message: Scale Deployment checks/checking from 1 to 2 replicas; rolls back on failure, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:04:46.546878Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  message: 'Before step 1: waiting for ConfigMap checks/checking, until 2027-01-01T09:18:46Z at most.'
+  - {lastTransitionTime: '2027-01-01T09:44:51.030216Z', message: Scale Deployment checks/checking from 1 to 2 replicas; rolls back on failure, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:44:52.665379Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  message: 'Before step 1: waiting for ConfigMap checks/checking, until 2027-01-01T09:58:52Z at most.'
   missingSignatures: []
   operation: Scale
   phase: Approved
@@ -10889,8 +10889,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:34f8bcf05194520fadc9fe4b662c489f7355f06dda86e7d62258d026623a9202
-    plannedAt: '2027-01-01T09:04:45.243378Z'
+    digest: sha256:7419e8d9e32b62a633827cefe34bd1a72cf04bce961e194e0897e68aa1bfc015
+    plannedAt: '2027-01-01T09:44:51.030216Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -10919,7 +10919,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment checks/checking from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: checking, namespace: checks, resourceVersion: '2125', uid: 2ff06533-4e83-4039-b5de-70f835650f6e}
+      target: {apiVersion: apps/v1, kind: Deployment, name: checking, namespace: checks, resourceVersion: '2116', uid: 67120cb1-e9a7-41c5-9175-162ea8f8f634}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: checking, namespace: checks}
@@ -10940,22 +10940,22 @@ status:
   signed: 1/1
   target: Deployment/checking
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:04:45.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment checks/checking from 1 to 2 replicas; rolls back on failure, status: success, time: '2027-01-01T09:04:45.243378Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:44:51.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment checks/checking from 1 to 2 replicas; rolls back on failure, status: success, time: '2027-01-01T09:44:51.030216Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:04:46.546878Z'
+    time: '2027-01-01T09:44:52.665379Z'
     title: Approved
     type: sign
-  uid: 4cefb070-c6b0-47e1-85df-e3444a13241b
+  uid: 977100df-ec58-4c7b-b3d0-97c76c549ec3
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:04:42Z'
+  creationTimestamp: '2027-01-01T09:44:47Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -10972,7 +10972,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:04:43Z'
+    time: '2027-01-01T09:44:48Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -10994,7 +10994,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:04:42Z'
+    time: '2027-01-01T09:44:47Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -11002,10 +11002,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:04:43Z'
+    time: '2027-01-01T09:44:49Z'
   name: pending
   namespace: checks
-  uid: 5bec9ef1-e07e-422c-b011-a8c613ea5a91
+  uid: 8a4c4d4d-db26-4284-bd75-9cc65dff638f
 spec:
   cancelled: false
   dryRun: false
@@ -11018,7 +11018,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:146233101ffa9e32922450218b74b59050fcd2c6397adf62e2820f1d755a686d
+    plan: sha256:148de9db36241d5678e62b99cc8930228a62436b05986a8ca616120b25ccc477
     signer: alice
   steps:
   - {action: kubectl get configmap/pending &&}
@@ -11029,8 +11029,8 @@ status:
     groups: [sre]
     names: sre
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:42.354341Z', message: Scale Deployment checks/pending from 1 to 2 replicas; rolls back on failure, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:04:42.354341Z', message: 'Waiting for approval (1 of 2, approved by alice).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:44:47.351219Z', message: Scale Deployment checks/pending from 1 to 2 replicas; rolls back on failure, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:44:47.351219Z', message: 'Waiting for approval (1 of 2, approved by alice).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
   message: Waiting for approval (1 of 2, approved by alice).
   missingSignatures:
   - {count: 1, what: any approver}
@@ -11044,8 +11044,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:146233101ffa9e32922450218b74b59050fcd2c6397adf62e2820f1d755a686d
-    plannedAt: '2027-01-01T09:04:42.354341Z'
+    digest: sha256:148de9db36241d5678e62b99cc8930228a62436b05986a8ca616120b25ccc477
+    plannedAt: '2027-01-01T09:44:47.351219Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -11074,7 +11074,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment checks/pending from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: pending, namespace: checks, resourceVersion: '2122', uid: 17aea588-5b47-434e-87a9-bd64322f6847}
+      target: {apiVersion: apps/v1, kind: Deployment, name: pending, namespace: checks, resourceVersion: '2114', uid: b0f3d58c-b24a-437d-90c1-5f590b6c2dcb}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: pending, namespace: checks}
@@ -11096,37 +11096,37 @@ status:
   signed: 1/2
   target: Deployment/pending
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:04:42.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment checks/pending from 1 to 2 replicas; rolls back on failure, status: success, time: '2027-01-01T09:04:42.354341Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:44:47.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment checks/pending from 1 to 2 replicas; rolls back on failure, status: success, time: '2027-01-01T09:44:47.351219Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Waiting for approval (1 of 2, approved by alice).
     signers: [alice]
     status: success
-    time: '2027-01-01T09:04:43.821462Z'
+    time: '2027-01-01T09:44:49.014878Z'
     title: Approvals 1/2
     type: sign
-  uid: 5bec9ef1-e07e-422c-b011-a8c613ea5a91
+  uid: 8a4c4d4d-db26-4284-bd75-9cc65dff638f
 ---
 apiVersion: v1
 automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv, SetResources'}
-  creationTimestamp: '2027-01-01T09:05:43Z'
+  creationTimestamp: '2027-01-01T09:45:53Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: baselines
-  uid: ae5c0a0d-5c7c-4962-95fb-ced92113e3e3
+  uid: 3d772121-f275-49f9-88e5-4301a3a61ed6
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:05:43Z'
+  creationTimestamp: '2027-01-01T09:45:53Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: baselines
-  uid: 62659570-6f95-4562-a7ac-f7ec3a4349a8
+  uid: 66371bd8-46dc-477d-adec-371c3b5b92db
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: baselines}
@@ -11134,32 +11134,32 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:05:43Z'
+  creationTimestamp: '2027-01-01T09:45:53Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: baselines
-  uid: 519f4c1f-fa85-43cc-8846-556dd517fb14
+  uid: 720babe5-305c-41d2-9220-239585583b82
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: baselines}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:05:41Z', name: test-users-countersign-approver-critical, namespace: baselines, uid: 75119c2c-75b3-48d7-81a1-141d244ab0ba}
+metadata: {creationTimestamp: '2027-01-01T09:45:51Z', name: test-users-countersign-approver-critical, namespace: baselines, uid: 594d0b93-f46e-4cf3-a9d5-d45394367901}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-critical}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:05:41Z', name: test-users-countersign-approver-high, namespace: baselines, uid: cb42f98b-0719-4e4e-aeab-7130860ec6af}
+metadata: {creationTimestamp: '2027-01-01T09:45:51Z', name: test-users-countersign-approver-high, namespace: baselines, uid: dc07a16e-6939-43fd-907d-97818f865cdb}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-high}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:05:41Z', name: test-users-countersign-approver-low, namespace: baselines, uid: 31bf044b-9330-4c96-bd2b-5b0a94322d0d}
+metadata: {creationTimestamp: '2027-01-01T09:45:51Z', name: test-users-countersign-approver-low, namespace: baselines, uid: bc1f4ab9-d81a-48b1-87a3-caaafe64eeb5}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-low}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -11168,7 +11168,7 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:05:41Z', name: test-users-countersign-approver-medium, namespace: baselines, uid: ed8e8b79-f3f9-46d7-b7e2-5cbf7c96548a}
+metadata: {creationTimestamp: '2027-01-01T09:45:51Z', name: test-users-countersign-approver-medium, namespace: baselines, uid: 7f16f5a8-ccaa-438d-979d-534014681cf7}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-medium}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -11177,14 +11177,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:05:41Z', name: test-users-countersign-gitops-signer, namespace: baselines, uid: f37333ef-a86e-4339-96f3-391df5bdb997}
+metadata: {creationTimestamp: '2027-01-01T09:45:51Z', name: test-users-countersign-gitops-signer, namespace: baselines, uid: e2299e00-e9ee-45b6-9bfc-e2fbdb645343}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-gitops-signer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: gitops}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:05:41Z', name: test-users-countersign-proposer, namespace: baselines, uid: 4c0c22b6-f600-4feb-9bfa-a8488ffdbc03}
+metadata: {creationTimestamp: '2027-01-01T09:45:51Z', name: test-users-countersign-proposer, namespace: baselines, uid: 335700f3-ca9c-4dbc-9db4-4e74ce64bc5f}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-proposer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -11194,14 +11194,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:05:41Z', name: test-users-countersign-viewer, namespace: baselines, uid: ea52bcd9-3c75-498e-a912-af772980346f}
+metadata: {creationTimestamp: '2027-01-01T09:45:51Z', name: test-users-countersign-viewer, namespace: baselines, uid: bef75956-191d-477b-82a8-e2df7e5ca138}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-viewer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: viewers}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:05:41Z', name: test-users-view, namespace: baselines, uid: 3cdac326-f46f-4203-b12b-2d86f98b180b}
+metadata: {creationTimestamp: '2027-01-01T09:45:51Z', name: test-users-view, namespace: baselines, uid: de8d46b4-c5e5-43e8-a81c-44ca9a435025}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: agents}
@@ -11209,13 +11209,13 @@ subjects:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 1ae97545-5ccb-4277-9546-5d44773f6b15.0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:41Z'
+  annotations: {countersign.dev/executed: 803cede5-1028-41fb-ac82-69fad69f218c.0, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:45:51Z'
   generation: 2
   labels: {app: healthy}
   name: healthy
   namespace: baselines
-  uid: d286ebc1-0932-4165-8d3c-fc7145002fcc
+  uid: 88c35573-3224-4ef6-a6dc-3d963f042d6a
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -11244,8 +11244,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:41Z', lastUpdateTime: '2027-01-01T09:05:41Z', message: ReplicaSet "healthy-5887974d9c" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:05:51Z', lastUpdateTime: '2027-01-01T09:05:51Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:45:51Z', lastUpdateTime: '2027-01-01T09:45:51Z', message: ReplicaSet "healthy-5887974d9c" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:01Z', lastUpdateTime: '2027-01-01T09:46:01Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -11255,13 +11255,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 369c4cf1-6bf1-4edd-9018-b2cfafcea72d.0, deployment.kubernetes.io/revision: '2'}
-  creationTimestamp: '2027-01-01T09:05:44Z'
+  annotations: {countersign.dev/executed: 86848687-7c89-44e7-a5ad-ae84911a2231.0, deployment.kubernetes.io/revision: '2'}
+  creationTimestamp: '2027-01-01T09:45:55Z'
   generation: 2
   labels: {app: observing}
   name: observing
   namespace: baselines
-  uid: 94e9cd44-35ad-4e51-b8d9-64b85d1976a4
+  uid: d67e8d80-fa48-4753-a7a0-6d11231b7bc5
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -11291,8 +11291,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:47Z', lastUpdateTime: '2027-01-01T09:05:47Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:05:44Z', lastUpdateTime: '2027-01-01T09:05:47Z', message: ReplicaSet "observing-5fd95b498" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:45:58Z', lastUpdateTime: '2027-01-01T09:45:58Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:45:55Z', lastUpdateTime: '2027-01-01T09:45:58Z', message: ReplicaSet "observing-5fd95b498" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 2
   readyReplicas: 1
   replicas: 1
@@ -11303,12 +11303,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:05:41Z'
+  creationTimestamp: '2027-01-01T09:45:51Z'
   generation: 1
   labels: {app: rejected}
   name: rejected
   namespace: baselines
-  uid: 658a61cf-2d23-48c6-9219-000444e905a4
+  uid: 77e4c085-7307-4471-8fab-8ce88f2ea616
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -11337,8 +11337,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:41Z', lastUpdateTime: '2027-01-01T09:05:41Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:05:41Z', lastUpdateTime: '2027-01-01T09:05:41Z', message: ReplicaSet "rejected-54c4895bc8" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:45:51Z', lastUpdateTime: '2027-01-01T09:45:51Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:45:51Z', lastUpdateTime: '2027-01-01T09:45:51Z', message: ReplicaSet "rejected-54c4895bc8" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -11348,13 +11348,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 1ae97545-5ccb-4277-9546-5d44773f6b15.1, deployment.kubernetes.io/revision: '2'}
-  creationTimestamp: '2027-01-01T09:05:48Z'
+  annotations: {countersign.dev/executed: 803cede5-1028-41fb-ac82-69fad69f218c.1, deployment.kubernetes.io/revision: '2'}
+  creationTimestamp: '2027-01-01T09:45:58Z'
   generation: 2
   labels: {app: weighing}
   name: weighing
   namespace: baselines
-  uid: 2c73f1bb-ee7e-434c-a07b-d096a7bf17a2
+  uid: 54f92e08-7a8a-43ec-a1b1-bc01b4f3e359
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -11384,8 +11384,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:51Z', lastUpdateTime: '2027-01-01T09:05:51Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:05:48Z', lastUpdateTime: '2027-01-01T09:05:51Z', message: ReplicaSet "weighing-76d4cd6dff" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:46:01Z', lastUpdateTime: '2027-01-01T09:46:01Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:45:58Z', lastUpdateTime: '2027-01-01T09:46:01Z', message: ReplicaSet "weighing-76d4cd6dff" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 2
   readyReplicas: 1
   replicas: 1
@@ -11395,7 +11395,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:05:46Z'
+  creationTimestamp: '2027-01-01T09:45:56Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -11412,7 +11412,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:05:47Z'
+    time: '2027-01-01T09:45:57Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -11434,7 +11434,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:05:46Z'
+    time: '2027-01-01T09:45:56Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -11442,10 +11442,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:06:18Z'
+    time: '2027-01-01T09:46:28Z'
   name: observing
   namespace: baselines
-  uid: 369c4cf1-6bf1-4edd-9018-b2cfafcea72d
+  uid: 86848687-7c89-44e7-a5ad-ae84911a2231
 spec:
   cancelled: false
   dryRun: false
@@ -11458,7 +11458,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:61e32be2ed90055d38712e688c6731deda913e755d61f4a540636db3bddbba54
+    plan: sha256:dd6b60608b84a96d6088ebde8e66e57ae81812c43b78a4cd7b9e3a8bec4987fd
     signer: alice
   steps:
   - {action: kubectl set resources deployment/observing --requests=cpu=10m}
@@ -11467,13 +11467,13 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:05:47.686464Z'
+  approvedAt: '2027-01-01T09:45:57.621821Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:46.406368Z', message: 'Set resources of all containers of Deployment baselines/observing: requests cpu=10m (1 pod); rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:05:47.686464Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:05:47.822472Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2027-01-01T09:05:47.822472Z', message: 'Applied. Observing until 2027-01-01T09:15:47Z. Deployment baselines/observing has 1 of 1 pods ready.', observedGeneration: 2, reason: Observing, status: Unknown, type: Verified}
-  message: Applied. Observing until 2027-01-01T09:15:47Z. Deployment baselines/observing has 1 of 1 pods ready.
+  - {lastTransitionTime: '2027-01-01T09:45:56.470914Z', message: 'Set resources of all containers of Deployment baselines/observing: requests cpu=10m (1 pod); rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:45:57.621821Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:45:57.927134Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:45:57.927134Z', message: 'Applied. Observing until 2027-01-01T09:55:58Z. Deployment baselines/observing has 1 of 1 pods ready.', observedGeneration: 2, reason: Observing, status: Unknown, type: Verified}
+  message: Applied. Observing until 2027-01-01T09:55:58Z. Deployment baselines/observing has 1 of 1 pods ready.
   missingSignatures: []
   operation: SetResources
   phase: Executing
@@ -11486,8 +11486,8 @@ status:
       pods: 1
       services: []
       workloads: ['Deployment baselines/observing: 1 pod']
-    digest: sha256:61e32be2ed90055d38712e688c6731deda913e755d61f4a540636db3bddbba54
-    plannedAt: '2027-01-01T09:05:46.406368Z'
+    digest: sha256:dd6b60608b84a96d6088ebde8e66e57ae81812c43b78a4cd7b9e3a8bec4987fd
+    plannedAt: '2027-01-01T09:45:56.470914Z'
     revision: 1
     riskReasons: [pods may be replaced]
     safeguards: {observeSeconds: 600, rollback: true}
@@ -11517,7 +11517,7 @@ status:
       serverWarnings: []
       state: 0 of 1 replicas are ready.
       summary: 'Set resources of all containers of Deployment baselines/observing: requests cpu=10m (1 pod)'
-      target: {apiVersion: apps/v1, kind: Deployment, name: observing, namespace: baselines, resourceVersion: '2535', uid: 94e9cd44-35ad-4e51-b8d9-64b85d1976a4}
+      target: {apiVersion: apps/v1, kind: Deployment, name: observing, namespace: baselines, resourceVersion: '2531', uid: d67e8d80-fa48-4753-a7a0-6d11231b7bc5}
       undo:
         setResources:
           container: main
@@ -11532,36 +11532,36 @@ status:
   - {digest: 'sha256:1bbedcdb849147ef7648b476ee79e7d59e664d7ac6bee32e6a1f0f68d2d65110', name: default}
   progress:
     checks: []
-    observedSince: '2027-01-01T09:05:47.969379Z'
+    observedSince: '2027-01-01T09:45:58.071687Z'
     podSpecs: {Deployment baselines/observing: d9b86c0bcb708e59}
     rollback: []
     steps:
-    - {changed: true, message: 1 of 1 replicas are available, startedAt: '2027-01-01T09:05:47.776025Z', state: Succeeded, step: 0, updatedPods: 1, verified: true, verifyingSince: '2027-01-01T09:05:47.966336Z'}
+    - {changed: true, message: 1 of 1 replicas are available, startedAt: '2027-01-01T09:45:57.851259Z', state: Succeeded, step: 0, updatedPods: 1, verified: true, verifyingSince: '2027-01-01T09:45:58.068786Z'}
     urlChecks: []
-    writer: 69954ce00b736252
+    writer: 3681e38d69cccfe2
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
   target: Deployment/observing
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:05:46.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: 'Set resources of all containers of Deployment baselines/observing: requests cpu=10m (1 pod); rolls back on failure', status: success, time: '2027-01-01T09:05:46.406368Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:45:56.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: 'Set resources of all containers of Deployment baselines/observing: requests cpu=10m (1 pod); rolls back on failure', status: success, time: '2027-01-01T09:45:56.470914Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:05:47.686464Z'
+    time: '2027-01-01T09:45:57.621821Z'
     title: Approved
     type: sign
-  uid: 369c4cf1-6bf1-4edd-9018-b2cfafcea72d
+  uid: 86848687-7c89-44e7-a5ad-ae84911a2231
   workloads:
   - baseline:
-      at: '2027-01-01T09:05:47.739624Z'
+      at: '2027-01-01T09:45:57.746056Z'
       desired: 1
-      failingPods: [observing-cb5b94c89-rr4pp]
+      failingPods: [observing-cb5b94c89-2n64m]
       fault: Unschedulable
-      idleNeighbors: e85ced5
+      idleNeighbors: 44cfd5f
       probes: 970df4c04b0ecc13
       ready: 0
       starting: 0
@@ -11576,12 +11576,12 @@ status:
     name: Deployment baselines/observing
     ready: 1
     readyChanges:
-    - {at: '2027-01-01T09:05:48.009804Z', ready: 1}
+    - {at: '2027-01-01T09:45:58.102805Z', ready: 1}
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:05:49Z'
+  creationTimestamp: '2027-01-01T09:45:59Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -11598,7 +11598,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:05:50Z'
+    time: '2027-01-01T09:46:00Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -11620,7 +11620,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:05:49Z'
+    time: '2027-01-01T09:45:59Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -11628,10 +11628,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:05:51Z'
+    time: '2027-01-01T09:46:01Z'
   name: weighing
   namespace: baselines
-  uid: 1ae97545-5ccb-4277-9546-5d44773f6b15
+  uid: 803cede5-1028-41fb-ac82-69fad69f218c
 spec:
   cancelled: false
   dryRun: false
@@ -11644,7 +11644,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:6d7055600f848fac9e299a6d4a2f435cd54d2d5531259a2d7181f3930834efc9
+    plan: sha256:00915990660660fa15e416d8e6c36396194b2863ecf27b0d5f713362c7e64401
     signer: alice
   steps:
   - {action: kubectl scale deployment/healthy --replicas=2}
@@ -11655,11 +11655,11 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:05:50.713403Z'
+  approvedAt: '2027-01-01T09:46:00.690543Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:49.563324Z', message: '3 steps: Scale Deployment baselines/healthy from 1 to 2 replicas; Set resources of all containers of Deployment baselines/weighing: requests cpu=10m (1 pod); Scale Deployment baselines/rejected from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:05:50.713403Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:05:51.015256Z', message: A failure has occurred. Checking whether the change has helped before rolling it back. Deployment baselines/healthy has 2 of 2 pods ready., observedGeneration: 2, reason: Running, status: Unknown, type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:45:59.485951Z', message: '3 steps: Scale Deployment baselines/healthy from 1 to 2 replicas; Set resources of all containers of Deployment baselines/weighing: requests cpu=10m (1 pod); Scale Deployment baselines/rejected from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:46:00.690543Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:46:00.896298Z', message: A failure has occurred. Checking whether the change has helped before rolling it back. Deployment baselines/healthy has 2 of 2 pods ready., observedGeneration: 2, reason: Running, status: Unknown, type: Executed}
   message: A failure has occurred. Checking whether the change has helped before rolling it back. Deployment baselines/healthy has 2 of 2 pods ready.
   missingSignatures: []
   operation: Steps
@@ -11673,8 +11673,8 @@ status:
       pods: 1
       services: []
       workloads: ['Deployment baselines/weighing: 1 pod']
-    digest: sha256:6d7055600f848fac9e299a6d4a2f435cd54d2d5531259a2d7181f3930834efc9
-    plannedAt: '2027-01-01T09:05:49.563324Z'
+    digest: sha256:00915990660660fa15e416d8e6c36396194b2863ecf27b0d5f713362c7e64401
+    plannedAt: '2027-01-01T09:45:59.485951Z'
     revision: 1
     riskReasons: [pods may be replaced]
     safeguards: {observeSeconds: 600, rollback: true}
@@ -11703,7 +11703,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment baselines/healthy from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: healthy, namespace: baselines, resourceVersion: '2514', uid: d286ebc1-0932-4165-8d3c-fc7145002fcc}
+      target: {apiVersion: apps/v1, kind: Deployment, name: healthy, namespace: baselines, resourceVersion: '2509', uid: 88c35573-3224-4ef6-a6dc-3d963f042d6a}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: healthy, namespace: baselines}
@@ -11728,7 +11728,7 @@ status:
       serverWarnings: []
       state: 0 of 1 replicas are ready.
       summary: 'Set resources of all containers of Deployment baselines/weighing: requests cpu=10m (1 pod)'
-      target: {apiVersion: apps/v1, kind: Deployment, name: weighing, namespace: baselines, resourceVersion: '2581', uid: 2c73f1bb-ee7e-434c-a07b-d096a7bf17a2}
+      target: {apiVersion: apps/v1, kind: Deployment, name: weighing, namespace: baselines, resourceVersion: '2577', uid: 54f92e08-7a8a-43ec-a1b1-bc01b4f3e359}
       undo:
         setResources:
           container: main
@@ -11754,7 +11754,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment baselines/rejected from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: rejected, namespace: baselines, resourceVersion: '2516', uid: 658a61cf-2d23-48c6-9219-000444e905a4}
+      target: {apiVersion: apps/v1, kind: Deployment, name: rejected, namespace: baselines, resourceVersion: '2511', uid: 77e4c085-7307-4471-8fab-8ce88f2ea616}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: rejected, namespace: baselines}
@@ -11771,33 +11771,33 @@ status:
     podSpecs: {Deployment baselines/healthy: 884a14fd2268fb6b, Deployment baselines/rejected: 884a14fd2268fb6b, Deployment baselines/weighing: d9b86c0bcb708e59}
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:05:51.015188Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:05:51.164782Z'}
-    - {changed: true, message: 1 of 1 replicas are available, startedAt: '2027-01-01T09:05:51.200285Z', state: Succeeded, step: 1, updatedPods: 1, verified: true, verifyingSince: '2027-01-01T09:05:51.419636Z'}
-    - {changed: false, message: 'The API server rejected the change: injected', startedAt: '2027-01-01T09:05:51.425996Z', state: Failed, step: 2}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:46:00.896182Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:46:01.031587Z'}
+    - {changed: true, message: 1 of 1 replicas are available, startedAt: '2027-01-01T09:46:01.040307Z', state: Succeeded, step: 1, updatedPods: 1, verified: true, verifyingSince: '2027-01-01T09:46:01.194276Z'}
+    - {changed: false, message: 'The API server rejected the change: injected', startedAt: '2027-01-01T09:46:01.201665Z', state: Failed, step: 2}
     urlChecks: []
-    writer: b1cc50858436040f
+    writer: b7402734262f6a15
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
   target: Deployment/healthy, weighing, rejected
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:05:49.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment baselines/healthy from 1 to 2 replicas; Set resources of all containers of Deployment baselines/weighing: requests cpu=10m (1 pod); Scale Deployment baselines/rejected from 1 to 2 replicas; rolls back on failure', status: success, time: '2027-01-01T09:05:49.563324Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:45:59.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment baselines/healthy from 1 to 2 replicas; Set resources of all containers of Deployment baselines/weighing: requests cpu=10m (1 pod); Scale Deployment baselines/rejected from 1 to 2 replicas; rolls back on failure', status: success, time: '2027-01-01T09:45:59.485951Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:05:50.713403Z'
+    time: '2027-01-01T09:46:00.690543Z'
     title: Approved
     type: sign
-  uid: 1ae97545-5ccb-4277-9546-5d44773f6b15
+  uid: 803cede5-1028-41fb-ac82-69fad69f218c
   workloads:
   - baseline:
-      at: '2027-01-01T09:05:50.946011Z'
+      at: '2027-01-01T09:46:00.822368Z'
       desired: 1
       failingPods: []
-      idleNeighbors: 15073c6
+      idleNeighbors: 3dec64d
       probes: 07d8d6b2d5ac0396
       ready: 1
       starting: 0
@@ -11808,11 +11808,11 @@ status:
     name: Deployment baselines/healthy
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:05:51.465949Z', ready: 2}
+    - {at: '2027-01-01T09:46:01.261507Z', ready: 2}
   - baseline:
-      at: '2027-01-01T09:05:50.946011Z'
+      at: '2027-01-01T09:46:00.822368Z'
       desired: 1
-      failingPods: [weighing-77d4c5f446-j2h5t]
+      failingPods: [weighing-77d4c5f446-tsnh5]
       fault: Unschedulable
       probes: 817ba512ec28b19d
       ready: 0
@@ -11824,9 +11824,9 @@ status:
     name: Deployment baselines/weighing
     ready: 1
     readyChanges:
-    - {at: '2027-01-01T09:05:51.465949Z', ready: 1}
+    - {at: '2027-01-01T09:46:01.261507Z', ready: 1}
   - baseline:
-      at: '2027-01-01T09:05:50.946011Z'
+      at: '2027-01-01T09:46:00.822368Z'
       desired: 1
       failingPods: []
       probes: 92ffb90f60dcfaec
@@ -11845,20 +11845,20 @@ automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv, Apply, DeleteResource, Label, Annotate, Patch, SetBounds, DeletePod, EvictPod'}
-  creationTimestamp: '2027-01-01T09:04:55Z'
+  creationTimestamp: '2027-01-01T09:45:01Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: tests
-  uid: 007e64aa-385b-4cd2-9dee-0021e062ad6f
+  uid: 0bb9f6d4-fe92-4eec-9ef1-ab8785ff9b03
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:04:57Z'
+  creationTimestamp: '2027-01-01T09:45:04Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-objects
   namespace: tests
-  uid: f0d0a23c-8451-4c7c-be29-a251768e52e0
+  uid: 1abefe12-9ff0-4f36-8bd4-2383f7cae8a8
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-objects}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: tests}
@@ -11866,11 +11866,11 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:04:57Z'
+  creationTimestamp: '2027-01-01T09:45:04Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-pods
   namespace: tests
-  uid: e58d43c4-6eff-4abd-ab68-2938003959c7
+  uid: 7bcc77fc-dbf7-4eaa-8365-84935b44c116
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-pods}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: tests}
@@ -11878,11 +11878,11 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:04:55Z'
+  creationTimestamp: '2027-01-01T09:45:01Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: tests
-  uid: 034590fa-bbe8-4de8-b3ed-99e60120c70a
+  uid: 185ee27e-f7a1-4606-8d5f-fabcd3703ae1
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: tests}
@@ -11890,32 +11890,32 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:04:55Z'
+  creationTimestamp: '2027-01-01T09:45:01Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: tests
-  uid: 10f0bef3-8d23-4648-93ad-db2bd4e67102
+  uid: 74a8515a-3fbb-474c-979e-86284041a42a
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: tests}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:52Z', name: test-users-countersign-approver-critical, namespace: tests, uid: 46c3f083-ceeb-427e-b1c8-23298002f58b}
+metadata: {creationTimestamp: '2027-01-01T09:44:59Z', name: test-users-countersign-approver-critical, namespace: tests, uid: 59205f02-cc81-4251-a567-41504f59da13}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-critical}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:52Z', name: test-users-countersign-approver-high, namespace: tests, uid: 7934d2f8-81b5-4aee-a0bd-ce29fc471632}
+metadata: {creationTimestamp: '2027-01-01T09:44:59Z', name: test-users-countersign-approver-high, namespace: tests, uid: 24c84755-42a7-4e1a-ac27-36a93fdaa43c}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-high}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:52Z', name: test-users-countersign-approver-low, namespace: tests, uid: 5ed7dfc7-7380-42c1-8caa-6d7488a0b1a2}
+metadata: {creationTimestamp: '2027-01-01T09:44:59Z', name: test-users-countersign-approver-low, namespace: tests, uid: 452baa0a-a8b6-4738-959c-2b0985d9661c}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-low}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -11924,7 +11924,7 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:52Z', name: test-users-countersign-approver-medium, namespace: tests, uid: 24e6487c-ea09-46bd-bfe7-f33078272fdd}
+metadata: {creationTimestamp: '2027-01-01T09:44:59Z', name: test-users-countersign-approver-medium, namespace: tests, uid: d46ab970-d82a-4760-9d8d-4083bf0962be}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-medium}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -11933,14 +11933,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:52Z', name: test-users-countersign-gitops-signer, namespace: tests, uid: 417249bb-8655-4f36-8d43-237cf7cc1fdd}
+metadata: {creationTimestamp: '2027-01-01T09:44:59Z', name: test-users-countersign-gitops-signer, namespace: tests, uid: 7943024c-fa30-4cbe-8b96-b0bd50e07517}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-gitops-signer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: gitops}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:52Z', name: test-users-countersign-proposer, namespace: tests, uid: 7a8e76ac-bc21-4e41-8ac7-0413a5a52386}
+metadata: {creationTimestamp: '2027-01-01T09:44:59Z', name: test-users-countersign-proposer, namespace: tests, uid: 7c4aadc7-eb64-4a5b-a7b4-8a30d1e6c702}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-proposer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -11950,14 +11950,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:52Z', name: test-users-countersign-viewer, namespace: tests, uid: 603602e8-a855-43b1-9633-3859eb84de2d}
+metadata: {creationTimestamp: '2027-01-01T09:44:59Z', name: test-users-countersign-viewer, namespace: tests, uid: 534589f6-e562-42e1-8bc4-9d9c9b763a74}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-viewer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: viewers}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:04:52Z', name: test-users-view, namespace: tests, uid: 12540575-a41d-42ae-94ec-674fb0b2d96b}
+metadata: {creationTimestamp: '2027-01-01T09:44:59Z', name: test-users-view, namespace: tests, uid: 1665f33d-666f-4db0-8f52-32e416bbdd70}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: agents}
@@ -11965,13 +11965,13 @@ subjects:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 693646bf-18c1-4ae8-a2cf-7c7d2875c931.0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:04:52Z'
+  annotations: {countersign.dev/executed: 20e14cbf-35eb-4bbd-8358-00465335dfaa.0, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:44:59Z'
   generation: 2
   labels: {app: created}
   name: created
   namespace: tests
-  uid: 833d3d2f-3aba-4e86-8493-e742027cf0df
+  uid: 8a5ab406-5003-464c-92bd-1f2e4c152033
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -12000,8 +12000,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:52Z', lastUpdateTime: '2027-01-01T09:04:53Z', message: ReplicaSet "created-7b9b9b5bd8" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:05:05Z', lastUpdateTime: '2027-01-01T09:05:05Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:44:59Z', lastUpdateTime: '2027-01-01T09:44:59Z', message: ReplicaSet "created-7b9b9b5bd8" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:45:17Z', lastUpdateTime: '2027-01-01T09:45:17Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -12011,13 +12011,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 9aa8f43d-ee28-4b26-9dfd-bdaf7c0d02af.0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:04:53Z'
+  annotations: {countersign.dev/executed: 6f9346b4-0be6-498b-8c9b-ff576d3acd27.0, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:44:59Z'
   generation: 2
   labels: {app: exited}
   name: exited
   namespace: tests
-  uid: 95a99409-16f8-4f8e-ac3f-1ee33252ff7a
+  uid: f5f9c3ef-4789-44c6-8c16-e60e3120841d
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -12046,8 +12046,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:53Z', lastUpdateTime: '2027-01-01T09:04:53Z', message: ReplicaSet "exited-84c67d7949" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:05:17Z', lastUpdateTime: '2027-01-01T09:05:17Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:44:59Z', lastUpdateTime: '2027-01-01T09:45:00Z', message: ReplicaSet "exited-84c67d7949" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:45:28Z', lastUpdateTime: '2027-01-01T09:45:28Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -12057,13 +12057,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 6d2f84c5-fef3-4210-81b6-988c3960bb52.0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:04:53Z'
+  annotations: {countersign.dev/executed: d1d6b756-ac64-4464-a6c1-1b3bc452971f.0, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:44:59Z'
   generation: 2
   labels: {app: failing}
   name: failing
   namespace: tests
-  uid: 815f299f-e2f0-4841-a42a-091d1075161f
+  uid: 4920979b-cf53-42fd-8d89-05fff66319fa
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -12092,8 +12092,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:53Z', lastUpdateTime: '2027-01-01T09:04:53Z', message: ReplicaSet "failing-7bc8df8df6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:05:35Z', lastUpdateTime: '2027-01-01T09:05:35Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:44:59Z', lastUpdateTime: '2027-01-01T09:45:00Z', message: ReplicaSet "failing-7bc8df8df6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:45:45Z', lastUpdateTime: '2027-01-01T09:45:45Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -12103,13 +12103,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: bf1e4a70-0679-4efc-88dc-cfdffa548624.0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:04:53Z'
+  annotations: {countersign.dev/executed: 3a8ce864-b238-4abf-be03-20ffccfc7286.0, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:44:59Z'
   generation: 2
   labels: {app: gated}
   name: gated
   namespace: tests
-  uid: 53f60052-6e7d-4f5e-9550-56f6166cf0b8
+  uid: 0c0ba6f4-8c9d-4ce2-9782-587a0bcc4983
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -12138,8 +12138,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:53Z', lastUpdateTime: '2027-01-01T09:04:53Z', message: ReplicaSet "gated-679d48785c" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:05:08Z', lastUpdateTime: '2027-01-01T09:05:08Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:44:59Z', lastUpdateTime: '2027-01-01T09:45:00Z', message: ReplicaSet "gated-679d48785c" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:45:20Z', lastUpdateTime: '2027-01-01T09:45:20Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -12149,13 +12149,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: ec0690fe-f618-4c6e-9442-44e680d48b19.0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:04:53Z'
+  annotations: {countersign.dev/executed: 30458bbd-f2f1-4c52-808e-1f3ac3f41ad0.0, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:44:59Z'
   generation: 2
   labels: {app: passing}
   name: passing
   namespace: tests
-  uid: 80c37853-0bc3-4e0d-b7a5-706729a405fa
+  uid: f7f93b0b-8272-4a04-9ead-0ca2ed531991
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -12184,8 +12184,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:53Z', lastUpdateTime: '2027-01-01T09:04:53Z', message: ReplicaSet "passing-865fd46b59" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:05:26Z', lastUpdateTime: '2027-01-01T09:05:26Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:44:59Z', lastUpdateTime: '2027-01-01T09:45:00Z', message: ReplicaSet "passing-865fd46b59" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:45:37Z', lastUpdateTime: '2027-01-01T09:45:37Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -12196,12 +12196,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:04:52Z'
+  creationTimestamp: '2027-01-01T09:44:59Z'
   generation: 1
   labels: {app: pending}
   name: pending
   namespace: tests
-  uid: 0628c2f4-adf0-4522-9650-6c403ff441d9
+  uid: 58ade060-f4cd-48b1-8ab7-faa3b34f0dc1
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -12230,8 +12230,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:53Z', lastUpdateTime: '2027-01-01T09:04:53Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:04:52Z', lastUpdateTime: '2027-01-01T09:04:53Z', message: ReplicaSet "pending-6cd7f8ccf5" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:45:00Z', lastUpdateTime: '2027-01-01T09:45:00Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:44:59Z', lastUpdateTime: '2027-01-01T09:45:00Z', message: ReplicaSet "pending-6cd7f8ccf5" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -12242,12 +12242,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:04:53Z'
+  creationTimestamp: '2027-01-01T09:44:59Z'
   generation: 1
   labels: {app: timeout}
   name: timeout
   namespace: tests
-  uid: abaae19a-c936-479b-831a-9dab39f9bca7
+  uid: c5e84fcf-6fee-4338-89a4-e367acdb3c29
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -12276,8 +12276,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:53Z', lastUpdateTime: '2027-01-01T09:04:53Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:04:53Z', lastUpdateTime: '2027-01-01T09:04:53Z', message: ReplicaSet "timeout-bc5d6f47" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:45:00Z', lastUpdateTime: '2027-01-01T09:45:00Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:45:00Z', lastUpdateTime: '2027-01-01T09:45:00Z', message: ReplicaSet "timeout-bc5d6f47" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -12287,7 +12287,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:05:04Z'
+  creationTimestamp: '2027-01-01T09:45:16Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -12304,7 +12304,7 @@ metadata:
             f:signer: {}
     manager: carol
     operation: Apply
-    time: '2027-01-01T09:05:05Z'
+    time: '2027-01-01T09:45:17Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -12326,7 +12326,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:05:04Z'
+    time: '2027-01-01T09:45:16Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -12334,10 +12334,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:05:05Z'
+    time: '2027-01-01T09:45:18Z'
   name: created
   namespace: tests
-  uid: 693646bf-18c1-4ae8-a2cf-7c7d2875c931
+  uid: 20e14cbf-35eb-4bbd-8358-00465335dfaa
 spec:
   cancelled: false
   dryRun: false
@@ -12350,7 +12350,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre-leads]
-    plan: sha256:1d292c45d60aeddd84ece85a9fc82d710c9c91c3fa4aa155d331854212cc6a0d
+    plan: sha256:23c0099fde54349b211f1336705bf1673153118275b1a2556a83c031c57ecf81
     signer: carol
   steps:
   - {action: kubectl scale deployment/created --replicas=2}
@@ -12360,12 +12360,12 @@ status:
   approval:
     mode: Signatures
     signers: [carol]
-  approvedAt: '2027-01-01T09:05:05.685979Z'
+  approvedAt: '2027-01-01T09:45:17.748653Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:04.468542Z', message: '2 steps: Scale Deployment tests/created from 1 to 2 replicas; Run Pod tests/created-182b9 once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:05:05.685979Z', message: Approved by carol., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:05:05.775083Z', message: 'Step 2 of 2: Run Pod tests/created-182b9 once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back.', observedGeneration: 2, reason: Running, status: Unknown, type: Executed}
-  message: 'Step 2 of 2: Run Pod tests/created-182b9 once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back.'
+  - {lastTransitionTime: '2027-01-01T09:45:16.210981Z', message: '2 steps: Scale Deployment tests/created from 1 to 2 replicas; Run Pod tests/created-1013b once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:45:17.748653Z', message: Approved by carol., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:45:17.877219Z', message: 'Step 2 of 2: Run Pod tests/created-1013b once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back.', observedGeneration: 2, reason: Running, status: Unknown, type: Executed}
+  message: 'Step 2 of 2: Run Pod tests/created-1013b once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back.'
   missingSignatures: []
   operation: Steps
   phase: Executing
@@ -12376,10 +12376,10 @@ status:
       disruptionBudgets: []
       pods: 0
       services: []
-      unknown: the effect of Pod tests/created-182b9 on pods and their traffic
+      unknown: the effect of Pod tests/created-1013b on pods and their traffic
       workloads: []
-    digest: sha256:1d292c45d60aeddd84ece85a9fc82d710c9c91c3fa4aa155d331854212cc6a0d
-    plannedAt: '2027-01-01T09:05:04.468542Z'
+    digest: sha256:23c0099fde54349b211f1336705bf1673153118275b1a2556a83c031c57ecf81
+    plannedAt: '2027-01-01T09:45:16.210981Z'
     revision: 1
     riskReasons: [a Pod is changed]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -12408,7 +12408,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment tests/created from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: created, namespace: tests, resourceVersion: '2268', uid: 833d3d2f-3aba-4e86-8493-e742027cf0df}
+      target: {apiVersion: apps/v1, kind: Deployment, name: created, namespace: tests, resourceVersion: '2232', uid: 8a5ab406-5003-464c-92bd-1f2e4c152033}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: created, namespace: tests}
@@ -12416,7 +12416,7 @@ status:
     - affects: []
       allChanges: []
       changes:
-      - {after: Pod tests/created-182b9, field: (new object)}
+      - {after: Pod tests/created-1013b, field: (new object)}
       - {after: '"true"', field: 'metadata.annotations[countersign.dev/test]'}
       - {after: created, field: metadata.labels.run}
       - {after: '["curl","http://web"]', field: 'spec.containers[created].args'}
@@ -12427,15 +12427,15 @@ status:
       effect: sha256:1e9957951197e6fd1ebfd24ee96c9fd8261b184dc3d66c95fe3ae99e6463091c
       format: 6
       operation:
-        apply: {clientSide: true, forceConflicts: false, manifest: '{"apiVersion": "v1", "kind": "Pod", "metadata": {"labels": {"run": "created"}, "name": "created-182b9", "annotations": {"countersign.dev/test": "true"}}, "spec": {"containers": [{"name": "created", "image": "example/passes", "args": ["curl", "http://web"]}], "restartPolicy": "Never"}}'}
-        target: {kind: Pod, name: created-182b9, namespace: tests}
+        apply: {clientSide: true, forceConflicts: false, manifest: '{"apiVersion": "v1", "kind": "Pod", "metadata": {"labels": {"run": "created"}, "name": "created-1013b", "annotations": {"countersign.dev/test": "true"}}, "spec": {"containers": [{"name": "created", "image": "example/passes", "args": ["curl", "http://web"]}], "restartPolicy": "Never"}}'}
+        target: {kind: Pod, name: created-1013b, namespace: tests}
         type: Apply
       pods: 0
       risk: medium
       serverWarnings: []
-      summary: Run Pod tests/created-182b9 once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back
-      target: {apiVersion: v1, kind: Pod, name: created-182b9, namespace: tests}
-    summary: '2 steps: Scale Deployment tests/created from 1 to 2 replicas; Run Pod tests/created-182b9 once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure'
+      summary: Run Pod tests/created-1013b once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back
+      target: {apiVersion: v1, kind: Pod, name: created-1013b, namespace: tests}
+    summary: '2 steps: Scale Deployment tests/created from 1 to 2 replicas; Run Pod tests/created-1013b once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure'
     warnings: []
   policies:
   - {digest: 'sha256:1bbedcdb849147ef7648b476ee79e7d59e664d7ac6bee32e6a1f0f68d2d65110', name: default}
@@ -12444,29 +12444,29 @@ status:
     podSpecs: {Deployment tests/created: 884a14fd2268fb6b}
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:05:05.775010Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:05:05.921025Z'}
-    - {startedAt: '2027-01-01T09:05:05.927613Z', state: Started, step: 1}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:45:17.877121Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:45:17.991685Z'}
+    - {startedAt: '2027-01-01T09:45:17.997756Z', state: Started, step: 1}
     urlChecks: []
-    writer: b82e366740635cd5
+    writer: 5f7c95e8e93dac7c
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
-  target: Deployment/created, Pod/created-182b9
+  target: Deployment/created, Pod/created-1013b
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:05:04.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '2 steps: Scale Deployment tests/created from 1 to 2 replicas; Run Pod tests/created-182b9 once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', status: success, time: '2027-01-01T09:05:04.468542Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:45:16.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '2 steps: Scale Deployment tests/created from 1 to 2 replicas; Run Pod tests/created-1013b once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', status: success, time: '2027-01-01T09:45:16.210981Z', title: Planned, type: plan}
   - actor: carol
     actorRole: signer
     description: Approved by carol.
     signers: [carol]
     status: success
-    time: '2027-01-01T09:05:05.685979Z'
+    time: '2027-01-01T09:45:17.748653Z'
     title: Approved
     type: sign
-  uid: 693646bf-18c1-4ae8-a2cf-7c7d2875c931
+  uid: 20e14cbf-35eb-4bbd-8358-00465335dfaa
   workloads:
   - baseline:
-      at: '2027-01-01T09:05:05.750040Z'
+      at: '2027-01-01T09:45:17.844411Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -12484,7 +12484,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:05:15Z'
+  creationTimestamp: '2027-01-01T09:45:27Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -12501,7 +12501,7 @@ metadata:
             f:signer: {}
     manager: carol
     operation: Apply
-    time: '2027-01-01T09:05:16Z'
+    time: '2027-01-01T09:45:28Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -12523,7 +12523,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:05:15Z'
+    time: '2027-01-01T09:45:27Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -12531,10 +12531,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:05:23Z'
+    time: '2027-01-01T09:45:35Z'
   name: exited
   namespace: tests
-  uid: 9aa8f43d-ee28-4b26-9dfd-bdaf7c0d02af
+  uid: 6f9346b4-0be6-498b-8c9b-ff576d3acd27
 spec:
   cancelled: false
   dryRun: false
@@ -12547,7 +12547,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre-leads]
-    plan: sha256:6bac8f143d3615e8df56ae92eb94989ea08f0a5f5f423a3bbd4e10959a27a9d6
+    plan: sha256:cbb07ffb56259e5ed7c4a97d2630cf71c594bfcbb8c362b3e8c5d05f461dbb87
     signer: carol
   steps:
   - {action: kubectl scale deployment/exited --replicas=2}
@@ -12557,12 +12557,12 @@ status:
   approval:
     mode: Signatures
     signers: [carol]
-  approvedAt: '2027-01-01T09:05:16.968020Z'
+  approvedAt: '2027-01-01T09:45:28.417737Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:15.649324Z', message: '2 steps: Scale Deployment tests/exited from 1 to 2 replicas; Run Pod tests/exited-c456e once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:05:16.968020Z', message: Approved by carol., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:05:17.441395Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2027-01-01T09:05:17.441395Z', message: 'Step 2 of 2: applied; deleting its pod.', observedGeneration: 2, reason: Verifying, status: Unknown, type: Verified}
+  - {lastTransitionTime: '2027-01-01T09:45:27.236548Z', message: '2 steps: Scale Deployment tests/exited from 1 to 2 replicas; Run Pod tests/exited-53bad once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:45:28.417737Z', message: Approved by carol., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:45:28.996132Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:45:28.996132Z', message: 'Step 2 of 2: applied; deleting its pod.', observedGeneration: 2, reason: Verifying, status: Unknown, type: Verified}
   message: 'Step 2 of 2: applied; deleting its pod.'
   missingSignatures: []
   operation: Steps
@@ -12574,10 +12574,10 @@ status:
       disruptionBudgets: []
       pods: 0
       services: []
-      unknown: the effect of Pod tests/exited-c456e on pods and their traffic
+      unknown: the effect of Pod tests/exited-53bad on pods and their traffic
       workloads: []
-    digest: sha256:6bac8f143d3615e8df56ae92eb94989ea08f0a5f5f423a3bbd4e10959a27a9d6
-    plannedAt: '2027-01-01T09:05:15.649324Z'
+    digest: sha256:cbb07ffb56259e5ed7c4a97d2630cf71c594bfcbb8c362b3e8c5d05f461dbb87
+    plannedAt: '2027-01-01T09:45:27.236548Z'
     revision: 1
     riskReasons: [a Pod is changed]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -12606,7 +12606,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment tests/exited from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: exited, namespace: tests, resourceVersion: '2284', uid: 95a99409-16f8-4f8e-ac3f-1ee33252ff7a}
+      target: {apiVersion: apps/v1, kind: Deployment, name: exited, namespace: tests, resourceVersion: '2273', uid: f5f9c3ef-4789-44c6-8c16-e60e3120841d}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: exited, namespace: tests}
@@ -12614,7 +12614,7 @@ status:
     - affects: []
       allChanges: []
       changes:
-      - {after: Pod tests/exited-c456e, field: (new object)}
+      - {after: Pod tests/exited-53bad, field: (new object)}
       - {after: '"true"', field: 'metadata.annotations[countersign.dev/test]'}
       - {after: exited, field: metadata.labels.run}
       - {after: '["curl","http://web"]', field: 'spec.containers[exited].args'}
@@ -12625,47 +12625,47 @@ status:
       effect: sha256:b36b2f5f9d9943660658969928f3208009625eeffd6a4fb2cad2fec3415c4104
       format: 6
       operation:
-        apply: {clientSide: true, forceConflicts: false, manifest: '{"apiVersion": "v1", "kind": "Pod", "metadata": {"labels": {"run": "exited"}, "name": "exited-c456e", "annotations": {"countersign.dev/test": "true"}}, "spec": {"containers": [{"name": "exited", "image": "example/passes", "args": ["curl", "http://web"]}], "restartPolicy": "Never"}}'}
-        target: {kind: Pod, name: exited-c456e, namespace: tests}
+        apply: {clientSide: true, forceConflicts: false, manifest: '{"apiVersion": "v1", "kind": "Pod", "metadata": {"labels": {"run": "exited"}, "name": "exited-53bad", "annotations": {"countersign.dev/test": "true"}}, "spec": {"containers": [{"name": "exited", "image": "example/passes", "args": ["curl", "http://web"]}], "restartPolicy": "Never"}}'}
+        target: {kind: Pod, name: exited-53bad, namespace: tests}
         type: Apply
       pods: 0
       risk: medium
       serverWarnings: []
-      summary: Run Pod tests/exited-c456e once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back
-      target: {apiVersion: v1, kind: Pod, name: exited-c456e, namespace: tests}
-    summary: '2 steps: Scale Deployment tests/exited from 1 to 2 replicas; Run Pod tests/exited-c456e once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure'
+      summary: Run Pod tests/exited-53bad once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back
+      target: {apiVersion: v1, kind: Pod, name: exited-53bad, namespace: tests}
+    summary: '2 steps: Scale Deployment tests/exited from 1 to 2 replicas; Run Pod tests/exited-53bad once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure'
     warnings: []
   policies:
   - {digest: 'sha256:1bbedcdb849147ef7648b476ee79e7d59e664d7ac6bee32e6a1f0f68d2d65110', name: default}
   progress:
     checks: []
-    output: '(its log cannot be read: pods "exited-c456e" is forbidden: User "system:serviceaccount:tests:countersign-executor" cannot get resource "pods/log" in API group "" in the namespace "tests")'
+    output: '(its log cannot be read: pods "exited-53bad" is forbidden: User "system:serviceaccount:tests:countersign-executor" cannot get resource "pods/log" in API group "" in the namespace "tests")'
     podSpecs: {Deployment tests/exited: 884a14fd2268fb6b}
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:05:17.126884Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:05:17.346211Z'}
-    - {changed: true, message: the test passed, startedAt: '2027-01-01T09:05:17.364746Z', state: Succeeded, step: 1, uid: e7910c88-c2a5-4c28-b948-40867c567efe, verified: true, verifyingSince: '2027-01-01T09:05:17.441325Z'}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:45:28.613288Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:45:28.928080Z'}
+    - {changed: true, message: the test passed, startedAt: '2027-01-01T09:45:28.938564Z', state: Succeeded, step: 1, uid: 75e338f3-bc67-4378-8ff5-68ff409b8ce8, verified: true, verifyingSince: '2027-01-01T09:45:28.996023Z'}
     urlChecks: []
-    writer: a4b80ef1c54771c9
+    writer: 28f3de2e359aa2ba
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
-  target: Deployment/exited, Pod/exited-c456e
+  target: Deployment/exited, Pod/exited-53bad
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:05:15.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '2 steps: Scale Deployment tests/exited from 1 to 2 replicas; Run Pod tests/exited-c456e once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', status: success, time: '2027-01-01T09:05:15.649324Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:45:27.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '2 steps: Scale Deployment tests/exited from 1 to 2 replicas; Run Pod tests/exited-53bad once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', status: success, time: '2027-01-01T09:45:27.236548Z', title: Planned, type: plan}
   - actor: carol
     actorRole: signer
     description: Approved by carol.
     signers: [carol]
     status: success
-    time: '2027-01-01T09:05:16.968020Z'
+    time: '2027-01-01T09:45:28.417737Z'
     title: Approved
     type: sign
-  uid: 9aa8f43d-ee28-4b26-9dfd-bdaf7c0d02af
+  uid: 6f9346b4-0be6-498b-8c9b-ff576d3acd27
   workloads:
   - baseline:
-      at: '2027-01-01T09:05:17.068187Z'
+      at: '2027-01-01T09:45:28.531658Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -12679,12 +12679,12 @@ status:
     name: Deployment tests/exited
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:05:18.966011Z', ready: 2}
+    - {at: '2027-01-01T09:45:30.522807Z', ready: 2}
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:05:33Z'
+  creationTimestamp: '2027-01-01T09:45:44Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -12701,7 +12701,7 @@ metadata:
             f:signer: {}
     manager: carol
     operation: Apply
-    time: '2027-01-01T09:05:35Z'
+    time: '2027-01-01T09:45:45Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -12723,7 +12723,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:05:33Z'
+    time: '2027-01-01T09:45:44Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -12731,10 +12731,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:06:13Z'
+    time: '2027-01-01T09:46:23Z'
   name: failing
   namespace: tests
-  uid: 6d2f84c5-fef3-4210-81b6-988c3960bb52
+  uid: d1d6b756-ac64-4464-a6c1-1b3bc452971f
 spec:
   cancelled: false
   dryRun: false
@@ -12747,7 +12747,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre-leads]
-    plan: sha256:171aac8fde05bb3c7ac90e19d3d3b8a234e51d6dc7dcf9e684c8307d59917f5d
+    plan: sha256:842c6d7cca4a27b916843ae43943897d6f1f3351d68d4ba9482e4c3273556acb
     signer: carol
   steps:
   - {action: kubectl scale deployment/failing --replicas=2}
@@ -12757,13 +12757,13 @@ status:
   approval:
     mode: Signatures
     signers: [carol]
-  approvedAt: '2027-01-01T09:05:35.576897Z'
+  approvedAt: '2027-01-01T09:45:45.591962Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:33.726633Z', message: '2 steps: Scale Deployment tests/failing from 1 to 2 replicas; Run Pod tests/failing-8ebad once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:05:35.576897Z', message: Approved by carol., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:05:36.035047Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2027-01-01T09:05:36.035047Z', message: 'Step 2 of 2: applied; the test is running. Pod failing-8ebad: not ready. Deployment tests/failing has 2 of 2 pods ready.', observedGeneration: 2, reason: Verifying, status: Unknown, type: Verified}
-  message: 'Step 2 of 2: applied; the test is running. Pod failing-8ebad: not ready. Deployment tests/failing has 2 of 2 pods ready.'
+  - {lastTransitionTime: '2027-01-01T09:45:44.320782Z', message: '2 steps: Scale Deployment tests/failing from 1 to 2 replicas; Run Pod tests/failing-39a5d once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:45:45.591962Z', message: Approved by carol., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:45:45.901008Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:45:45.901008Z', message: 'Step 2 of 2: applied; the test is running. Pod failing-39a5d: not ready. Deployment tests/failing has 2 of 2 pods ready.', observedGeneration: 2, reason: Verifying, status: Unknown, type: Verified}
+  message: 'Step 2 of 2: applied; the test is running. Pod failing-39a5d: not ready. Deployment tests/failing has 2 of 2 pods ready.'
   missingSignatures: []
   operation: Steps
   phase: Executing
@@ -12774,10 +12774,10 @@ status:
       disruptionBudgets: []
       pods: 0
       services: []
-      unknown: the effect of Pod tests/failing-8ebad on pods and their traffic
+      unknown: the effect of Pod tests/failing-39a5d on pods and their traffic
       workloads: []
-    digest: sha256:171aac8fde05bb3c7ac90e19d3d3b8a234e51d6dc7dcf9e684c8307d59917f5d
-    plannedAt: '2027-01-01T09:05:33.726633Z'
+    digest: sha256:842c6d7cca4a27b916843ae43943897d6f1f3351d68d4ba9482e4c3273556acb
+    plannedAt: '2027-01-01T09:45:44.320782Z'
     revision: 1
     riskReasons: [a Pod is changed]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -12806,7 +12806,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment tests/failing from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: failing, namespace: tests, resourceVersion: '2283', uid: 815f299f-e2f0-4841-a42a-091d1075161f}
+      target: {apiVersion: apps/v1, kind: Deployment, name: failing, namespace: tests, resourceVersion: '2276', uid: 4920979b-cf53-42fd-8d89-05fff66319fa}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: failing, namespace: tests}
@@ -12814,7 +12814,7 @@ status:
     - affects: []
       allChanges: []
       changes:
-      - {after: Pod tests/failing-8ebad, field: (new object)}
+      - {after: Pod tests/failing-39a5d, field: (new object)}
       - {after: '"true"', field: 'metadata.annotations[countersign.dev/test]'}
       - {after: failing, field: metadata.labels.run}
       - {after: '["curl","http://web"]', field: 'spec.containers[failing].args'}
@@ -12825,15 +12825,15 @@ status:
       effect: sha256:ffe89bb7744581c075210040a86e1700cb406ef6487f36aa97fd4c1190835cba
       format: 6
       operation:
-        apply: {clientSide: true, forceConflicts: false, manifest: '{"apiVersion": "v1", "kind": "Pod", "metadata": {"labels": {"run": "failing"}, "name": "failing-8ebad", "annotations": {"countersign.dev/test": "true"}}, "spec": {"containers": [{"name": "failing", "image": "example/runs", "args": ["curl", "http://web"]}], "restartPolicy": "Never"}}'}
-        target: {kind: Pod, name: failing-8ebad, namespace: tests}
+        apply: {clientSide: true, forceConflicts: false, manifest: '{"apiVersion": "v1", "kind": "Pod", "metadata": {"labels": {"run": "failing"}, "name": "failing-39a5d", "annotations": {"countersign.dev/test": "true"}}, "spec": {"containers": [{"name": "failing", "image": "example/runs", "args": ["curl", "http://web"]}], "restartPolicy": "Never"}}'}
+        target: {kind: Pod, name: failing-39a5d, namespace: tests}
         type: Apply
       pods: 0
       risk: medium
       serverWarnings: []
-      summary: Run Pod tests/failing-8ebad once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back
-      target: {apiVersion: v1, kind: Pod, name: failing-8ebad, namespace: tests}
-    summary: '2 steps: Scale Deployment tests/failing from 1 to 2 replicas; Run Pod tests/failing-8ebad once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure'
+      summary: Run Pod tests/failing-39a5d once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back
+      target: {apiVersion: v1, kind: Pod, name: failing-39a5d, namespace: tests}
+    summary: '2 steps: Scale Deployment tests/failing from 1 to 2 replicas; Run Pod tests/failing-39a5d once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure'
     warnings: []
   policies:
   - {digest: 'sha256:1bbedcdb849147ef7648b476ee79e7d59e664d7ac6bee32e6a1f0f68d2d65110', name: default}
@@ -12842,29 +12842,29 @@ status:
     podSpecs: {Deployment tests/failing: 884a14fd2268fb6b}
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:05:35.779861Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:05:35.979007Z'}
-    - {changed: true, startedAt: '2027-01-01T09:05:35.992121Z', state: Applied, step: 1, uid: f3cdad54-f9fa-45cf-adab-753134915ed3, verifyingSince: '2027-01-01T09:05:36.034997Z'}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:45:45.704579Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:45:45.837211Z'}
+    - {changed: true, startedAt: '2027-01-01T09:45:45.846460Z', state: Applied, step: 1, uid: 84ae8b6b-be1a-438f-a106-f701a7e684e3, verifyingSince: '2027-01-01T09:45:45.900915Z'}
     urlChecks: []
-    writer: de2147c17d784982
+    writer: 80570d278bfbb547
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
-  target: Deployment/failing, Pod/failing-8ebad
+  target: Deployment/failing, Pod/failing-39a5d
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:05:33.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '2 steps: Scale Deployment tests/failing from 1 to 2 replicas; Run Pod tests/failing-8ebad once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', status: success, time: '2027-01-01T09:05:33.726633Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:45:44.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '2 steps: Scale Deployment tests/failing from 1 to 2 replicas; Run Pod tests/failing-39a5d once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', status: success, time: '2027-01-01T09:45:44.320782Z', title: Planned, type: plan}
   - actor: carol
     actorRole: signer
     description: Approved by carol.
     signers: [carol]
     status: success
-    time: '2027-01-01T09:05:35.576897Z'
+    time: '2027-01-01T09:45:45.591962Z'
     title: Approved
     type: sign
-  uid: 6d2f84c5-fef3-4210-81b6-988c3960bb52
+  uid: d1d6b756-ac64-4464-a6c1-1b3bc452971f
   workloads:
   - baseline:
-      at: '2027-01-01T09:05:35.693744Z'
+      at: '2027-01-01T09:45:45.672347Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -12882,12 +12882,12 @@ status:
     name: Deployment tests/failing
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:05:37.560682Z', ready: 2}
+    - {at: '2027-01-01T09:45:47.452538Z', ready: 2}
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:05:07Z'
+  creationTimestamp: '2027-01-01T09:45:19Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -12904,7 +12904,7 @@ metadata:
             f:signer: {}
     manager: carol
     operation: Apply
-    time: '2027-01-01T09:05:08Z'
+    time: '2027-01-01T09:45:20Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -12926,7 +12926,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:05:07Z'
+    time: '2027-01-01T09:45:19Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -12934,10 +12934,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:05:41Z'
+    time: '2027-01-01T09:45:52Z'
   name: gated
   namespace: tests
-  uid: bf1e4a70-0679-4efc-88dc-cfdffa548624
+  uid: 3a8ce864-b238-4abf-be03-20ffccfc7286
 spec:
   cancelled: false
   dryRun: false
@@ -12950,7 +12950,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre-leads]
-    plan: sha256:fd6a8b74974af553943d8dfd2bdf287ce94c9942d96c6802b5999ce601ec44fd
+    plan: sha256:5272d56ded24fce372cc0f0e1e77f4212865921f51bcedb1d1937e7f4a1cd2db
     signer: carol
   steps:
   - {action: kubectl scale deployment/gated --replicas=2}
@@ -12960,13 +12960,13 @@ status:
   approval:
     mode: Signatures
     signers: [carol]
-  approvedAt: '2027-01-01T09:05:08.630743Z'
+  approvedAt: '2027-01-01T09:45:20.467649Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:07.334285Z', message: '2 steps: Scale Deployment tests/gated from 1 to 2 replicas; Run Pod tests/gated-a3513 once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:05:08.630743Z', message: Approved by carol., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:05:09.030674Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2027-01-01T09:05:09.030674Z', message: 'Step 2 of 2: applied; . Pod gated-a3513: SchedulingGated: Scheduling is blocked due to non-empty scheduling gates. Deployment tests/gated has 2 of 2 pods ready.', observedGeneration: 2, reason: Verifying, status: Unknown, type: Verified}
-  message: 'Step 2 of 2: applied; . Pod gated-a3513: SchedulingGated: Scheduling is blocked due to non-empty scheduling gates. Deployment tests/gated has 2 of 2 pods ready.'
+  - {lastTransitionTime: '2027-01-01T09:45:19.191398Z', message: '2 steps: Scale Deployment tests/gated from 1 to 2 replicas; Run Pod tests/gated-2eb9d once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:45:20.467649Z', message: Approved by carol., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:45:20.845943Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:45:20.845943Z', message: 'Step 2 of 2: applied; . Pod gated-2eb9d: SchedulingGated: Scheduling is blocked due to non-empty scheduling gates. Deployment tests/gated has 2 of 2 pods ready.', observedGeneration: 2, reason: Verifying, status: Unknown, type: Verified}
+  message: 'Step 2 of 2: applied; . Pod gated-2eb9d: SchedulingGated: Scheduling is blocked due to non-empty scheduling gates. Deployment tests/gated has 2 of 2 pods ready.'
   missingSignatures: []
   operation: Steps
   phase: Executing
@@ -12977,10 +12977,10 @@ status:
       disruptionBudgets: []
       pods: 0
       services: []
-      unknown: the effect of Pod tests/gated-a3513 on pods and their traffic
+      unknown: the effect of Pod tests/gated-2eb9d on pods and their traffic
       workloads: []
-    digest: sha256:fd6a8b74974af553943d8dfd2bdf287ce94c9942d96c6802b5999ce601ec44fd
-    plannedAt: '2027-01-01T09:05:07.334285Z'
+    digest: sha256:5272d56ded24fce372cc0f0e1e77f4212865921f51bcedb1d1937e7f4a1cd2db
+    plannedAt: '2027-01-01T09:45:19.191398Z'
     revision: 1
     riskReasons: [a Pod is changed]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -13009,7 +13009,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment tests/gated from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: gated, namespace: tests, resourceVersion: '2257', uid: 53f60052-6e7d-4f5e-9550-56f6166cf0b8}
+      target: {apiVersion: apps/v1, kind: Deployment, name: gated, namespace: tests, resourceVersion: '2270', uid: 0c0ba6f4-8c9d-4ce2-9782-587a0bcc4983}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: gated, namespace: tests}
@@ -13017,7 +13017,7 @@ status:
     - affects: []
       allChanges: []
       changes:
-      - {after: Pod tests/gated-a3513, field: (new object)}
+      - {after: Pod tests/gated-2eb9d, field: (new object)}
       - {after: '"true"', field: 'metadata.annotations[countersign.dev/test]'}
       - {after: gated, field: metadata.labels.run}
       - {after: '["curl","http://web"]', field: 'spec.containers[gated].args'}
@@ -13028,15 +13028,15 @@ status:
       effect: sha256:be63c87f7ce9c0b0202d5c8600c25be3fb7cd0247a95fd7c8284a3ecfda6e136
       format: 6
       operation:
-        apply: {clientSide: true, forceConflicts: false, manifest: '{"apiVersion": "v1", "kind": "Pod", "metadata": {"labels": {"run": "gated"}, "name": "gated-a3513", "annotations": {"countersign.dev/test": "true"}}, "spec": {"containers": [{"name": "gated", "image": "example/passes", "args": ["curl", "http://web"]}], "restartPolicy": "Never"}}'}
-        target: {kind: Pod, name: gated-a3513, namespace: tests}
+        apply: {clientSide: true, forceConflicts: false, manifest: '{"apiVersion": "v1", "kind": "Pod", "metadata": {"labels": {"run": "gated"}, "name": "gated-2eb9d", "annotations": {"countersign.dev/test": "true"}}, "spec": {"containers": [{"name": "gated", "image": "example/passes", "args": ["curl", "http://web"]}], "restartPolicy": "Never"}}'}
+        target: {kind: Pod, name: gated-2eb9d, namespace: tests}
         type: Apply
       pods: 0
       risk: medium
       serverWarnings: []
-      summary: Run Pod tests/gated-a3513 once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back
-      target: {apiVersion: v1, kind: Pod, name: gated-a3513, namespace: tests}
-    summary: '2 steps: Scale Deployment tests/gated from 1 to 2 replicas; Run Pod tests/gated-a3513 once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure'
+      summary: Run Pod tests/gated-2eb9d once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back
+      target: {apiVersion: v1, kind: Pod, name: gated-2eb9d, namespace: tests}
+    summary: '2 steps: Scale Deployment tests/gated from 1 to 2 replicas; Run Pod tests/gated-2eb9d once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure'
     warnings: []
   policies:
   - {digest: 'sha256:1bbedcdb849147ef7648b476ee79e7d59e664d7ac6bee32e6a1f0f68d2d65110', name: default}
@@ -13045,29 +13045,29 @@ status:
     podSpecs: {Deployment tests/gated: 884a14fd2268fb6b}
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:05:08.752480Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:05:08.935116Z'}
-    - {changed: true, startedAt: '2027-01-01T09:05:08.947215Z', state: Applied, step: 1, uid: 8edfc923-8e47-4fbe-a78a-5d4c5f211e74, verifyingSince: '2027-01-01T09:05:09.028006Z'}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:45:20.643296Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:45:20.780875Z'}
+    - {changed: true, startedAt: '2027-01-01T09:45:20.788466Z', state: Applied, step: 1, uid: 02dc38ff-a5ff-470b-939d-8779f0eff118, verifyingSince: '2027-01-01T09:45:20.845830Z'}
     urlChecks: []
-    writer: 66e1da29acd86665
+    writer: d9b6b60c4332d6a9
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
-  target: Deployment/gated, Pod/gated-a3513
+  target: Deployment/gated, Pod/gated-2eb9d
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:05:07.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '2 steps: Scale Deployment tests/gated from 1 to 2 replicas; Run Pod tests/gated-a3513 once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', status: success, time: '2027-01-01T09:05:07.334285Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:45:19.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '2 steps: Scale Deployment tests/gated from 1 to 2 replicas; Run Pod tests/gated-2eb9d once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', status: success, time: '2027-01-01T09:45:19.191398Z', title: Planned, type: plan}
   - actor: carol
     actorRole: signer
     description: Approved by carol.
     signers: [carol]
     status: success
-    time: '2027-01-01T09:05:08.630743Z'
+    time: '2027-01-01T09:45:20.467649Z'
     title: Approved
     type: sign
-  uid: bf1e4a70-0679-4efc-88dc-cfdffa548624
+  uid: 3a8ce864-b238-4abf-be03-20ffccfc7286
   workloads:
   - baseline:
-      at: '2027-01-01T09:05:08.700752Z'
+      at: '2027-01-01T09:45:20.600426Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -13085,12 +13085,12 @@ status:
     name: Deployment tests/gated
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:05:10.567856Z', ready: 2}
+    - {at: '2027-01-01T09:45:22.376569Z', ready: 2}
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:05:25Z'
+  creationTimestamp: '2027-01-01T09:45:36Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -13107,7 +13107,7 @@ metadata:
             f:signer: {}
     manager: carol
     operation: Apply
-    time: '2027-01-01T09:05:26Z'
+    time: '2027-01-01T09:45:37Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -13129,7 +13129,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:05:25Z'
+    time: '2027-01-01T09:45:36Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -13137,10 +13137,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:06:03Z'
+    time: '2027-01-01T09:46:15Z'
   name: passing
   namespace: tests
-  uid: ec0690fe-f618-4c6e-9442-44e680d48b19
+  uid: 30458bbd-f2f1-4c52-808e-1f3ac3f41ad0
 spec:
   cancelled: false
   dryRun: false
@@ -13153,7 +13153,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre-leads]
-    plan: sha256:cbc431fb23b600b86c9df18c5a792de106246104a57f9516c4ca65bb7149232b
+    plan: sha256:0a8b3e81048d3555bc025a74f88e036217033cfee7134d33f77d4be26a42f144
     signer: carol
   steps:
   - {action: kubectl scale deployment/passing --replicas=2}
@@ -13163,13 +13163,13 @@ status:
   approval:
     mode: Signatures
     signers: [carol]
-  approvedAt: '2027-01-01T09:05:26.382708Z'
+  approvedAt: '2027-01-01T09:45:37.647923Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:25.146963Z', message: '2 steps: Scale Deployment tests/passing from 1 to 2 replicas; Run Pod tests/passing-8f896 once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:05:26.382708Z', message: Approved by carol., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:05:26.770559Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2027-01-01T09:05:26.770559Z', message: 'Step 2 of 2: applied; the test is running. Pod passing-8f896: not ready. Deployment tests/passing has 2 of 2 pods ready.', observedGeneration: 2, reason: Verifying, status: Unknown, type: Verified}
-  message: 'Step 2 of 2: applied; the test is running. Pod passing-8f896: not ready. Deployment tests/passing has 2 of 2 pods ready.'
+  - {lastTransitionTime: '2027-01-01T09:45:36.511434Z', message: '2 steps: Scale Deployment tests/passing from 1 to 2 replicas; Run Pod tests/passing-e784c once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:45:37.647923Z', message: Approved by carol., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:45:37.929913Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:45:37.929913Z', message: 'Step 2 of 2: applied; the test is running. Pod passing-e784c: not ready. Deployment tests/passing has 2 of 2 pods ready.', observedGeneration: 2, reason: Verifying, status: Unknown, type: Verified}
+  message: 'Step 2 of 2: applied; the test is running. Pod passing-e784c: not ready. Deployment tests/passing has 2 of 2 pods ready.'
   missingSignatures: []
   operation: Steps
   phase: Executing
@@ -13180,10 +13180,10 @@ status:
       disruptionBudgets: []
       pods: 0
       services: []
-      unknown: the effect of Pod tests/passing-8f896 on pods and their traffic
+      unknown: the effect of Pod tests/passing-e784c on pods and their traffic
       workloads: []
-    digest: sha256:cbc431fb23b600b86c9df18c5a792de106246104a57f9516c4ca65bb7149232b
-    plannedAt: '2027-01-01T09:05:25.146963Z'
+    digest: sha256:0a8b3e81048d3555bc025a74f88e036217033cfee7134d33f77d4be26a42f144
+    plannedAt: '2027-01-01T09:45:36.511434Z'
     revision: 1
     riskReasons: [a Pod is changed]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -13212,7 +13212,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment tests/passing from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: passing, namespace: tests, resourceVersion: '2279', uid: 80c37853-0bc3-4e0d-b7a5-706729a405fa}
+      target: {apiVersion: apps/v1, kind: Deployment, name: passing, namespace: tests, resourceVersion: '2269', uid: f7f93b0b-8272-4a04-9ead-0ca2ed531991}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: passing, namespace: tests}
@@ -13220,7 +13220,7 @@ status:
     - affects: []
       allChanges: []
       changes:
-      - {after: Pod tests/passing-8f896, field: (new object)}
+      - {after: Pod tests/passing-e784c, field: (new object)}
       - {after: '"true"', field: 'metadata.annotations[countersign.dev/test]'}
       - {after: passing, field: metadata.labels.run}
       - {after: '["curl","http://web"]', field: 'spec.containers[passing].args'}
@@ -13231,15 +13231,15 @@ status:
       effect: sha256:03fa93c4e19fa5ae7b2e72fab94c163b066c1fa62afdbf82d2155cd653f55458
       format: 6
       operation:
-        apply: {clientSide: true, forceConflicts: false, manifest: '{"apiVersion": "v1", "kind": "Pod", "metadata": {"labels": {"run": "passing"}, "name": "passing-8f896", "annotations": {"countersign.dev/test": "true"}}, "spec": {"containers": [{"name": "passing", "image": "example/runs", "args": ["curl", "http://web"]}], "restartPolicy": "Never"}}'}
-        target: {kind: Pod, name: passing-8f896, namespace: tests}
+        apply: {clientSide: true, forceConflicts: false, manifest: '{"apiVersion": "v1", "kind": "Pod", "metadata": {"labels": {"run": "passing"}, "name": "passing-e784c", "annotations": {"countersign.dev/test": "true"}}, "spec": {"containers": [{"name": "passing", "image": "example/runs", "args": ["curl", "http://web"]}], "restartPolicy": "Never"}}'}
+        target: {kind: Pod, name: passing-e784c, namespace: tests}
         type: Apply
       pods: 0
       risk: medium
       serverWarnings: []
-      summary: Run Pod tests/passing-8f896 once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back
-      target: {apiVersion: v1, kind: Pod, name: passing-8f896, namespace: tests}
-    summary: '2 steps: Scale Deployment tests/passing from 1 to 2 replicas; Run Pod tests/passing-8f896 once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure'
+      summary: Run Pod tests/passing-e784c once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back
+      target: {apiVersion: v1, kind: Pod, name: passing-e784c, namespace: tests}
+    summary: '2 steps: Scale Deployment tests/passing from 1 to 2 replicas; Run Pod tests/passing-e784c once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure'
     warnings: []
   policies:
   - {digest: 'sha256:1bbedcdb849147ef7648b476ee79e7d59e664d7ac6bee32e6a1f0f68d2d65110', name: default}
@@ -13248,29 +13248,29 @@ status:
     podSpecs: {Deployment tests/passing: 884a14fd2268fb6b}
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:05:26.514881Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:05:26.674911Z'}
-    - {changed: true, startedAt: '2027-01-01T09:05:26.693523Z', state: Applied, step: 1, uid: 424092f9-ee58-4cc7-9cd8-de244de9ed8c, verifyingSince: '2027-01-01T09:05:26.770505Z'}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:45:37.752160Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:45:37.869643Z'}
+    - {changed: true, startedAt: '2027-01-01T09:45:37.875003Z', state: Applied, step: 1, uid: 4ceffb62-939f-4016-97b6-d7b59b1555d1, verifyingSince: '2027-01-01T09:45:37.929865Z'}
     urlChecks: []
-    writer: 836e57a0d7cf9448
+    writer: 78940f7adf31c961
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
-  target: Deployment/passing, Pod/passing-8f896
+  target: Deployment/passing, Pod/passing-e784c
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:05:25.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '2 steps: Scale Deployment tests/passing from 1 to 2 replicas; Run Pod tests/passing-8f896 once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', status: success, time: '2027-01-01T09:05:25.146963Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:45:36.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '2 steps: Scale Deployment tests/passing from 1 to 2 replicas; Run Pod tests/passing-e784c once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', status: success, time: '2027-01-01T09:45:36.511434Z', title: Planned, type: plan}
   - actor: carol
     actorRole: signer
     description: Approved by carol.
     signers: [carol]
     status: success
-    time: '2027-01-01T09:05:26.382708Z'
+    time: '2027-01-01T09:45:37.647923Z'
     title: Approved
     type: sign
-  uid: ec0690fe-f618-4c6e-9442-44e680d48b19
+  uid: 30458bbd-f2f1-4c52-808e-1f3ac3f41ad0
   workloads:
   - baseline:
-      at: '2027-01-01T09:05:26.467007Z'
+      at: '2027-01-01T09:45:37.720923Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -13288,12 +13288,12 @@ status:
     name: Deployment tests/passing
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:05:28.292727Z', ready: 2}
+    - {at: '2027-01-01T09:45:39.453492Z', ready: 2}
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:05:01Z'
+  creationTimestamp: '2027-01-01T09:45:08Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -13310,7 +13310,7 @@ metadata:
             f:signer: {}
     manager: carol
     operation: Apply
-    time: '2027-01-01T09:05:02Z'
+    time: '2027-01-01T09:45:12Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -13332,7 +13332,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:05:01Z'
+    time: '2027-01-01T09:45:08Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -13340,10 +13340,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:05:03Z'
+    time: '2027-01-01T09:45:13Z'
   name: pending
   namespace: tests
-  uid: 00d1c4b5-d842-4af4-b17f-6795dc2a530d
+  uid: 4bd388d8-c441-4aeb-858a-71358193c051
 spec:
   cancelled: false
   dryRun: false
@@ -13356,7 +13356,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre-leads]
-    plan: sha256:f7de8401813997df79e243eac3e85266f4a0760c9bb9bbaf8484a73b364c8b8b
+    plan: sha256:f307f11f7ae56a9aba7540e52dc934c2c275da791c967aa8bd51a0cef90e84db
     signer: carol
   steps:
   - {action: kubectl scale deployment/pending --replicas=2}
@@ -13367,8 +13367,8 @@ status:
     groups: [sre, sre-leads]
     names: sre, sre-leads
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:05:01.699116Z', message: '2 steps: Scale Deployment tests/pending from 1 to 2 replicas; Run Pod tests/pending-a9534 once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:05:01.699116Z', message: 'Waiting for approval (1 of 2, approved by carol).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:45:08.860317Z', message: '2 steps: Scale Deployment tests/pending from 1 to 2 replicas; Run Pod tests/pending-06d7c once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:45:08.860317Z', message: 'Waiting for approval (1 of 2, approved by carol).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
   message: Waiting for approval (1 of 2, approved by carol).
   missingSignatures:
   - {count: 1, what: any approver}
@@ -13381,10 +13381,10 @@ status:
       disruptionBudgets: []
       pods: 0
       services: []
-      unknown: the effect of Pod tests/pending-a9534 on pods and their traffic
+      unknown: the effect of Pod tests/pending-06d7c on pods and their traffic
       workloads: []
-    digest: sha256:f7de8401813997df79e243eac3e85266f4a0760c9bb9bbaf8484a73b364c8b8b
-    plannedAt: '2027-01-01T09:05:01.699116Z'
+    digest: sha256:f307f11f7ae56a9aba7540e52dc934c2c275da791c967aa8bd51a0cef90e84db
+    plannedAt: '2027-01-01T09:45:08.860317Z'
     revision: 1
     riskReasons: [a Pod is changed]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -13413,7 +13413,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment tests/pending from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: pending, namespace: tests, resourceVersion: '2272', uid: 0628c2f4-adf0-4522-9650-6c403ff441d9}
+      target: {apiVersion: apps/v1, kind: Deployment, name: pending, namespace: tests, resourceVersion: '2244', uid: 58ade060-f4cd-48b1-8ab7-faa3b34f0dc1}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: pending, namespace: tests}
@@ -13421,7 +13421,7 @@ status:
     - affects: []
       allChanges: []
       changes:
-      - {after: Pod tests/pending-a9534, field: (new object)}
+      - {after: Pod tests/pending-06d7c, field: (new object)}
       - {after: '"true"', field: 'metadata.annotations[countersign.dev/test]'}
       - {after: pending, field: metadata.labels.run}
       - {after: '["curl","http://web"]', field: 'spec.containers[pending].args'}
@@ -13432,15 +13432,15 @@ status:
       effect: sha256:fa16e49aec8ed7133907ecc7bfc0fd02fb8549a47b70aff749525adb800519ca
       format: 6
       operation:
-        apply: {clientSide: true, forceConflicts: false, manifest: '{"apiVersion": "v1", "kind": "Pod", "metadata": {"labels": {"run": "pending"}, "name": "pending-a9534", "annotations": {"countersign.dev/test": "true"}}, "spec": {"containers": [{"name": "pending", "image": "example/passes", "args": ["curl", "http://web"]}], "restartPolicy": "Never"}}'}
-        target: {kind: Pod, name: pending-a9534, namespace: tests}
+        apply: {clientSide: true, forceConflicts: false, manifest: '{"apiVersion": "v1", "kind": "Pod", "metadata": {"labels": {"run": "pending"}, "name": "pending-06d7c", "annotations": {"countersign.dev/test": "true"}}, "spec": {"containers": [{"name": "pending", "image": "example/passes", "args": ["curl", "http://web"]}], "restartPolicy": "Never"}}'}
+        target: {kind: Pod, name: pending-06d7c, namespace: tests}
         type: Apply
       pods: 0
       risk: medium
       serverWarnings: []
-      summary: Run Pod tests/pending-a9534 once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back
-      target: {apiVersion: v1, kind: Pod, name: pending-a9534, namespace: tests}
-    summary: '2 steps: Scale Deployment tests/pending from 1 to 2 replicas; Run Pod tests/pending-a9534 once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure'
+      summary: Run Pod tests/pending-06d7c once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back
+      target: {apiVersion: v1, kind: Pod, name: pending-06d7c, namespace: tests}
+    summary: '2 steps: Scale Deployment tests/pending from 1 to 2 replicas; Run Pod tests/pending-06d7c once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure'
     warnings: []
   policies:
   - {digest: 'sha256:1bbedcdb849147ef7648b476ee79e7d59e664d7ac6bee32e6a1f0f68d2d65110', name: default}
@@ -13448,24 +13448,24 @@ status:
   requiredSignatures: 2
   riskLevel: medium
   signed: 1/2
-  target: Deployment/pending, Pod/pending-a9534
+  target: Deployment/pending, Pod/pending-06d7c
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:05:01.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '2 steps: Scale Deployment tests/pending from 1 to 2 replicas; Run Pod tests/pending-a9534 once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', status: success, time: '2027-01-01T09:05:01.699116Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:45:08.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '2 steps: Scale Deployment tests/pending from 1 to 2 replicas; Run Pod tests/pending-06d7c once as a test, and delete it; it is stopped after 14m, and what it does is not rolled back; rolls back on failure', status: success, time: '2027-01-01T09:45:08.860317Z', title: Planned, type: plan}
   - actor: carol
     actorRole: signer
     description: Waiting for approval (1 of 2, approved by carol).
     signers: [carol]
     status: success
-    time: '2027-01-01T09:05:03.009164Z'
+    time: '2027-01-01T09:45:13.060807Z'
     title: Approvals 1/2
     type: sign
-  uid: 00d1c4b5-d842-4af4-b17f-6795dc2a530d
+  uid: 4bd388d8-c441-4aeb-858a-71358193c051
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:04:58Z'
+  creationTimestamp: '2027-01-01T09:45:05Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -13482,7 +13482,7 @@ metadata:
             f:signer: {}
     manager: carol
     operation: Apply
-    time: '2027-01-01T09:05:00Z'
+    time: '2027-01-01T09:45:07Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -13502,7 +13502,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:04:58Z'
+    time: '2027-01-01T09:45:05Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -13510,10 +13510,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:05:00Z'
+    time: '2027-01-01T09:45:07Z'
   name: timeout
   namespace: tests
-  uid: 9fcf1e31-b48b-4524-8773-004af0a65678
+  uid: 7dcfb91b-3065-4479-83ea-67675858f1f9
 spec:
   action: kubectl delete deployment/timeout --timeout=1m
   cancelled: false
@@ -13525,7 +13525,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre-leads]
-    plan: sha256:450080cca320f2fe10c5d270b75bf85e112b637297f547a318dfe8f31d8693f0
+    plan: sha256:3da575294ef1f509e064a7c288e69b6180464f342aa2611b2b18517b8f6bf5e6
     signer: carol
   verify: {enabled: true, timeout: 5m}
 status:
@@ -13533,8 +13533,8 @@ status:
     groups: [sre-leads]
     names: sre-leads
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:58.815989Z', message: Delete Deployment tests/timeout (1 of 1 replicas are ready); this cannot be undone, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:04:58.815989Z', message: 'Waiting for approval (1 of 2, approved by carol).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:45:05.760920Z', message: Delete Deployment tests/timeout (1 of 1 replicas are ready); this cannot be undone, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:45:05.760920Z', message: 'Waiting for approval (1 of 2, approved by carol).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
   message: Waiting for approval (1 of 2, approved by carol).
   missingSignatures:
   - {count: 1, what: any approver}
@@ -13549,8 +13549,8 @@ status:
       pods: 1
       services: []
       workloads: ['Deployment tests/timeout: 1 pod, all ready replicas']
-    digest: sha256:450080cca320f2fe10c5d270b75bf85e112b637297f547a318dfe8f31d8693f0
-    plannedAt: '2027-01-01T09:04:58.815989Z'
+    digest: sha256:3da575294ef1f509e064a7c288e69b6180464f342aa2611b2b18517b8f6bf5e6
+    plannedAt: '2027-01-01T09:45:05.760920Z'
     revision: 1
     riskReasons: [a Deployment is deleted]
     steps:
@@ -13576,7 +13576,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Delete Deployment tests/timeout (1 of 1 replicas are ready); this cannot be undone
-      target: {apiVersion: apps/v1, kind: Deployment, name: timeout, namespace: tests, resourceVersion: '2285', uid: abaae19a-c936-479b-831a-9dab39f9bca7}
+      target: {apiVersion: apps/v1, kind: Deployment, name: timeout, namespace: tests, resourceVersion: '2279', uid: c5e84fcf-6fee-4338-89a4-e367acdb3c29}
       timeoutSeconds: 60
     summary: Delete Deployment tests/timeout (1 of 1 replicas are ready); this cannot be undone
     warnings: []
@@ -13588,37 +13588,37 @@ status:
   signed: 1/2
   target: Deployment/timeout
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:04:58.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Delete Deployment tests/timeout (1 of 1 replicas are ready); this cannot be undone, status: success, time: '2027-01-01T09:04:58.815989Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:45:05.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Delete Deployment tests/timeout (1 of 1 replicas are ready); this cannot be undone, status: success, time: '2027-01-01T09:45:05.760920Z', title: Planned, type: plan}
   - actor: carol
     actorRole: signer
     description: Waiting for approval (1 of 2, approved by carol).
     signers: [carol]
     status: success
-    time: '2027-01-01T09:05:00.142905Z'
+    time: '2027-01-01T09:45:07.055693Z'
     title: Approvals 1/2
     type: sign
-  uid: 9fcf1e31-b48b-4524-8773-004af0a65678
+  uid: 7dcfb91b-3065-4479-83ea-67675858f1f9
 ---
 apiVersion: v1
 automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv'}
-  creationTimestamp: '2027-01-01T09:03:39Z'
+  creationTimestamp: '2027-01-01T09:43:52Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: urls
-  uid: 0eb47b41-79f8-4566-b80a-68af864def32
+  uid: 1cc29ca6-a382-48cc-8e62-03cc366a3e31
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:03:39Z'
+  creationTimestamp: '2027-01-01T09:43:52Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: urls
-  uid: 8febfc0b-bb43-4928-9ba1-0acca57a3797
+  uid: fbeb5e8c-bf66-4bc7-8d35-4caaa67fa15e
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: urls}
@@ -13626,32 +13626,32 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:03:39Z'
+  creationTimestamp: '2027-01-01T09:43:52Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: urls
-  uid: d08f6c12-9fb3-478e-ae4f-5c1c31dad807
+  uid: 5cb6f704-1bb2-4a19-bfe3-15aae48d1404
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: urls}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:37Z', name: test-users-countersign-approver-critical, namespace: urls, uid: b403c071-e4b7-4ee2-87cc-4525d0803f01}
+metadata: {creationTimestamp: '2027-01-01T09:43:50Z', name: test-users-countersign-approver-critical, namespace: urls, uid: a38cb227-c447-4786-aed7-2e983b5dc8e5}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-critical}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:37Z', name: test-users-countersign-approver-high, namespace: urls, uid: 93139cc8-a50d-486c-b8d6-401cba59104e}
+metadata: {creationTimestamp: '2027-01-01T09:43:50Z', name: test-users-countersign-approver-high, namespace: urls, uid: c0be2968-57ea-4839-9be3-2f6aca57a8e0}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-high}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:37Z', name: test-users-countersign-approver-low, namespace: urls, uid: 4c067b0a-ff2b-405b-bc52-7d1e0e8bae79}
+metadata: {creationTimestamp: '2027-01-01T09:43:50Z', name: test-users-countersign-approver-low, namespace: urls, uid: d54187db-8a22-45c1-be51-4ca35d1bb9d3}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-low}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -13660,7 +13660,7 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:37Z', name: test-users-countersign-approver-medium, namespace: urls, uid: 0e8400c4-4cfc-4dca-84f0-68833a660b66}
+metadata: {creationTimestamp: '2027-01-01T09:43:50Z', name: test-users-countersign-approver-medium, namespace: urls, uid: eb497c6d-fea5-46d1-b036-c0501ec00581}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-medium}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -13669,14 +13669,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:37Z', name: test-users-countersign-gitops-signer, namespace: urls, uid: 676e8b05-ece1-4655-9198-2bae27ec315f}
+metadata: {creationTimestamp: '2027-01-01T09:43:50Z', name: test-users-countersign-gitops-signer, namespace: urls, uid: 75bbfed8-0093-4353-987c-e3ea2c8cbec4}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-gitops-signer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: gitops}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:37Z', name: test-users-countersign-proposer, namespace: urls, uid: 5c1ccc91-a656-4647-a1f5-85d691f6bead}
+metadata: {creationTimestamp: '2027-01-01T09:43:50Z', name: test-users-countersign-proposer, namespace: urls, uid: 3cd0f932-b02c-413e-b5a1-8c3a847dbbb5}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-proposer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -13686,14 +13686,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:37Z', name: test-users-countersign-viewer, namespace: urls, uid: 8af18165-e30a-453a-a42d-3975e22cf1de}
+metadata: {creationTimestamp: '2027-01-01T09:43:50Z', name: test-users-countersign-viewer, namespace: urls, uid: 63d2d470-d5a9-4fe4-864d-396f81bf5ad6}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-viewer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: viewers}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:37Z', name: test-users-view, namespace: urls, uid: 7cc237cf-022c-4be3-b10d-81852f6d91a0}
+metadata: {creationTimestamp: '2027-01-01T09:43:50Z', name: test-users-view, namespace: urls, uid: 42a45a7a-c42d-4077-a970-366a02bc956b}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: agents}
@@ -13701,13 +13701,13 @@ subjects:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: faa2ce89-4874-4c9f-84be-2ffa642f4a8e.0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:03:37Z'
+  annotations: {countersign.dev/executed: e19cbd6c-0449-4be1-ab94-75f2f4e85906.0, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:43:50Z'
   generation: 2
   labels: {app: harmful}
   name: harmful
   namespace: urls
-  uid: 6d66ab16-4ecf-4e90-a144-0b939e294e4f
+  uid: 5d0df397-2a0c-4b0f-816d-596fcf514bcb
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -13736,8 +13736,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:37Z', lastUpdateTime: '2027-01-01T09:03:38Z', message: ReplicaSet "harmful-849b9b8b77" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:03:56Z', lastUpdateTime: '2027-01-01T09:03:56Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:43:50Z', lastUpdateTime: '2027-01-01T09:43:51Z', message: ReplicaSet "harmful-849b9b8b77" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:44:05Z', lastUpdateTime: '2027-01-01T09:44:05Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -13747,13 +13747,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 4d66c427-8ef3-414c-a92c-263043036356.0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:03:37Z'
+  annotations: {countersign.dev/executed: de097b86-0975-4d33-9097-5d18c05a3dba.0, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:43:50Z'
   generation: 2
   labels: {app: healthy}
   name: healthy
   namespace: urls
-  uid: 3ba47042-4a78-4036-bf16-855ca31d791d
+  uid: a413c749-8467-4f08-9608-498ac5c76401
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -13782,8 +13782,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:37Z', lastUpdateTime: '2027-01-01T09:03:38Z', message: ReplicaSet "healthy-5887974d9c" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:03:52Z', lastUpdateTime: '2027-01-01T09:03:52Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:43:50Z', lastUpdateTime: '2027-01-01T09:43:51Z', message: ReplicaSet "healthy-5887974d9c" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:44:02Z', lastUpdateTime: '2027-01-01T09:44:02Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -13793,13 +13793,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 69239866-4cac-4b98-a5f8-802cf5315eae.0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:03:37Z'
+  annotations: {countersign.dev/executed: 096f870f-1316-4012-9d2b-f3d5d66967a7.0, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:43:50Z'
   generation: 2
   labels: {app: kept}
   name: kept
   namespace: urls
-  uid: c06ed5fc-9dd6-4673-849c-dc668508c403
+  uid: 82ad6b4c-3f57-4d56-85a0-d1adffd28d46
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -13828,8 +13828,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:37Z', lastUpdateTime: '2027-01-01T09:03:38Z', message: ReplicaSet "kept-79fc6ff856" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:04:00Z', lastUpdateTime: '2027-01-01T09:04:00Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:43:51Z', lastUpdateTime: '2027-01-01T09:43:51Z', message: ReplicaSet "kept-79fc6ff856" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:44:08Z', lastUpdateTime: '2027-01-01T09:44:08Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -13840,12 +13840,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:03:37Z'
+  creationTimestamp: '2027-01-01T09:43:50Z'
   generation: 1
   labels: {app: pending}
   name: pending
   namespace: urls
-  uid: 86b68ac7-aee8-4881-9486-08a8508d5e49
+  uid: 68f9148f-ea4f-4063-8549-009682f23e85
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -13874,8 +13874,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:38Z', lastUpdateTime: '2027-01-01T09:03:38Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:03:37Z', lastUpdateTime: '2027-01-01T09:03:38Z', message: ReplicaSet "pending-6cd7f8ccf5" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:43:51Z', lastUpdateTime: '2027-01-01T09:43:51Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:43:50Z', lastUpdateTime: '2027-01-01T09:43:51Z', message: ReplicaSet "pending-6cd7f8ccf5" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -13886,12 +13886,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:03:37Z'
+  creationTimestamp: '2027-01-01T09:43:50Z'
   generation: 1
   labels: {app: stated}
   name: stated
   namespace: urls
-  uid: 5611dd33-f193-4116-8861-da2934dae3c7
+  uid: 09caa3c2-70c6-40b0-b55b-493b9ae84555
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -13920,8 +13920,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:38Z', lastUpdateTime: '2027-01-01T09:03:38Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:03:37Z', lastUpdateTime: '2027-01-01T09:03:38Z', message: ReplicaSet "stated-5bb5d44dff" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:43:51Z', lastUpdateTime: '2027-01-01T09:43:51Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:43:51Z', lastUpdateTime: '2027-01-01T09:43:51Z', message: ReplicaSet "stated-5bb5d44dff" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -13931,7 +13931,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:03:54Z'
+  creationTimestamp: '2027-01-01T09:44:04Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -13948,7 +13948,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:03:56Z'
+    time: '2027-01-01T09:44:05Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -13968,7 +13968,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:03:54Z'
+    time: '2027-01-01T09:44:04Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -13976,10 +13976,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:04:27Z'
+    time: '2027-01-01T09:44:35Z'
   name: harmful
   namespace: urls
-  uid: faa2ce89-4874-4c9f-84be-2ffa642f4a8e
+  uid: e19cbd6c-0449-4be1-ab94-75f2f4e85906
 spec:
   action: kubectl scale deployment/harmful --replicas=2
   cancelled: false
@@ -13991,20 +13991,20 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:618ccf290464d5c35fc1a588bb9e91f95debe52600db3cdc5a2bd75c8067f0ea
+    plan: sha256:9e5f8d83e0c5c564e20f004447fa2364dcd31191aedceac8b6bb9423409ac893
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:03:56.075480Z'
+  approvedAt: '2027-01-01T09:44:05.312277Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:54.238435Z', message: Scale Deployment urls/harmful from 1 to 2 replicas; rolls back on failure; checks URLs (cart), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:03:56.075480Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:03:56.533202Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2027-01-01T09:03:56.533202Z', message: 'Applied. Observing until 2027-01-01T09:13:56Z. Deployment urls/harmful has 2 of 2 pods ready.', observedGeneration: 2, reason: Observing, status: Unknown, type: Verified}
-  message: Applied. Observing until 2027-01-01T09:13:56Z. Deployment urls/harmful has 2 of 2 pods ready.
+  - {lastTransitionTime: '2027-01-01T09:44:04.286097Z', message: Scale Deployment urls/harmful from 1 to 2 replicas; rolls back on failure; checks URLs (cart), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:44:05.312277Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:44:05.546111Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:44:05.546111Z', message: 'Applied. Observing until 2027-01-01T09:54:05Z. Deployment urls/harmful has 2 of 2 pods ready.', observedGeneration: 2, reason: Observing, status: Unknown, type: Verified}
+  message: Applied. Observing until 2027-01-01T09:54:05Z. Deployment urls/harmful has 2 of 2 pods ready.
   missingSignatures: []
   operation: Scale
   phase: Executing
@@ -14016,8 +14016,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:618ccf290464d5c35fc1a588bb9e91f95debe52600db3cdc5a2bd75c8067f0ea
-    plannedAt: '2027-01-01T09:03:54.238435Z'
+    digest: sha256:9e5f8d83e0c5c564e20f004447fa2364dcd31191aedceac8b6bb9423409ac893
+    plannedAt: '2027-01-01T09:44:04.286097Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards:
@@ -14051,7 +14051,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment urls/harmful from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: harmful, namespace: urls, resourceVersion: '1512', uid: 6d66ab16-4ecf-4e90-a144-0b939e294e4f}
+      target: {apiVersion: apps/v1, kind: Deployment, name: harmful, namespace: urls, resourceVersion: '1507', uid: 5d0df397-2a0c-4b0f-816d-596fcf514bcb}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: harmful, namespace: urls}
@@ -14063,35 +14063,35 @@ status:
   - {digest: 'sha256:298e510eda2583561d8acfd598dd1f6460b0c70ad70ae2bc0423fcfa0fb4a91f', name: urls-harmful}
   progress:
     checks: []
-    observedSince: '2027-01-01T09:03:56.684674Z'
+    observedSince: '2027-01-01T09:44:05.635289Z'
     podSpecs: {Deployment urls/harmful: 884a14fd2268fb6b}
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:03:56.479678Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:03:56.666463Z'}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:44:05.506178Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:44:05.633138Z'}
     urlChecks:
     - rounds:
-      - {at: '2027-01-01T09:03:56.383781Z', failures: 0}
-      - {at: '2027-01-01T09:04:01.409013Z', failures: 0}
-    writer: ec535aa247758332
+      - {at: '2027-01-01T09:44:05.458252Z', failures: 0}
+      - {at: '2027-01-01T09:44:10.494317Z', failures: 0}
+    writer: f40678024ef653ae
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
   target: Deployment/harmful
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:03:54.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment urls/harmful from 1 to 2 replicas; rolls back on failure; checks URLs (cart), status: success, time: '2027-01-01T09:03:54.238435Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:44:04.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment urls/harmful from 1 to 2 replicas; rolls back on failure; checks URLs (cart), status: success, time: '2027-01-01T09:44:04.286097Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:03:56.075480Z'
+    time: '2027-01-01T09:44:05.312277Z'
     title: Approved
     type: sign
-  uid: faa2ce89-4874-4c9f-84be-2ffa642f4a8e
+  uid: e19cbd6c-0449-4be1-ab94-75f2f4e85906
   workloads:
   - baseline:
-      at: '2027-01-01T09:03:56.418123Z'
+      at: '2027-01-01T09:44:05.476087Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -14109,12 +14109,12 @@ status:
     name: Deployment urls/harmful
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:03:56.742315Z', ready: 2}
+    - {at: '2027-01-01T09:44:05.664487Z', ready: 2}
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:03:49Z'
+  creationTimestamp: '2027-01-01T09:44:00Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -14131,7 +14131,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:03:51Z'
+    time: '2027-01-01T09:44:02Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -14151,7 +14151,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:03:49Z'
+    time: '2027-01-01T09:44:00Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -14159,10 +14159,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:04:22Z'
+    time: '2027-01-01T09:44:33Z'
   name: healthy
   namespace: urls
-  uid: 4d66c427-8ef3-414c-a92c-263043036356
+  uid: de097b86-0975-4d33-9097-5d18c05a3dba
 spec:
   action: kubectl scale deployment/healthy --replicas=2
   cancelled: false
@@ -14174,20 +14174,20 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:a278fd7d5a26af165ce0d8173c42c4e0a4611c89dab042601fc21c17e812ce17
+    plan: sha256:2e95b615b5e204fbb335931bb3dc1be456b9ebfc52244c56548e553ecdd5c654
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:03:51.525401Z'
+  approvedAt: '2027-01-01T09:44:02.306499Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:49.871390Z', message: Scale Deployment urls/healthy from 1 to 2 replicas; rolls back on failure; checks URLs (cart), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:03:51.525401Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:03:51.984438Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2027-01-01T09:03:51.984438Z', message: 'Applied. Observing until 2027-01-01T09:13:52Z. Deployment urls/healthy has 2 of 2 pods ready.', observedGeneration: 2, reason: Observing, status: Unknown, type: Verified}
-  message: Applied. Observing until 2027-01-01T09:13:52Z. Deployment urls/healthy has 2 of 2 pods ready.
+  - {lastTransitionTime: '2027-01-01T09:44:00.895179Z', message: Scale Deployment urls/healthy from 1 to 2 replicas; rolls back on failure; checks URLs (cart), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:44:02.306499Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:44:02.766273Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:44:02.766273Z', message: 'Applied. Observing until 2027-01-01T09:54:03Z. Deployment urls/healthy has 2 of 2 pods ready.', observedGeneration: 2, reason: Observing, status: Unknown, type: Verified}
+  message: Applied. Observing until 2027-01-01T09:54:03Z. Deployment urls/healthy has 2 of 2 pods ready.
   missingSignatures: []
   operation: Scale
   phase: Executing
@@ -14199,8 +14199,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:a278fd7d5a26af165ce0d8173c42c4e0a4611c89dab042601fc21c17e812ce17
-    plannedAt: '2027-01-01T09:03:49.871390Z'
+    digest: sha256:2e95b615b5e204fbb335931bb3dc1be456b9ebfc52244c56548e553ecdd5c654
+    plannedAt: '2027-01-01T09:44:00.895179Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards:
@@ -14234,7 +14234,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment urls/healthy from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: healthy, namespace: urls, resourceVersion: '1516', uid: 3ba47042-4a78-4036-bf16-855ca31d791d}
+      target: {apiVersion: apps/v1, kind: Deployment, name: healthy, namespace: urls, resourceVersion: '1505', uid: a413c749-8467-4f08-9608-498ac5c76401}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: healthy, namespace: urls}
@@ -14246,35 +14246,35 @@ status:
   - {digest: 'sha256:2f1182820b1ea474af2bb99ab9f654d643adab7671321f27bc6bfa26911f1f7a', name: urls-healthy}
   progress:
     checks: []
-    observedSince: '2027-01-01T09:03:52.156765Z'
+    observedSince: '2027-01-01T09:44:03.008672Z'
     podSpecs: {Deployment urls/healthy: 884a14fd2268fb6b}
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:03:51.923956Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:03:52.152216Z'}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:44:02.703287Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:44:03.003914Z'}
     urlChecks:
     - rounds:
-      - {at: '2027-01-01T09:03:51.845801Z', failures: 0}
-      - {at: '2027-01-01T09:03:56.781995Z', failures: 0}
-    writer: 524dcd97d28f36bc
+      - {at: '2027-01-01T09:44:02.633540Z', failures: 0}
+      - {at: '2027-01-01T09:44:07.484901Z', failures: 0}
+    writer: 20937e31a7a1e8af
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
   target: Deployment/healthy
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:03:49.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment urls/healthy from 1 to 2 replicas; rolls back on failure; checks URLs (cart), status: success, time: '2027-01-01T09:03:49.871390Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:44:00.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment urls/healthy from 1 to 2 replicas; rolls back on failure; checks URLs (cart), status: success, time: '2027-01-01T09:44:00.895179Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:03:51.525401Z'
+    time: '2027-01-01T09:44:02.306499Z'
     title: Approved
     type: sign
-  uid: 4d66c427-8ef3-414c-a92c-263043036356
+  uid: de097b86-0975-4d33-9097-5d18c05a3dba
   workloads:
   - baseline:
-      at: '2027-01-01T09:03:51.871326Z'
+      at: '2027-01-01T09:44:02.660065Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -14292,11 +14292,11 @@ status:
     name: Deployment urls/healthy
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:03:52.182900Z', ready: 2}
+    - {at: '2027-01-01T09:44:03.047931Z', ready: 2}
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
-metadata: {creationTimestamp: '2027-01-01T09:03:58Z', generation: 3, name: kept, namespace: urls, uid: 69239866-4cac-4b98-a5f8-802cf5315eae}
+metadata: {creationTimestamp: '2027-01-01T09:44:06Z', generation: 3, name: kept, namespace: urls, uid: 096f870f-1316-4012-9d2b-f3d5d66967a7}
 spec:
   action: kubectl scale deployment/kept --replicas=2
   cancelComment: Looks good.
@@ -14311,27 +14311,27 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:de4be07adb3e725705b3d5b18cea4377a558d1f7f3522436b59d793db6bc0720
+    plan: sha256:6476f65a7ae03b799832c0ccbaf99ca97a4e17535a7011b36a0385d76f377b1e
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:03:59.591778Z'
+  approvedAt: '2027-01-01T09:44:07.796432Z'
   attempts:
-  - {finishedAt: '2027-01-01T09:04:01.512151Z', startedAt: '2027-01-01T09:03:59.636277Z'}
+  - {finishedAt: '2027-01-01T09:44:09.253260Z', startedAt: '2027-01-01T09:44:07.828360Z'}
   completedOn: '2027-01-01'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:58.314325Z', message: Scale Deployment urls/kept from 1 to 2 replicas; rolls back on failure; checks URLs (cart), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:03:59.591778Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:03:59.999818Z', message: The change has been applied., observedGeneration: 3, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2027-01-01T09:04:01.593578Z', message: 'Scale Deployment urls/kept from 1 to 2 replicas: done; 2 of 2 replicas are available. Kept by alice, so it is not verified. The observation ended after 1s of 10m. Checks that were cut short: cart. Deployment urls/kept has 2 of 2 pods ready, and had 1 before the request.', observedGeneration: 3, reason: Succeeded, status: 'True', type: Finished}
-  - {lastTransitionTime: '2027-01-01T09:04:01.626513Z', message: 'ConfigMap countersign-system/countersign-knowledge-29, key 69239866-4cac-4b98-a5f8-802cf5315eae', observedGeneration: 3, reason: Recorded, status: 'True', type: Recorded}
+  - {lastTransitionTime: '2027-01-01T09:44:06.778713Z', message: Scale Deployment urls/kept from 1 to 2 replicas; rolls back on failure; checks URLs (cart), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:44:07.796432Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:44:08.074196Z', message: The change has been applied., observedGeneration: 3, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:44:09.311452Z', message: 'Scale Deployment urls/kept from 1 to 2 replicas: done; 2 of 2 replicas are available. Kept by alice, so it is not verified. The observation ended after 1s of 10m. Checks that were cut short: cart. Deployment urls/kept has 2 of 2 pods ready, and had 1 before the request.', observedGeneration: 3, reason: Succeeded, status: 'True', type: Finished}
+  - {lastTransitionTime: '2027-01-01T09:44:09.334433Z', message: 'ConfigMap countersign-system/countersign-knowledge-05, key 096f870f-1316-4012-9d2b-f3d5d66967a7', observedGeneration: 3, reason: Recorded, status: 'True', type: Recorded}
   effects:
-    knowledge: {since: '2027-01-01T09:04:01.626513Z', state: Done}
-    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2027-01-01T09:04:01.593971Z', state: Skipped}
-  knowledge: {entry: 69239866-4cac-4b98-a5f8-802cf5315eae, location: 'ConfigMap countersign-system/countersign-knowledge-29, key 69239866-4cac-4b98-a5f8-802cf5315eae', store: configmap}
+    knowledge: {since: '2027-01-01T09:44:09.334433Z', state: Done}
+    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2027-01-01T09:44:09.312584Z', state: Skipped}
+  knowledge: {entry: 096f870f-1316-4012-9d2b-f3d5d66967a7, location: 'ConfigMap countersign-system/countersign-knowledge-05, key 096f870f-1316-4012-9d2b-f3d5d66967a7', store: configmap}
   message: 'Scale Deployment urls/kept from 1 to 2 replicas: done; 2 of 2 replicas are available. Kept by alice, so it is not verified. The observation ended after 1s of 10m. Checks that were cut short: cart. Deployment urls/kept has 2 of 2 pods ready, and had 1 before the request.'
   missingSignatures: []
   operation: Scale
@@ -14344,8 +14344,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:de4be07adb3e725705b3d5b18cea4377a558d1f7f3522436b59d793db6bc0720
-    plannedAt: '2027-01-01T09:03:58.314325Z'
+    digest: sha256:6476f65a7ae03b799832c0ccbaf99ca97a4e17535a7011b36a0385d76f377b1e
+    plannedAt: '2027-01-01T09:44:06.778713Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards:
@@ -14379,7 +14379,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment urls/kept from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: kept, namespace: urls, resourceVersion: '1514', uid: c06ed5fc-9dd6-4673-849c-dc668508c403}
+      target: {apiVersion: apps/v1, kind: Deployment, name: kept, namespace: urls, resourceVersion: '1511', uid: 82ad6b4c-3f57-4d56-85a0-d1adffd28d46}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: kept, namespace: urls}
@@ -14393,19 +14393,19 @@ status:
     checks: []
     keptBy: alice
     observation: 'Kept by alice, so it is not verified. The observation ended after 1s of 10m. Checks that were cut short: cart. Deployment urls/kept has 2 of 2 pods ready, and had 1 before the request.'
-    observedSince: '2027-01-01T09:04:00.116616Z'
+    observedSince: '2027-01-01T09:44:08.147954Z'
     podSpecs: {Deployment urls/kept: 884a14fd2268fb6b}
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:03:59.947248Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:04:00.115362Z'}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:44:08.033148Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:44:08.146618Z'}
     urlChecks:
     - rounds:
-      - {at: '2027-01-01T09:03:59.904571Z', failures: 0}
-    writer: 4c15df51cd96094b
+      - {at: '2027-01-01T09:44:07.966910Z', failures: 0}
+    writer: 3281e3718eaf1788
   requiredSignatures: 1
   result:
     changed: true
-    durationMilliseconds: 1876
+    durationMilliseconds: 1425
     message: 'Scale Deployment urls/kept from 1 to 2 replicas: done; 2 of 2 replicas are available. Kept by alice, so it is not verified. The observation ended after 1s of 10m. Checks that were cut short: cart. Deployment urls/kept has 2 of 2 pods ready, and had 1 before the request.'
     note: {needsAttention: false, state: 'Done; 2 of 2 replicas are available. Kept by alice, so it is not verified. The observation ended after 1s of 10m. Checks that were cut short: cart. Deployment urls/kept has 2 of 2 pods ready, and had 1 before the request.'}
     podSpecs: {Deployment urls/kept: 884a14fd2268fb6b}
@@ -14414,21 +14414,21 @@ status:
   signed: 1/1
   target: Deployment/kept
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:03:58.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment urls/kept from 1 to 2 replicas; rolls back on failure; checks URLs (cart), status: success, time: '2027-01-01T09:03:58.314325Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:44:06.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment urls/kept from 1 to 2 replicas; rolls back on failure; checks URLs (cart), status: success, time: '2027-01-01T09:44:06.778713Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:03:59.591778Z'
+    time: '2027-01-01T09:44:07.796432Z'
     title: Approved
     type: sign
-  - {actor: countersign, actorRole: executor, description: 'Deployment/kept @ urls, 1876 ms. Scale Deployment urls/kept from 1 to 2 replicas: done; 2 of 2 replicas are available. Kept by alice, so it is not verified. The observation ended after 1s of 10m. Checks that were cut short: cart. Deployment urls/kept has 2 of 2 pods ready, and had 1 before the request.', status: success, time: '2027-01-01T09:04:01.593578Z', title: Executed, type: exec}
-  uid: 69239866-4cac-4b98-a5f8-802cf5315eae
+  - {actor: countersign, actorRole: executor, description: 'Deployment/kept @ urls, 1425 ms. Scale Deployment urls/kept from 1 to 2 replicas: done; 2 of 2 replicas are available. Kept by alice, so it is not verified. The observation ended after 1s of 10m. Checks that were cut short: cart. Deployment urls/kept has 2 of 2 pods ready, and had 1 before the request.', status: success, time: '2027-01-01T09:44:09.311452Z', title: Executed, type: exec}
+  uid: 096f870f-1316-4012-9d2b-f3d5d66967a7
   workloads:
   - baseline:
-      at: '2027-01-01T09:03:59.923791Z'
+      at: '2027-01-01T09:44:07.993749Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -14442,12 +14442,12 @@ status:
     name: Deployment urls/kept
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:04:00.142762Z', ready: 2}
+    - {at: '2027-01-01T09:44:08.177343Z', ready: 2}
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:03:43Z'
+  creationTimestamp: '2027-01-01T09:43:55Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -14464,7 +14464,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:03:44Z'
+    time: '2027-01-01T09:43:57Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -14484,7 +14484,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:03:43Z'
+    time: '2027-01-01T09:43:55Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -14492,10 +14492,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:03:45Z'
+    time: '2027-01-01T09:43:57Z'
   name: pending
   namespace: urls
-  uid: 8762dc4b-8b41-49ed-8c23-56932a9c2f71
+  uid: b42284a1-847c-4eb5-bcbb-52a3a8c00fc7
 spec:
   action: kubectl scale deployment/pending --replicas=2
   cancelled: false
@@ -14507,7 +14507,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:f4d75faff5052f229d6e7b9821631cb325f60a8fa989dde6cbc5e509cbe4fc43
+    plan: sha256:089ebf9028953f1b2ceab9943388dc75a01285095d22e745112208331432be3c
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
@@ -14515,8 +14515,8 @@ status:
     groups: [sre]
     names: sre
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:43.536308Z', message: Scale Deployment urls/pending from 1 to 2 replicas; rolls back on failure; checks URLs (cart), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:03:43.536308Z', message: 'Waiting for approval (1 of 2, approved by alice).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:43:55.979601Z', message: Scale Deployment urls/pending from 1 to 2 replicas; rolls back on failure; checks URLs (cart), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:43:55.979601Z', message: 'Waiting for approval (1 of 2, approved by alice).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
   message: Waiting for approval (1 of 2, approved by alice).
   missingSignatures:
   - {count: 1, what: any approver}
@@ -14530,8 +14530,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:f4d75faff5052f229d6e7b9821631cb325f60a8fa989dde6cbc5e509cbe4fc43
-    plannedAt: '2027-01-01T09:03:43.536308Z'
+    digest: sha256:089ebf9028953f1b2ceab9943388dc75a01285095d22e745112208331432be3c
+    plannedAt: '2027-01-01T09:43:55.979601Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards:
@@ -14565,7 +14565,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment urls/pending from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: pending, namespace: urls, resourceVersion: '1506', uid: 86b68ac7-aee8-4881-9486-08a8508d5e49}
+      target: {apiVersion: apps/v1, kind: Deployment, name: pending, namespace: urls, resourceVersion: '1508', uid: 68f9148f-ea4f-4063-8549-009682f23e85}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: pending, namespace: urls}
@@ -14581,22 +14581,22 @@ status:
   signed: 1/2
   target: Deployment/pending
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:03:43.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment urls/pending from 1 to 2 replicas; rolls back on failure; checks URLs (cart), status: success, time: '2027-01-01T09:03:43.536308Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:43:55.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment urls/pending from 1 to 2 replicas; rolls back on failure; checks URLs (cart), status: success, time: '2027-01-01T09:43:55.979601Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Waiting for approval (1 of 2, approved by alice).
     signers: [alice]
     status: success
-    time: '2027-01-01T09:03:44.985722Z'
+    time: '2027-01-01T09:43:57.293836Z'
     title: Approvals 1/2
     type: sign
-  uid: 8762dc4b-8b41-49ed-8c23-56932a9c2f71
+  uid: b42284a1-847c-4eb5-bcbb-52a3a8c00fc7
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:03:46Z'
+  creationTimestamp: '2027-01-01T09:43:58Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -14613,7 +14613,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:03:47Z'
+    time: '2027-01-01T09:43:59Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -14634,7 +14634,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:03:46Z'
+    time: '2027-01-01T09:43:58Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -14642,10 +14642,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:03:47Z'
+    time: '2027-01-01T09:43:59Z'
   name: stated
   namespace: urls
-  uid: 55c15c76-b39a-4c80-9d3a-24a1f95876c6
+  uid: 08814355-a2bc-4b59-ab12-dee8427450bf
 spec:
   action: kubectl set env deployment/stated TOKEN=eos
   cancelled: false
@@ -14658,7 +14658,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:3ffdc68747f5b2862584075a15806f5d5bec130c2d260ffe953fde817f3f7705
+    plan: sha256:3927d397db3c6fd0611b826d6f8f87db9a7905cc504d01951910f00645a394da
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
@@ -14666,8 +14666,8 @@ status:
     groups: [sre]
     names: sre
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:46.534280Z', message: Set TOKEN in all containers of Deployment urls/stated (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:03:46.534280Z', message: 'Waiting for approval (1 of 2, approved by alice).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:43:58.540850Z', message: Set TOKEN in all containers of Deployment urls/stated (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:43:58.540850Z', message: 'Waiting for approval (1 of 2, approved by alice).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
   message: Waiting for approval (1 of 2, approved by alice).
   missingSignatures:
   - {count: 1, what: any approver}
@@ -14682,11 +14682,11 @@ status:
       pods: 1
       services: []
       workloads: ['Deployment urls/stated: 1 pod']
-    digest: sha256:3ffdc68747f5b2862584075a15806f5d5bec130c2d260ffe953fde817f3f7705
+    digest: sha256:3927d397db3c6fd0611b826d6f8f87db9a7905cc504d01951910f00645a394da
     managedBy: []
     notices:
     - {reason: NotAPassword, text: The requester states that there is no password in TOKEN. Check that.}
-    plannedAt: '2027-01-01T09:03:46.534280Z'
+    plannedAt: '2027-01-01T09:43:58.540850Z'
     revision: 1
     riskReasons: [pods may be replaced]
     steps:
@@ -14714,7 +14714,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Set TOKEN in all containers of Deployment urls/stated (1 pod)
-      target: {apiVersion: apps/v1, kind: Deployment, name: stated, namespace: urls, resourceVersion: '1515', uid: 5611dd33-f193-4116-8861-da2934dae3c7}
+      target: {apiVersion: apps/v1, kind: Deployment, name: stated, namespace: urls, resourceVersion: '1513', uid: 09caa3c2-70c6-40b0-b55b-493b9ae84555}
       undo:
         setEnv:
           container: main
@@ -14731,37 +14731,37 @@ status:
   signed: 1/2
   target: Deployment/stated
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:03:46.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Set TOKEN in all containers of Deployment urls/stated (1 pod), status: success, time: '2027-01-01T09:03:46.534280Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:43:58.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Set TOKEN in all containers of Deployment urls/stated (1 pod), status: success, time: '2027-01-01T09:43:58.540850Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Waiting for approval (1 of 2, approved by alice).
     signers: [alice]
     status: success
-    time: '2027-01-01T09:03:47.846482Z'
+    time: '2027-01-01T09:43:59.572086Z'
     title: Approvals 1/2
     type: sign
-  uid: 55c15c76-b39a-4c80-9d3a-24a1f95876c6
+  uid: 08814355-a2bc-4b59-ab12-dee8427450bf
 ---
 apiVersion: v1
 automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv'}
-  creationTimestamp: '2027-01-01T09:03:41Z'
+  creationTimestamp: '2027-01-01T09:43:54Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: url-waits
-  uid: abd4d4ab-e084-4336-a043-b17a573eb7f2
+  uid: f87730ea-04c7-45c8-88a3-8de3bb36e94d
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:03:41Z'
+  creationTimestamp: '2027-01-01T09:43:54Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: url-waits
-  uid: 47881aae-f959-4669-bf6d-0f8cc75099e9
+  uid: 381c8766-faed-49d0-8817-e5bce4abac38
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: url-waits}
@@ -14769,32 +14769,32 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:03:41Z'
+  creationTimestamp: '2027-01-01T09:43:54Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: url-waits
-  uid: 7ed5851d-e374-4201-9c35-78894914de68
+  uid: dd6e68db-44a7-4cad-840b-af2979d962c4
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: url-waits}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:40Z', name: test-users-countersign-approver-critical, namespace: url-waits, uid: 96b647c7-d423-4334-908d-2dc48b3fd180}
+metadata: {creationTimestamp: '2027-01-01T09:43:53Z', name: test-users-countersign-approver-critical, namespace: url-waits, uid: fd36e32f-d614-4298-b33c-f6e79645797d}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-critical}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:40Z', name: test-users-countersign-approver-high, namespace: url-waits, uid: 3cfa4cbb-1103-40e5-b4a8-2ec47eb6dce9}
+metadata: {creationTimestamp: '2027-01-01T09:43:53Z', name: test-users-countersign-approver-high, namespace: url-waits, uid: 403d6573-0717-47b4-9771-a1594af1c2a0}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-high}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:40Z', name: test-users-countersign-approver-low, namespace: url-waits, uid: d10f59c8-66bf-4386-a41a-6e8633f50b2d}
+metadata: {creationTimestamp: '2027-01-01T09:43:53Z', name: test-users-countersign-approver-low, namespace: url-waits, uid: df3f9711-7c23-46ed-9198-d8d68eea9a73}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-low}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -14803,7 +14803,7 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:40Z', name: test-users-countersign-approver-medium, namespace: url-waits, uid: 76730955-b01c-4063-8068-65a1cd37126b}
+metadata: {creationTimestamp: '2027-01-01T09:43:53Z', name: test-users-countersign-approver-medium, namespace: url-waits, uid: 1ef21f5e-9b65-4917-8dcb-d1b673cea348}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-medium}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -14812,14 +14812,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:40Z', name: test-users-countersign-gitops-signer, namespace: url-waits, uid: 0c7604e2-a48b-45e5-8aa1-3374258ff0e5}
+metadata: {creationTimestamp: '2027-01-01T09:43:53Z', name: test-users-countersign-gitops-signer, namespace: url-waits, uid: 375dbaff-1f55-4b77-a58c-07207eb886ce}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-gitops-signer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: gitops}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:40Z', name: test-users-countersign-proposer, namespace: url-waits, uid: 8b477715-fd47-4585-b763-6b1067f41614}
+metadata: {creationTimestamp: '2027-01-01T09:43:53Z', name: test-users-countersign-proposer, namespace: url-waits, uid: deda5745-9749-49ab-a90f-33e19308916b}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-proposer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -14829,14 +14829,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:40Z', name: test-users-countersign-viewer, namespace: url-waits, uid: 8669979d-6c56-4009-903c-0e6417b07788}
+metadata: {creationTimestamp: '2027-01-01T09:43:53Z', name: test-users-countersign-viewer, namespace: url-waits, uid: 2bb63943-67cb-4f71-bc82-f0b9dec5bf1e}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-viewer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: viewers}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:40Z', name: test-users-view, namespace: url-waits, uid: 3da09ee6-3ebc-41f8-a3e8-161d57369365}
+metadata: {creationTimestamp: '2027-01-01T09:43:53Z', name: test-users-view, namespace: url-waits, uid: 3332f018-afc0-417b-acff-a9f7eeb2e0e3}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: agents}
@@ -14844,13 +14844,13 @@ subjects:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: c1175182-1b10-4837-a778-9c5bc5a69a2c.0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:03:40Z'
+  annotations: {countersign.dev/executed: 1f29717e-b88f-47cc-920c-e3243ae1fa57.0, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2027-01-01T09:43:53Z'
   generation: 2
   labels: {app: sleeping}
   name: sleeping
   namespace: url-waits
-  uid: b96d418b-f8bd-4eb9-bdf5-8ec6620baa99
+  uid: 8add4d62-8c4b-481d-b47c-df4c570c910d
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -14879,8 +14879,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:40Z', lastUpdateTime: '2027-01-01T09:03:40Z', message: ReplicaSet "sleeping-66d85b4c89" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2027-01-01T09:04:05Z', lastUpdateTime: '2027-01-01T09:04:05Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:43:53Z', lastUpdateTime: '2027-01-01T09:43:53Z', message: ReplicaSet "sleeping-66d85b4c89" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:44:12Z', lastUpdateTime: '2027-01-01T09:44:12Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -14890,7 +14890,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2027-01-01T09:04:03Z'
+  creationTimestamp: '2027-01-01T09:44:10Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -14907,7 +14907,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2027-01-01T09:04:04Z'
+    time: '2027-01-01T09:44:11Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -14927,7 +14927,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2027-01-01T09:04:03Z'
+    time: '2027-01-01T09:44:10Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -14935,10 +14935,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2027-01-01T09:04:37Z'
+    time: '2027-01-01T09:44:44Z'
   name: sleeping
   namespace: url-waits
-  uid: c1175182-1b10-4837-a778-9c5bc5a69a2c
+  uid: 1f29717e-b88f-47cc-920c-e3243ae1fa57
 spec:
   cancelled: false
   dryRun: false
@@ -14949,7 +14949,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:f969bf040b920830cf39b5efb8127a86105b5d5493853d84862c7e293f7a1251
+    plan: sha256:efeeb18c8d2d1e5ee9cb92620e5e19bd54691ac77c5c019dec6532c86073f021
     signer: alice
   steps:
   - {action: kubectl scale deployment/sleeping --replicas=2}
@@ -14959,13 +14959,13 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2027-01-01T09:04:04.948240Z'
+  approvedAt: '2027-01-01T09:44:11.912638Z'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:04:03.392941Z', message: Scale Deployment url-waits/sleeping from 1 to 2 replicas; rolls back on failure; checks URLs (cart), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:04:04.948240Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:04:05.287168Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2027-01-01T09:04:05.287168Z', message: 'Applied; waiting until 2027-01-01T09:18:05Z. Deployment url-waits/sleeping has 2 of 2 pods ready.', observedGeneration: 2, reason: Verifying, status: Unknown, type: Verified}
-  message: Applied; waiting until 2027-01-01T09:18:05Z. Deployment url-waits/sleeping has 2 of 2 pods ready.
+  - {lastTransitionTime: '2027-01-01T09:44:10.574774Z', message: Scale Deployment url-waits/sleeping from 1 to 2 replicas; rolls back on failure; checks URLs (cart), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:44:11.912638Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:44:12.188537Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:44:12.188537Z', message: 'Applied; waiting until 2027-01-01T09:58:12Z. Deployment url-waits/sleeping has 2 of 2 pods ready.', observedGeneration: 2, reason: Verifying, status: Unknown, type: Verified}
+  message: Applied; waiting until 2027-01-01T09:58:12Z. Deployment url-waits/sleeping has 2 of 2 pods ready.
   missingSignatures: []
   operation: Scale
   phase: Executing
@@ -14977,8 +14977,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:f969bf040b920830cf39b5efb8127a86105b5d5493853d84862c7e293f7a1251
-    plannedAt: '2027-01-01T09:04:03.392941Z'
+    digest: sha256:efeeb18c8d2d1e5ee9cb92620e5e19bd54691ac77c5c019dec6532c86073f021
+    plannedAt: '2027-01-01T09:44:10.574774Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards:
@@ -15012,7 +15012,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment url-waits/sleeping from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: sleeping, namespace: url-waits, resourceVersion: '1547', uid: b96d418b-f8bd-4eb9-bdf5-8ec6620baa99}
+      target: {apiVersion: apps/v1, kind: Deployment, name: sleeping, namespace: url-waits, resourceVersion: '1540', uid: 8add4d62-8c4b-481d-b47c-df4c570c910d}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: sleeping, namespace: url-waits}
@@ -15029,30 +15029,30 @@ status:
     podSpecs: {Deployment url-waits/sleeping: 884a14fd2268fb6b}
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:04:05.219408Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:04:05.427558Z', waitingSince: '2027-01-01T09:04:05.429380Z'}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2027-01-01T09:44:12.150582Z', state: Succeeded, step: 0, updatedPods: 2, verified: true, verifyingSince: '2027-01-01T09:44:12.351561Z', waitingSince: '2027-01-01T09:44:12.354895Z'}
     urlChecks:
     - rounds:
-      - {at: '2027-01-01T09:04:05.164340Z', failures: 0}
-    writer: 55ed6f533689006f
+      - {at: '2027-01-01T09:44:12.100684Z', failures: 0}
+    writer: 583f46e4af590fb0
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
   target: Deployment/sleeping
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:04:03.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment url-waits/sleeping from 1 to 2 replicas; rolls back on failure; checks URLs (cart), status: success, time: '2027-01-01T09:04:03.392941Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:44:10.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment url-waits/sleeping from 1 to 2 replicas; rolls back on failure; checks URLs (cart), status: success, time: '2027-01-01T09:44:10.574774Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2027-01-01T09:04:04.948240Z'
+    time: '2027-01-01T09:44:11.912638Z'
     title: Approved
     type: sign
-  uid: c1175182-1b10-4837-a778-9c5bc5a69a2c
+  uid: 1f29717e-b88f-47cc-920c-e3243ae1fa57
   workloads:
   - baseline:
-      at: '2027-01-01T09:04:05.186344Z'
+      at: '2027-01-01T09:44:12.119827Z'
       desired: 1
       failingPods: []
       idleNeighbors: ''
@@ -15070,27 +15070,27 @@ status:
     name: Deployment url-waits/sleeping
     ready: 2
     readyChanges:
-    - {at: '2027-01-01T09:04:06.963954Z', ready: 2}
+    - {at: '2027-01-01T09:44:13.883039Z', ready: 2}
 ---
 apiVersion: v1
 automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv, Exec'}
-  creationTimestamp: '2027-01-01T09:03:34Z'
+  creationTimestamp: '2027-01-01T09:40:16Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: commands
-  uid: 4dc92071-b223-48f5-8e55-fc72054ea972
+  uid: f2eaf6d4-b4b3-4f7a-b41a-8bbf0de1c260
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:03:35Z'
+  creationTimestamp: '2027-01-01T09:40:18Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-exec
   namespace: commands
-  uid: 0217a13b-579a-4c37-94b0-fc28a89debca
+  uid: 9154f0fe-73c2-4fa0-89b9-40f82aab9178
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-exec}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: commands}
@@ -15098,11 +15098,11 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:03:34Z'
+  creationTimestamp: '2027-01-01T09:40:16Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: commands
-  uid: 2f9e078d-a339-4b47-861d-70a309be025b
+  uid: b505d535-f02c-4b03-88c4-61b83e68c594
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: commands}
@@ -15110,32 +15110,32 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2027-01-01T09:03:34Z'
+  creationTimestamp: '2027-01-01T09:40:16Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: commands
-  uid: 63a98bab-f4b9-4476-acca-fe24223a6c6e
+  uid: 645e9901-bf6f-456d-abe7-2579a6e1afa6
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: commands}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:33Z', name: test-users-countersign-approver-critical, namespace: commands, uid: d9f095bd-73ef-4181-9153-cbe45304fbd0}
+metadata: {creationTimestamp: '2027-01-01T09:40:15Z', name: test-users-countersign-approver-critical, namespace: commands, uid: 81e078cf-124c-436d-8ec6-ddab31403b20}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-critical}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:33Z', name: test-users-countersign-approver-high, namespace: commands, uid: 3a7519b9-2df7-4322-ac36-f46bcb52e026}
+metadata: {creationTimestamp: '2027-01-01T09:40:15Z', name: test-users-countersign-approver-high, namespace: commands, uid: 358e7f09-fdbc-4016-a533-b655281086fe}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-high}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre-leads}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:33Z', name: test-users-countersign-approver-low, namespace: commands, uid: 95d791d3-39fd-475b-ac66-d37d6cf47ac0}
+metadata: {creationTimestamp: '2027-01-01T09:40:15Z', name: test-users-countersign-approver-low, namespace: commands, uid: 6eb455d5-cf57-4b3a-a995-c415577f9529}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-low}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -15144,7 +15144,7 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:33Z', name: test-users-countersign-approver-medium, namespace: commands, uid: 71e2a51e-bcdd-4738-8e87-829f101565bc}
+metadata: {creationTimestamp: '2027-01-01T09:40:15Z', name: test-users-countersign-approver-medium, namespace: commands, uid: 2b0f5858-8628-4c62-8c42-53f05352c84a}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-approver-medium}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -15153,14 +15153,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:33Z', name: test-users-countersign-gitops-signer, namespace: commands, uid: 32e27d50-3be4-4e18-83d4-ecb76809f99a}
+metadata: {creationTimestamp: '2027-01-01T09:40:14Z', name: test-users-countersign-gitops-signer, namespace: commands, uid: 6cde7914-3d79-4ce1-967f-69e49069232d}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-gitops-signer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: gitops}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:33Z', name: test-users-countersign-proposer, namespace: commands, uid: 3dfdf3e1-535e-44cf-a60f-8fa092c2929e}
+metadata: {creationTimestamp: '2027-01-01T09:40:15Z', name: test-users-countersign-proposer, namespace: commands, uid: 97a55294-4575-494f-9793-43f1f1bf1cbf}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-proposer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: sre}
@@ -15170,14 +15170,14 @@ subjects:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:33Z', name: test-users-countersign-viewer, namespace: commands, uid: fbad0e0c-5aa2-4938-b65c-e75181663e1b}
+metadata: {creationTimestamp: '2027-01-01T09:40:14Z', name: test-users-countersign-viewer, namespace: commands, uid: c501ead8-4b3a-404c-ad07-59ad87cb744d}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-viewer}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: viewers}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2027-01-01T09:03:33Z', name: test-users-view, namespace: commands, uid: 90691e79-c9f2-491e-a255-cc8d479b6fd9}
+metadata: {creationTimestamp: '2027-01-01T09:40:15Z', name: test-users-view, namespace: commands, uid: 585e52ee-65f0-49d9-a062-b563aed561a3}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: agents}
@@ -15186,12 +15186,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2027-01-01T09:03:33Z'
+  creationTimestamp: '2027-01-01T09:40:15Z'
   generation: 1
   labels: {app: web}
   name: web
   namespace: commands
-  uid: 3afd8c7e-18b2-4e74-8131-6a5649fbf4c3
+  uid: 01e0f2d8-c638-4b9f-af2e-b97fbf65529e
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -15220,8 +15220,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:33Z', lastUpdateTime: '2027-01-01T09:03:33Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2027-01-01T09:03:33Z', lastUpdateTime: '2027-01-01T09:03:33Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2027-01-01T09:40:15Z', lastUpdateTime: '2027-01-01T09:40:15Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2027-01-01T09:40:15Z', lastUpdateTime: '2027-01-01T09:40:15Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -15231,12 +15231,12 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  annotations: {countersign.dev/original: d1bfa24f-eaa2-4d6c-96ac-27509a51dcaf}
-  creationTimestamp: '2027-01-01T09:03:37Z'
+  annotations: {countersign.dev/original: 98e0e1aa-562d-44cb-beb2-fd67ba236fe1}
+  creationTimestamp: '2027-01-01T09:40:20Z'
   generation: 1
   name: listed
   namespace: commands
-  uid: d1bfa24f-eaa2-4d6c-96ac-27509a51dcaf
+  uid: 98e0e1aa-562d-44cb-beb2-fd67ba236fe1
 spec:
   action: kubectl exec deployment/web -- echo hello
   cancelled: false
@@ -15251,34 +15251,35 @@ status:
     mode: Automatic
     reason: approvedCommands of commands-policy
     signers: []
-  approvedAt: '2027-01-01T09:03:37.600387Z'
+  approvedAt: '2027-01-01T09:40:20.264129Z'
   attempts:
-  - {error: Upgrade request required, finishedAt: '2027-01-01T09:03:37.706201Z', startedAt: '2027-01-01T09:03:37.656987Z', transient: false}
+  - {finishedAt: '2027-01-01T09:40:20.437504Z', startedAt: '2027-01-01T09:40:20.322154Z'}
   completedOn: '2027-01-01'
   conditions:
-  - {lastTransitionTime: '2027-01-01T09:03:37.412421Z', message: 'Run in Pod commands/web-68679955d6-2wpz7, container main: echo hello', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2027-01-01T09:03:37.600387Z', message: Approved automatically (approvedCommands of commands-policy)., observedGeneration: 1, reason: AutoApproved, status: 'True', type: Approved}
-  - {lastTransitionTime: '2027-01-01T09:03:37.706829Z', message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: Upgrade request required.', observedGeneration: 1, reason: Blocked, status: 'False', type: Executed}
-  - {lastTransitionTime: '2027-01-01T09:03:37.706829Z', message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: Upgrade request required.', observedGeneration: 1, reason: Failed, status: 'True', type: Finished}
-  - {lastTransitionTime: '2027-01-01T09:03:37.739796Z', message: 'ConfigMap countersign-system/countersign-knowledge-19, key d1bfa24f-eaa2-4d6c-96ac-27509a51dcaf', observedGeneration: 1, reason: Recorded, status: 'True', type: Recorded}
+  - {lastTransitionTime: '2027-01-01T09:40:20.072500Z', message: 'Run in Pod commands/web-68679955d6-xvj24, container main: echo hello', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2027-01-01T09:40:20.264129Z', message: Approved automatically (approvedCommands of commands-policy)., observedGeneration: 1, reason: AutoApproved, status: 'True', type: Approved}
+  - {lastTransitionTime: '2027-01-01T09:40:20.448534Z', message: The change has been applied., observedGeneration: 1, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2027-01-01T09:40:20.448534Z', message: 'Run in Pod commands/web-68679955d6-xvj24, container main: echo hello: done; exit status 0.', observedGeneration: 1, reason: Done, status: 'True', type: Verified}
+  - {lastTransitionTime: '2027-01-01T09:40:20.448534Z', message: 'Run in Pod commands/web-68679955d6-xvj24, container main: echo hello: done; exit status 0.', observedGeneration: 1, reason: Succeeded, status: 'True', type: Finished}
+  - {lastTransitionTime: '2027-01-01T09:40:20.498234Z', message: 'ConfigMap countersign-system/countersign-knowledge-27, key 98e0e1aa-562d-44cb-beb2-fd67ba236fe1', observedGeneration: 1, reason: Recorded, status: 'True', type: Recorded}
   effects:
-    knowledge: {since: '2027-01-01T09:03:37.739796Z', state: Done}
-  knowledge: {entry: d1bfa24f-eaa2-4d6c-96ac-27509a51dcaf, location: 'ConfigMap countersign-system/countersign-knowledge-19, key d1bfa24f-eaa2-4d6c-96ac-27509a51dcaf', store: configmap}
-  message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: Upgrade request required.'
+    knowledge: {since: '2027-01-01T09:40:20.498234Z', state: Done}
+  knowledge: {entry: 98e0e1aa-562d-44cb-beb2-fd67ba236fe1, location: 'ConfigMap countersign-system/countersign-knowledge-27, key 98e0e1aa-562d-44cb-beb2-fd67ba236fe1', store: configmap}
+  message: 'Run in Pod commands/web-68679955d6-xvj24, container main: echo hello: done; exit status 0.'
   operation: Exec
-  phase: Failed
+  phase: Succeeded
   plan:
     blastRadius:
       affected:
-      - {allReplicas: false, name: Pod commands/web-68679955d6-2wpz7, needsRestart: false, pods: 0}
+      - {allReplicas: false, name: Pod commands/web-68679955d6-xvj24, needsRestart: false, pods: 0}
       allReplicas: false
       disruptionBudgets: []
       pods: 0
       services: []
       unknown: the effect of the code that it runs
-      workloads: [Pod commands/web-68679955d6-2wpz7]
-    digest: sha256:ee4de7691dcd641668b38f3f41cfe2b74d7c98f823806abeaed9a843ba2094d0
-    plannedAt: '2027-01-01T09:03:37.412421Z'
+      workloads: [Pod commands/web-68679955d6-xvj24]
+    digest: sha256:595ee4383a2c9fbb7cc9edc416a5db00c519a9d9720c91b5a2b78f107a512e08
+    plannedAt: '2027-01-01T09:40:20.072500Z'
     revision: 1
     riskReasons: [a command runs with all permissions of the pod]
     steps:
@@ -15293,45 +15294,49 @@ status:
       operation:
         exec:
           command: [echo, hello]
-        target: {kind: Pod, name: web-68679955d6-2wpz7, namespace: commands}
+        target: {kind: Pod, name: web-68679955d6-xvj24, namespace: commands}
         type: Exec
       serverWarnings: []
       state: Its phase is Running; it is ready.
-      summary: 'Run in Pod commands/web-68679955d6-2wpz7, container main: echo hello'
-      target: {apiVersion: v1, kind: Pod, name: web-68679955d6-2wpz7, namespace: commands, resourceVersion: '1409', uid: 293add17-289e-4175-8d8e-b30d3f0d742c}
-    summary: 'Run in Pod commands/web-68679955d6-2wpz7, container main: echo hello'
+      summary: 'Run in Pod commands/web-68679955d6-xvj24, container main: echo hello'
+      target: {apiVersion: v1, kind: Pod, name: web-68679955d6-xvj24, namespace: commands, resourceVersion: '406', uid: fe03da12-8039-4402-be06-320836412cb1}
+    summary: 'Run in Pod commands/web-68679955d6-xvj24, container main: echo hello'
     warnings: []
   policies:
   - {digest: 'sha256:1bbedcdb849147ef7648b476ee79e7d59e664d7ac6bee32e6a1f0f68d2d65110', name: default}
   - {digest: 'sha256:916db02524171d11738652acef297eac0c6c25059eba3bb82f92ebbbc30c17ca', name: commands-policy}
   requiredSignatures: 2
   result:
-    changed: false
-    durationMilliseconds: 49
-    message: 'Nothing was changed. The action failed. Cause: The API server rejected the change: Upgrade request required.'
-    note: {cause: 'The API server rejected the change: Upgrade request required.', happened: The action failed., needsAttention: false, state: Nothing was changed.}
+    changed: true
+    command: {altered: false, exitCode: 0, stdout: 'hello
+
+        ', truncated: false}
+    durationMilliseconds: 115
+    message: 'Run in Pod commands/web-68679955d6-xvj24, container main: echo hello: done; exit status 0.'
+    note: {needsAttention: false, state: Done; exit status 0.}
+    output: hello
     podSpecs: {}
     steps: []
   riskLevel: high
   signed: automatic
-  target: Pod/web-68679955d6-2wpz7
+  target: Pod/web-68679955d6-xvj24
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:03:37.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: 'Run in Pod commands/web-68679955d6-2wpz7, container main: echo hello', status: success, time: '2027-01-01T09:03:37.412421Z', title: Planned, type: plan}
-  - {actor: countersign, actorRole: policy, description: approvedCommands of commands-policy., status: success, time: '2027-01-01T09:03:37.600387Z', title: Approved automatically, type: decide}
-  - {actor: countersign, actorRole: executor, description: 'Nothing was changed. The action failed. Cause: The API server rejected the change: Upgrade request required.', status: error, time: '2027-01-01T09:03:37.706829Z', title: Failed, type: exec}
-  uid: d1bfa24f-eaa2-4d6c-96ac-27509a51dcaf
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2027-01-01T09:40:20.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: 'Run in Pod commands/web-68679955d6-xvj24, container main: echo hello', status: success, time: '2027-01-01T09:40:20.072500Z', title: Planned, type: plan}
+  - {actor: countersign, actorRole: policy, description: approvedCommands of commands-policy., status: success, time: '2027-01-01T09:40:20.264129Z', title: Approved automatically, type: decide}
+  - {actor: countersign, actorRole: executor, description: 'Pod/web-68679955d6-xvj24 @ commands, 115 ms. Run in Pod commands/web-68679955d6-xvj24, container main: echo hello: done; exit status 0.', status: success, time: '2027-01-01T09:40:20.448534Z', title: Executed, type: exec}
+  uid: 98e0e1aa-562d-44cb-beb2-fd67ba236fe1
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  annotations: {countersign.dev/executed: 693646bf-18c1-4ae8-a2cf-7c7d2875c931.1, countersign.dev/test: 'true'}
-  creationTimestamp: '2027-01-01T09:05:05Z'
+  annotations: {countersign.dev/executed: 20e14cbf-35eb-4bbd-8358-00465335dfaa.1, countersign.dev/test: 'true'}
+  creationTimestamp: '2027-01-01T09:45:18Z'
   generation: 1
   labels: {run: created}
-  name: created-182b9
+  name: created-1013b
   namespace: tests
-  uid: df133ed1-3be6-4506-95f3-2fb0e4433361
+  uid: 62eb120f-fb30-4869-8d5d-548563e3dc9f
 spec:
   containers:
   - args: [curl, 'http://web']
@@ -15342,7 +15347,7 @@ spec:
     terminationMessagePath: /dev/termination-log
     terminationMessagePolicy: FallbackToLogsOnError
     volumeMounts:
-    - {mountPath: /var/run/secrets/kubernetes.io/serviceaccount, name: kube-api-access-2kpbl, readOnly: true}
+    - {mountPath: /var/run/secrets/kubernetes.io/serviceaccount, name: kube-api-access-68gmm, readOnly: true}
   dnsPolicy: ClusterFirst
   enableServiceLinks: true
   preemptionPolicy: PreemptLowerPriority
@@ -15359,7 +15364,7 @@ spec:
   - {effect: NoExecute, key: node.kubernetes.io/not-ready, operator: Exists, tolerationSeconds: 300}
   - {effect: NoExecute, key: node.kubernetes.io/unreachable, operator: Exists, tolerationSeconds: 300}
   volumes:
-  - name: kube-api-access-2kpbl
+  - name: kube-api-access-68gmm
     projected:
       defaultMode: 420
       sources:
@@ -15374,20 +15379,20 @@ spec:
             path: namespace
 status:
   conditions:
-  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:05:05Z', message: Scheduling is blocked due to non-empty scheduling gates, reason: SchedulingGated, status: 'False', type: PodScheduled}
+  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:45:18Z', message: Scheduling is blocked due to non-empty scheduling gates, reason: SchedulingGated, status: 'False', type: PodScheduled}
   phase: Pending
   qosClass: BestEffort
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  annotations: {countersign.dev/executed: 9aa8f43d-ee28-4b26-9dfd-bdaf7c0d02af.1, countersign.dev/test: 'true'}
-  creationTimestamp: '2027-01-01T09:05:17Z'
+  annotations: {countersign.dev/executed: 6f9346b4-0be6-498b-8c9b-ff576d3acd27.1, countersign.dev/test: 'true'}
+  creationTimestamp: '2027-01-01T09:45:28Z'
   generation: 2
   labels: {run: exited}
-  name: exited-c456e
+  name: exited-53bad
   namespace: tests
-  uid: e7910c88-c2a5-4c28-b948-40867c567efe
+  uid: 75e338f3-bc67-4378-8ff5-68ff409b8ce8
 spec:
   containers:
   - args: [curl, 'http://web']
@@ -15398,7 +15403,7 @@ spec:
     terminationMessagePath: /dev/termination-log
     terminationMessagePolicy: FallbackToLogsOnError
     volumeMounts:
-    - {mountPath: /var/run/secrets/kubernetes.io/serviceaccount, name: kube-api-access-7zqvv, readOnly: true}
+    - {mountPath: /var/run/secrets/kubernetes.io/serviceaccount, name: kube-api-access-4b24t, readOnly: true}
   dnsPolicy: ClusterFirst
   enableServiceLinks: true
   nodeName: node-1
@@ -15414,7 +15419,7 @@ spec:
   - {effect: NoExecute, key: node.kubernetes.io/not-ready, operator: Exists, tolerationSeconds: 300}
   - {effect: NoExecute, key: node.kubernetes.io/unreachable, operator: Exists, tolerationSeconds: 300}
   volumes:
-  - name: kube-api-access-7zqvv
+  - name: kube-api-access-4b24t
     projected:
       defaultMode: 420
       sources:
@@ -15429,10 +15434,10 @@ spec:
             path: namespace
 status:
   conditions:
-  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:05:22Z', status: 'True', type: Initialized}
-  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:05:22Z', status: 'True', type: Ready}
-  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:05:22Z', status: 'True', type: ContainersReady}
-  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:05:22Z', status: 'True', type: PodScheduled}
+  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:45:34Z', status: 'True', type: Initialized}
+  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:45:34Z', status: 'True', type: Ready}
+  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:45:34Z', status: 'True', type: ContainersReady}
+  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:45:34Z', status: 'True', type: PodScheduled}
   containerStatuses:
   - image: example/passes
     imageID: ''
@@ -15441,7 +15446,7 @@ status:
     ready: false
     restartCount: 0
     state:
-      terminated: {exitCode: 0, finishedAt: '2027-01-01T09:05:22Z', startedAt: null}
+      terminated: {exitCode: 0, finishedAt: '2027-01-01T09:45:34Z', startedAt: null}
   hostIP: 127.0.0.1
   hostIPs:
   - {ip: 127.0.0.1}
@@ -15450,18 +15455,18 @@ status:
   podIPs:
   - {ip: 10.244.0.66}
   qosClass: BestEffort
-  startTime: '2027-01-01T09:05:22Z'
+  startTime: '2027-01-01T09:45:34Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  annotations: {countersign.dev/executed: 6d2f84c5-fef3-4210-81b6-988c3960bb52.1, countersign.dev/test: 'true'}
-  creationTimestamp: '2027-01-01T09:05:36Z'
+  annotations: {countersign.dev/executed: d1d6b756-ac64-4464-a6c1-1b3bc452971f.1, countersign.dev/test: 'true'}
+  creationTimestamp: '2027-01-01T09:45:45Z'
   generation: 2
   labels: {run: failing}
-  name: failing-8ebad
+  name: failing-39a5d
   namespace: tests
-  uid: f3cdad54-f9fa-45cf-adab-753134915ed3
+  uid: 84ae8b6b-be1a-438f-a106-f701a7e684e3
 spec:
   containers:
   - args: [curl, 'http://web']
@@ -15472,7 +15477,7 @@ spec:
     terminationMessagePath: /dev/termination-log
     terminationMessagePolicy: FallbackToLogsOnError
     volumeMounts:
-    - {mountPath: /var/run/secrets/kubernetes.io/serviceaccount, name: kube-api-access-8tn5p, readOnly: true}
+    - {mountPath: /var/run/secrets/kubernetes.io/serviceaccount, name: kube-api-access-lzfdb, readOnly: true}
   dnsPolicy: ClusterFirst
   enableServiceLinks: true
   nodeName: node-1
@@ -15488,7 +15493,7 @@ spec:
   - {effect: NoExecute, key: node.kubernetes.io/not-ready, operator: Exists, tolerationSeconds: 300}
   - {effect: NoExecute, key: node.kubernetes.io/unreachable, operator: Exists, tolerationSeconds: 300}
   volumes:
-  - name: kube-api-access-8tn5p
+  - name: kube-api-access-lzfdb
     projected:
       defaultMode: 420
       sources:
@@ -15503,10 +15508,10 @@ spec:
             path: namespace
 status:
   conditions:
-  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:05:41Z', status: 'True', type: Initialized}
-  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:05:41Z', status: 'True', type: Ready}
-  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:05:41Z', status: 'True', type: ContainersReady}
-  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:05:41Z', status: 'True', type: PodScheduled}
+  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:45:51Z', status: 'True', type: Initialized}
+  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:45:51Z', status: 'True', type: Ready}
+  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:45:51Z', status: 'True', type: ContainersReady}
+  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:45:50Z', status: 'True', type: PodScheduled}
   containerStatuses:
   - image: example/runs
     imageID: ''
@@ -15515,7 +15520,7 @@ status:
     ready: true
     restartCount: 0
     state:
-      running: {startedAt: '2027-01-01T09:05:41Z'}
+      running: {startedAt: '2027-01-01T09:45:51Z'}
   hostIP: 127.0.0.1
   hostIPs:
   - {ip: 127.0.0.1}
@@ -15524,18 +15529,18 @@ status:
   podIPs:
   - {ip: 10.244.0.70}
   qosClass: BestEffort
-  startTime: '2027-01-01T09:05:41Z'
+  startTime: '2027-01-01T09:45:51Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  annotations: {countersign.dev/executed: bf1e4a70-0679-4efc-88dc-cfdffa548624.1, countersign.dev/test: 'true'}
-  creationTimestamp: '2027-01-01T09:05:09Z'
+  annotations: {countersign.dev/executed: 3a8ce864-b238-4abf-be03-20ffccfc7286.1, countersign.dev/test: 'true'}
+  creationTimestamp: '2027-01-01T09:45:20Z'
   generation: 1
   labels: {run: gated}
-  name: gated-a3513
+  name: gated-2eb9d
   namespace: tests
-  uid: 8edfc923-8e47-4fbe-a78a-5d4c5f211e74
+  uid: 02dc38ff-a5ff-470b-939d-8779f0eff118
 spec:
   containers:
   - args: [curl, 'http://web']
@@ -15546,7 +15551,7 @@ spec:
     terminationMessagePath: /dev/termination-log
     terminationMessagePolicy: FallbackToLogsOnError
     volumeMounts:
-    - {mountPath: /var/run/secrets/kubernetes.io/serviceaccount, name: kube-api-access-k8bv8, readOnly: true}
+    - {mountPath: /var/run/secrets/kubernetes.io/serviceaccount, name: kube-api-access-ggpfc, readOnly: true}
   dnsPolicy: ClusterFirst
   enableServiceLinks: true
   preemptionPolicy: PreemptLowerPriority
@@ -15563,7 +15568,7 @@ spec:
   - {effect: NoExecute, key: node.kubernetes.io/not-ready, operator: Exists, tolerationSeconds: 300}
   - {effect: NoExecute, key: node.kubernetes.io/unreachable, operator: Exists, tolerationSeconds: 300}
   volumes:
-  - name: kube-api-access-k8bv8
+  - name: kube-api-access-ggpfc
     projected:
       defaultMode: 420
       sources:
@@ -15578,20 +15583,20 @@ spec:
             path: namespace
 status:
   conditions:
-  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:05:09Z', message: Scheduling is blocked due to non-empty scheduling gates, reason: SchedulingGated, status: 'False', type: PodScheduled}
+  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:45:20Z', message: Scheduling is blocked due to non-empty scheduling gates, reason: SchedulingGated, status: 'False', type: PodScheduled}
   phase: Pending
   qosClass: BestEffort
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  annotations: {countersign.dev/executed: ec0690fe-f618-4c6e-9442-44e680d48b19.1, countersign.dev/test: 'true'}
-  creationTimestamp: '2027-01-01T09:05:26Z'
+  annotations: {countersign.dev/executed: 30458bbd-f2f1-4c52-808e-1f3ac3f41ad0.1, countersign.dev/test: 'true'}
+  creationTimestamp: '2027-01-01T09:45:37Z'
   generation: 2
   labels: {run: passing}
-  name: passing-8f896
+  name: passing-e784c
   namespace: tests
-  uid: 424092f9-ee58-4cc7-9cd8-de244de9ed8c
+  uid: 4ceffb62-939f-4016-97b6-d7b59b1555d1
 spec:
   containers:
   - args: [curl, 'http://web']
@@ -15602,7 +15607,7 @@ spec:
     terminationMessagePath: /dev/termination-log
     terminationMessagePolicy: FallbackToLogsOnError
     volumeMounts:
-    - {mountPath: /var/run/secrets/kubernetes.io/serviceaccount, name: kube-api-access-78xnf, readOnly: true}
+    - {mountPath: /var/run/secrets/kubernetes.io/serviceaccount, name: kube-api-access-xftbp, readOnly: true}
   dnsPolicy: ClusterFirst
   enableServiceLinks: true
   nodeName: node-1
@@ -15618,7 +15623,7 @@ spec:
   - {effect: NoExecute, key: node.kubernetes.io/not-ready, operator: Exists, tolerationSeconds: 300}
   - {effect: NoExecute, key: node.kubernetes.io/unreachable, operator: Exists, tolerationSeconds: 300}
   volumes:
-  - name: kube-api-access-78xnf
+  - name: kube-api-access-xftbp
     projected:
       defaultMode: 420
       sources:
@@ -15633,10 +15638,10 @@ spec:
             path: namespace
 status:
   conditions:
-  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:05:31Z', status: 'True', type: Initialized}
-  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:05:31Z', status: 'True', type: Ready}
-  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:05:31Z', status: 'True', type: ContainersReady}
-  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:05:31Z', status: 'True', type: PodScheduled}
+  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:45:42Z', status: 'True', type: Initialized}
+  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:45:42Z', status: 'True', type: Ready}
+  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:45:42Z', status: 'True', type: ContainersReady}
+  - {lastProbeTime: null, lastTransitionTime: '2027-01-01T09:45:42Z', status: 'True', type: PodScheduled}
   containerStatuses:
   - image: example/runs
     imageID: ''
@@ -15645,7 +15650,7 @@ status:
     ready: true
     restartCount: 0
     state:
-      running: {startedAt: '2027-01-01T09:05:31Z'}
+      running: {startedAt: '2027-01-01T09:45:42Z'}
   hostIP: 127.0.0.1
   hostIPs:
   - {ip: 127.0.0.1}
@@ -15654,4 +15659,4 @@ status:
   podIPs:
   - {ip: 10.244.0.68}
   qosClass: BestEffort
-  startTime: '2027-01-01T09:05:31Z'
+  startTime: '2027-01-01T09:45:42Z'
