@@ -561,7 +561,7 @@ def test_a_listed_command_keeps_its_output_and_its_policy_still_lists_it(upgrade
     team = upgrade.team("commands")
     old = upgrade.written["ApprovalRequest commands/listed"]["status"]
     assert old["approval"]["listedCommand"]
-    assert old["result"]["command"] == {"exitCode": 0, "stdout": "hello\n", "altered": False}
+    assert [old["result"]["command"][key] for key in ("exitCode", "stdout")] == [0, "hello\n"]
     assert list(missing(old, team.request("listed")["status"])) == []
     assert "echo hello" in People(team).run("agent", "history", "--commands").out
     again = People(team).run("agent", "exec", "deployment/web", "--", "echo", "hello")

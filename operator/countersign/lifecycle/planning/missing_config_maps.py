@@ -38,9 +38,10 @@ async def missing_config_maps(
     }
     exists: dict[tuple[str | None, str], bool | None] = {}
     warnings: list[Notice] = []
+    of_rollback: list[Notice] = []
     for (_, draft), step in zip(drafts, steps, strict=True):
         if step.rollback and draft.after is not None:
-            warnings += (
+            of_rollback += (
                 _warning_of_rollback(draft, name)
                 for name in _added_references(draft.after, draft.live)
                 if exists_after_plan.get((draft.target.namespace, name)) is False
@@ -52,7 +53,7 @@ async def missing_config_maps(
             if not (is_there := exists_after_plan.get(key, exists.get(key))):
                 is_deleted = key in exists_after_plan
                 warnings.append(_warning(draft, name, is_there=is_there, is_deleted=is_deleted))
-    return warnings
+    return warnings + of_rollback
 
 
 def _added_references(old: JsonObject | None, new: JsonObject | None) -> Iterator[str]:
@@ -88,6 +89,8 @@ def _warning_of_rollback(draft: Draft, name: str) -> Notice:
     workload = draft.target.described
     text = (
         f"After a rollback, {workload} would need ConfigMap {draft.target.namespace}/{name}, which "
-        "this request deletes. Delete it in a later request instead."
+        "this request deletes."
     )
+    if not draft.is_reverse:  # No user chooses the steps of an undo.
+        text += " Delete it in a later request instead."
     return Notice.of(MISSING_CONFIG_MAP, text, workload)

@@ -37,9 +37,10 @@ def why_secret_could_be_deleted(target: ObjectReference, live: JsonObject | None
         return None
     if _is_external_secret(live) and not is_known_to_delete_secret(live):
         return None
+    cause = "has deletionPolicy Delete" if _is_external_secret(live) else "has a finalizer"
     return (
-        f"{target.described} has a finalizer, so its controller may delete its Secret with it. If "
-        "no pod needs that Secret, propose the deletion yourself."
+        f"{target.described} {cause}, so its controller may delete its Secret with it. If no pod "
+        "needs that Secret, propose the deletion yourself."
     )
 
 

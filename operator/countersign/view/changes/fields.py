@@ -37,6 +37,10 @@ _NAMES = (
     (r"metadata\.labels[.\[](.*?)\]?", Phrase("label {key}")),
     (r"metadata\.annotations[.\[](.*?)\]?", Phrase("annotation {key}")),
     (r"template\.metadata\.labels[.\[](.*?)\]?", Phrase("pod label {key}")),
+    (
+        r"template\.metadata\.annotations\[(sealedsecrets\.bitnami\.com/.*)\]",
+        Phrase("Secret annotation {key}"),
+    ),
     (r"template\.metadata\.annotations[.\[](.*?)\]?", Phrase("pod annotation {key}")),
     (r"(?:data|binaryData|stringData)[.\[]([^\[\]]*)\]?", None),
     (r"(?:securityContext|strategy\.rollingUpdate)\.(.*)", None),

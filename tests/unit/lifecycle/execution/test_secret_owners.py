@@ -99,7 +99,7 @@ async def test_an_external_secret_stays_if_it_has_got_the_policy_to_delete_its_s
     live["spec"] = {"target": {"deletionPolicy": "Delete"}}
     propose_undo(harness)
     await harness.reconcile()
-    assert (harness.phase, "has a finalizer" in harness.message) == ("Failed", True)
+    assert (harness.phase, "has deletionPolicy Delete" in harness.message) == ("Failed", True)
 
 
 @pytest.mark.parametrize(("what", "is_deleted"), [(EXTERNAL, True), (SEALED, False)])
@@ -162,3 +162,5 @@ async def test_an_undo_that_an_earlier_release_has_planned_needs_a_new_approval(
 async def test_only_the_annotation_that_the_guide_recommends_adds_no_risk(what, annotation, risk):
     harness = await approved(what, template={"metadata": {"annotations": {annotation: "true"}}})
     assert harness.request.status.risk_level == risk
+    assert "pod annotation" not in str(view_of(harness.request).net_change)
+    assert f"Secret annotation {annotation}" in str(view_of(harness.request).net_change)
