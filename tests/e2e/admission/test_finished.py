@@ -70,6 +70,7 @@ ONLY_WHILE_OPEN = {
     "expiresBeforeStart",
     "nextAttemptAt",
     "waitingSince",
+    "waitingForRequest",
 }
 WITH_OWN_RULES = {"uid", "phase", "conditions"}
 
