@@ -70,10 +70,10 @@ def whole(block: Block) -> Block | None:
     """The object that a block is, or is a part of; None where it is no kind of this cluster."""
     spec = block.get("spec", block)
     if (
-        block.get("kind") in ("Application", "Deployment", "Kustomization")
+        block.get("kind") in ("Application", "Deployment", "Kustomization", "SealedSecret")
         or "namespaceResourceBlacklist" in spec
     ):
-        return None  # A patch, and parts of Flux and Argo CD.
+        return None  # A patch, and parts of Flux, Argo CD and Sealed Secrets.
     kind = block.get("kind") or _kind(spec)
     if kind == "ApprovalRequest" and not {"operation", "steps"} & spec.keys():
         spec = {"action": "kubectl delete pod web-0", **spec}

@@ -77,8 +77,8 @@ def test_a_result_names_the_request_that_broke_the_url_while_both_ran(shop):
         apply_policy(shop, urlChecks=checks)
         watched = {"rollbackOnFailure": True, "observeFor": "5m"}
         shop.propose("harmless", **steps("kubectl set env deployment/api A=1", **watched))
-        # The delay keeps it running, and its change in place, until the other has ended.
-        shop.propose("harmful", **steps(FIX, "sleep 300"))
+        # It makes no rounds between its two changes, so it still runs when the other has ended.
+        shop.propose("harmful", **steps(FIX, "sleep 300", "kubectl label deployment/web a=b"))
         for name in ("harmless", "harmful"):
             shop.planned(name)
         shop.approve("harmless")

@@ -13,7 +13,7 @@ from tests.support.cluster.users import RBAC, wait_for
 
 CALLERS = "countersign-server-callers"
 _DOCUMENTED = re.compile(
-    r"```sh\n(kubectl create role countersign-server-callers .*?)```", re.DOTALL
+    r"```sh\n(kubectl create clusterrole countersign-server-callers:.*?)```", re.DOTALL
 )
 
 
@@ -38,7 +38,7 @@ def name_account(team: Team, name: str) -> None:
     """Let the server act as one account, with the commands in docs/guides/agents.md."""
     found = _DOCUMENTED.search(Path("docs/guides/agents.md").read_text("utf-8"))
     assert found is not None
-    text = found[1].replace("\\\n", "").replace("-n shop", f"-n {team.namespace}")
+    text = found[1].replace("\\\n", "").replace("shop", team.namespace)
     for command in text.replace("=assistant", f"={name}").splitlines():
         team.cluster.kubectl(*shlex.split(command)[1:])
     wait_for(team.cluster, team.get("RoleBinding", CALLERS), team.namespace)
