@@ -88,11 +88,13 @@ class _Wait:
         has_changed = any(entry.changed for entry in journal.progress.rollback_entries)
         has_changed = has_changed or bool(journal.progress.overwritten)
         since = journal.progress.recovering_since or clock.now()
+        progress, pause = await self._poll(), _FIRST_PAUSE
+        if self.deleted:  # The new pod needs time, even if an absent operator has used it all up.
+            since = clock.now()
         end = since + (journal.request.verification.timeout if has_changed else timedelta())
-        pause = _FIRST_PAUSE
-        while (progress := await self._poll()).state == "underway" and clock.now() < end:
+        while progress.state == "underway" and clock.now() < end:
             await asyncio.sleep(min(pause, (end - clock.now()).total_seconds()))
-            pause = min(_LONGEST_PAUSE, pause * 1.5)
+            progress, pause = await self._poll(), min(_LONGEST_PAUSE, pause * 1.5)
         is_unknown = progress.state == "unverified" or progress.inconclusive
         self.recovered = None if is_unknown else progress.state == "done"
         self.message, self.has_ended = progress.message, True

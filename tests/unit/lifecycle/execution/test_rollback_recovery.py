@@ -102,3 +102,18 @@ async def test_a_workload_is_read_again_only_after_a_transient_error(error, reco
         await asyncio.sleep(0.1)
     harness.cluster.faults["get"].append(error)
     assert (await attempt).recovered is recovered
+
+
+@in_virtual_time
+async def test_the_replacement_of_a_stuck_pod_gets_time_if_the_operator_was_down_for_the_timeout():
+    harness = stateful_set()
+    await harness.approve()
+    harness.cluster.faults["delete"].append(unavailable())
+    attempt = asyncio.create_task(recovery(harness))
+    while harness.cluster.faults["delete"]:  # noqa: ASYNC110
+        await asyncio.sleep(0.1)
+    attempt.cancel()
+    await asyncio.sleep(60.5)
+    assert image_of(harness) == "db:2"
+    state = await recovery(harness)
+    assert (state.recovered, state.deleted_pods) == (True, ("db-0",))
