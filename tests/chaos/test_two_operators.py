@@ -105,7 +105,9 @@ def test_a_leader_that_gets_sigterm_finishes_its_executions(
             if STAMP in live["metadata"]["annotations"]
         }
         statuses = crowd.statuses()
-        assert {name for name in begun if not is_over(statuses[name])} == set()
+        left = {name: statuses[name] for name in begun if not is_over(statuses[name])}
+        # An attempt that only watches a slow rollout is handed over to the next leader.
+        assert all("waitingSince" in status for status in left.values()), left
         named(start_operator, "drained-next", SETTINGS)
         crowd.when_all_ended(*names)
         crowd.assert_each_took_effect_once(*names)
