@@ -31,11 +31,15 @@ def hiding(hide: Callable[[str], str]) -> Iterator[None]:
 
 
 def _hide_values(_logger: object, _method: str, line: EventDict) -> EventDict:
-    """Rewrite the texts of a line that have several words, unlike names and times."""
+    """Rewrite a line's error and its texts of several words. Names and times stay as they are."""
     if (hide := _hide.get()) is None:
         return line
-    texts = {key: text for key, text in line.items() if isinstance(text, str) and " " in text}
-    return {**line, **{key: hide(text) for key, text in texts.items()}}
+    hidden = {
+        key: hide(text)
+        for key, text in line.items()
+        if isinstance(text, str) and (key == "error" or " " in text)
+    }
+    return {**line, **hidden}
 
 
 def set_up_logs(log_format: Literal["auto", "json", "console"], level: str) -> None:

@@ -16,7 +16,7 @@ import structlog
 from countersign.errors import ApiError
 from countersign.lifecycle import reconciler
 from countersign.lifecycle.execution import engine
-from countersign.telemetry.logs import set_up_logs
+from countersign.telemetry.logs import _hide_values, hiding, set_up_logs
 from tests.support.fakes.api_server import unavailable
 from tests.support.for_each import for_each
 from tests.support.harnesses.reconciler import UNWATCHED, OperatorHarness
@@ -167,3 +167,9 @@ def test_a_value_that_is_stated_to_be_no_password_is_not_logged(
     logged = capsys.readouterr().err
     assert "(hidden)" in logged
     assert VALUE not in logged
+
+
+def test_an_error_that_consists_of_a_hidden_value_is_hidden_too():
+    with hiding(lambda text: text.replace("s3cr3t", "***")):
+        line = _hide_values(None, "error", {"error": "'s3cr3t'", "request": "shop/s3cr3t"})
+    assert line == {"error": "'***'", "request": "shop/s3cr3t"}
