@@ -2248,6 +2248,34 @@ spec:
                 type: string
                 description: Human-readable summary of the current state.
                 maxLength: 1024
+              outcome:
+                type: object
+                description: Whether production works, and whether the change is in place. Absent in requests
+                  that a release before 0.8.0 has last written.
+                properties:
+                  health:
+                    type: string
+                    description: 'Whether the request''s workloads and checks work: Progressing, Healthy,
+                      Failing or Unknown. Absent if nothing has run, or if there is nothing to measure.
+                      Accept other values too.'
+                    maxLength: 63
+                  change:
+                    type: string
+                    description: 'Whether the change is in place: None, Applied, Partial, RolledBack,
+                      Undone, Overwritten or Unknown. Accept other values too.'
+                    maxLength: 63
+                  by:
+                    type: string
+                    description: 'If changes were overwritten: the later request or the field manager
+                      that did it, if that is known.'
+                    maxLength: 253
+                  observedAt:
+                    type: string
+                    description: The time at which health and change were true. Absent if nothing has
+                      run.
+                    format: date-time
+                required:
+                - change
               conditions:
                 type: array
                 description: The state of each stage of the request. Finished is True once the phase is
@@ -4618,6 +4646,10 @@ spec:
                           type: boolean
                           description: True if another writer has since replaced the target or a planned
                             value.
+                        leftToLaterRequest:
+                          type: boolean
+                          description: True if a later approved request has replaced all of the step's
+                            values. A rollback leaves them as they are.
                         message:
                           type: string
                           description: The result.
@@ -4851,6 +4883,14 @@ spec:
                           type: string
                           description: The commonest status or error of the latest round.
                           maxLength: 128
+                        baselineError:
+                          type: string
+                          description: The commonest status or error of the baseline.
+                          maxLength: 128
+                        mayBeWrong:
+                          type: boolean
+                          description: 'True if the latest error is one that a wrong URL causes: a 3xx
+                            or 4xx status, an unknown host or an untrusted certificate.'
                         result:
                           type: string
                           description: Absent until it is decided.
@@ -4878,9 +4918,15 @@ spec:
                         type: string
                         description: The reason of the condition that reports it.
                         maxLength: 64
+                      cause:
+                        type: string
+                        description: The exact cause of the failure, such as Unhealthy, UrlWorse, TestFailed,
+                          Reverted, TargetDeleted or LaterRequest. Absent in requests of releases before
+                          0.8.0.
+                        maxLength: 63
                       message:
                         type: string
-                        description: The cause.
+                        description: The cause, in words.
                         maxLength: 1024
                       diagnosis:
                         type: object
@@ -5023,6 +5069,10 @@ spec:
                           type: boolean
                           description: True if another writer has since replaced the target or a planned
                             value.
+                        leftToLaterRequest:
+                          type: boolean
+                          description: True if a later approved request has replaced all of the step's
+                            values. A rollback leaves them as they are.
                         message:
                           type: string
                           description: The result.
@@ -5184,6 +5234,10 @@ spec:
                           type: boolean
                           description: True if another writer has since replaced the target or a planned
                             value.
+                        leftToLaterRequest:
+                          type: boolean
+                          description: True if a later approved request has replaced all of the step's
+                            values. A rollback leaves them as they are.
                         message:
                           type: string
                           description: The result.
@@ -5424,6 +5478,15 @@ spec:
                       description: What is wrong with the pods that run the change, even if it may still
                         pass.
                       maxLength: 1024
+                    starting:
+                      type: integer
+                      description: How many of the pods that it lacks still have time to start. Absent
+                        if the counts are from before the end of the last step, or from a rollback.
+                      minimum: 0
+                    untried:
+                      type: boolean
+                      description: True if its pods show nothing about the change, for example because
+                        none has been restarted to read a changed ConfigMap.
                     baseline:
                       type: object
                       description: Its health before the first step. Absent if that is unknown, or if
@@ -5608,8 +5671,8 @@ spec:
                         type: boolean
                         description: True if the request has failed, and a change that did not help is
                           still applied, a workload has not recovered from the rollback, or either is
-                          unknown. Also true if another workload has lost all its ready pods during a
-                          success.
+                          unknown. Also true if the health is Failing, if a URL is failing, or if another
+                          workload has lost all its ready pods during a success.
                         default: false
                       happened:
                         type: string
@@ -5649,6 +5712,16 @@ spec:
                           - text
                     required:
                     - state
+                  cause:
+                    type: string
+                    description: The exact cause of the failure, such as Unhealthy, UrlWorse, TestFailed,
+                      Reverted, TargetDeleted or LaterRequest. Absent in requests of releases before 0.8.0.
+                    maxLength: 63
+                  health:
+                    type: string
+                    description: The value of outcome.health when the request ended. Incidents, playbooks
+                      and trust depend on it.
+                    maxLength: 63
                   changed:
                     type: boolean
                     description: Whether the cluster was changed.
@@ -6597,9 +6670,45 @@ spec:
                       type: string
                       description: Name of the request that undid the step.
                       maxLength: 253
+                    at:
+                      type: string
+                      description: When that request ended.
+                      format: date-time
                   required:
                   - step
                   - by
+              overwrittenSteps:
+                type: array
+                description: The steps whose values other writers have replaced, as far as the operator
+                  has seen until its later check.
+                maxItems: 32
+                items:
+                  type: object
+                  description: A step whose values another writer has replaced.
+                  properties:
+                    step:
+                      type: integer
+                      description: The index in plan.steps, from 0.
+                      minimum: 0
+                      maximum: 31
+                    at:
+                      type: string
+                      description: When the operator noticed it.
+                      format: date-time
+                    request:
+                      type: string
+                      description: The later approved request that has set the present values.
+                      maxLength: 253
+                    manager:
+                      type: string
+                      description: 'Otherwise: the field manager that has set them, if it is known.'
+                      maxLength: 253
+                    partly:
+                      type: boolean
+                      description: True if other values of the step are still in place.
+                  required:
+                  - step
+                  - at
             x-kubernetes-map-type: atomic
         required:
         - spec
@@ -6663,6 +6772,14 @@ spec:
       jsonPath: .status.message
       description: Summary of the current state.
       priority: 1
+    - name: Health
+      type: string
+      jsonPath: .status.outcome.health
+      description: Whether its workloads and checks work.
+    - name: Change
+      type: string
+      jsonPath: .status.outcome.change
+      description: Whether the change is in place.
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

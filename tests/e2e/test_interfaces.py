@@ -17,6 +17,7 @@ from countersign.notifications.message import message_of
 from countersign.parsing.request_secrets import public_action
 from countersign.server import request_page
 from countersign.view.request import view_of
+from countersign.view.state import label_of
 from countersign.view.title import beyond_title
 from tests.support.cluster.steps import FAILING_ROLLOUT, steps
 from tests.support.cluster.team import Team
@@ -187,7 +188,7 @@ def test_every_interface_shows_the_steps_and_the_rollback(cluster, operator):
     team.executed("fails", **failing)
     item = team.request("fails")
     request = ApprovalRequest.model_validate(item)
-    assert request.outcome == "Failed, rolled back"
+    assert label_of(request) == "Failed, rolled back"
     note = request.status.result.note
     assert request.status.message == note.written  # Webhooks have it beside the view.
     assert list(not_shown(item, "executed", [note.state, note.happened])) == ["webhook"]

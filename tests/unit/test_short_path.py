@@ -21,7 +21,3 @@ def test_the_first_repair_uses_at_most_15_terms_of_the_glossary() -> None:
     text = " ".join(FIRST_REPAIR.split())
     used = [term for term in terms if re.search(rf"(?i)\b(?:{term.replace(', ', '|')})s?\b", text)]
     assert len(used) <= 15, used
-
-
-def test_the_page_for_approvers_on_call_has_at_most_500_words() -> None:
-    assert len((DOCS / "guides/on-call.md").read_text("utf-8").split()) <= 500

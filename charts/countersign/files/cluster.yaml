@@ -1090,6 +1090,14 @@ spec:
       name: Message
       priority: 1
       type: string
+    - description: Whether its workloads and checks work.
+      jsonPath: .status.outcome.health
+      name: Health
+      type: string
+    - description: Whether the change is in place.
+      jsonPath: .status.outcome.change
+      name: Change
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -4022,6 +4030,70 @@ spec:
                 description: Type of the operation, for example Scale.
                 maxLength: 63
                 type: string
+              outcome:
+                description: Whether production works, and whether the change is in
+                  place. Absent in requests that a release before 0.8.0 has last written.
+                properties:
+                  by:
+                    description: 'If changes were overwritten: the later request or
+                      the field manager that did it, if that is known.'
+                    maxLength: 253
+                    type: string
+                  change:
+                    description: 'Whether the change is in place: None, Applied, Partial,
+                      RolledBack, Undone, Overwritten or Unknown. Accept other values
+                      too.'
+                    maxLength: 63
+                    type: string
+                  health:
+                    description: 'Whether the request''s workloads and checks work:
+                      Progressing, Healthy, Failing or Unknown. Absent if nothing
+                      has run, or if there is nothing to measure. Accept other values
+                      too.'
+                    maxLength: 63
+                    type: string
+                  observedAt:
+                    description: The time at which health and change were true. Absent
+                      if nothing has run.
+                    format: date-time
+                    type: string
+                required:
+                - change
+                type: object
+              overwrittenSteps:
+                description: The steps whose values other writers have replaced, as
+                  far as the operator has seen until its later check.
+                items:
+                  description: A step whose values another writer has replaced.
+                  properties:
+                    at:
+                      description: When the operator noticed it.
+                      format: date-time
+                      type: string
+                    manager:
+                      description: 'Otherwise: the field manager that has set them,
+                        if it is known.'
+                      maxLength: 253
+                      type: string
+                    partly:
+                      description: True if other values of the step are still in place.
+                      type: boolean
+                    request:
+                      description: The later approved request that has set the present
+                        values.
+                      maxLength: 253
+                      type: string
+                    step:
+                      description: The index in plan.steps, from 0.
+                      maximum: 31
+                      minimum: 0
+                      type: integer
+                  required:
+                  - step
+                  - at
+                  type: object
+                maxItems: 32
+                type: array
               phase:
                 description: Current phase of the request, derived from its conditions.
                 enum:
@@ -6263,6 +6335,12 @@ spec:
                   failure:
                     description: The first failure.
                     properties:
+                      cause:
+                        description: The exact cause of the failure, such as Unhealthy,
+                          UrlWorse, TestFailed, Reverted, TargetDeleted or LaterRequest.
+                          Absent in requests of releases before 0.8.0.
+                        maxLength: 63
+                        type: string
                       diagnosis:
                         description: The message in parts, if it has more than the
                           cause.
@@ -6308,7 +6386,7 @@ spec:
                         maxLength: 1024
                         type: string
                       message:
-                        description: The cause.
+                        description: The cause, in words.
                         maxLength: 1024
                         type: string
                       observe:
@@ -6486,6 +6564,11 @@ spec:
                           description: True if the step has created a Job, which has
                             ended. A rollback keeps it.
                           type: boolean
+                        leftToLaterRequest:
+                          description: True if a later approved request has replaced
+                            all of the step's values. A rollback leaves them as they
+                            are.
+                          type: boolean
                         message:
                           description: The result.
                           maxLength: 1024
@@ -6654,6 +6737,11 @@ spec:
                         jobEnded:
                           description: True if the step has created a Job, which has
                             ended. A rollback keeps it.
+                          type: boolean
+                        leftToLaterRequest:
+                          description: True if a later approved request has replaced
+                            all of the step's values. A rollback leaves them as they
+                            are.
                           type: boolean
                         message:
                           description: The result.
@@ -6824,6 +6912,11 @@ spec:
                           description: True if the step has created a Job, which has
                             ended. A rollback keeps it.
                           type: boolean
+                        leftToLaterRequest:
+                          description: True if a later approved request has replaced
+                            all of the step's values. A rollback leaves them as they
+                            are.
+                          type: boolean
                         message:
                           description: The result.
                           maxLength: 1024
@@ -6973,11 +7066,20 @@ spec:
                     items:
                       description: The measurements of a URL check.
                       properties:
+                        baselineError:
+                          description: The commonest status or error of the baseline.
+                          maxLength: 128
+                          type: string
                         error:
                           description: The commonest status or error of the latest
                             round.
                           maxLength: 128
                           type: string
+                        mayBeWrong:
+                          description: 'True if the latest error is one that a wrong
+                            URL causes: a 3xx or 4xx status, an unknown host or an
+                            untrusted certificate.'
+                          type: boolean
                         otherRequest:
                           description: A request with the same URL that has made a
                             change since the baseline.
@@ -7043,6 +7145,12 @@ spec:
               result:
                 description: Result of the execution.
                 properties:
+                  cause:
+                    description: The exact cause of the failure, such as Unhealthy,
+                      UrlWorse, TestFailed, Reverted, TargetDeleted or LaterRequest.
+                      Absent in requests of releases before 0.8.0.
+                    maxLength: 63
+                    type: string
                   changed:
                     description: Whether the cluster was changed.
                     type: boolean
@@ -7077,6 +7185,11 @@ spec:
                       milliseconds.
                     minimum: 0
                     type: integer
+                  health:
+                    description: The value of outcome.health when the request ended.
+                      Incidents, playbooks and trust depend on it.
+                    maxLength: 63
+                    type: string
                   message:
                     description: Human-readable result.
                     maxLength: 1024
@@ -7126,8 +7239,9 @@ spec:
                         default: false
                         description: True if the request has failed, and a change
                           that did not help is still applied, a workload has not recovered
-                          from the rollback, or either is unknown. Also true if another
-                          workload has lost all its ready pods during a success.
+                          from the rollback, or either is unknown. Also true if the
+                          health is Failing, if a URL is failing, or if another workload
+                          has lost all its ready pods during a success.
                         type: boolean
                       state:
                         description: The state that the request has left.
@@ -7906,6 +8020,10 @@ spec:
                 items:
                   description: A step of the plan that another request has undone.
                   properties:
+                    at:
+                      description: When that request ended.
+                      format: date-time
+                      type: string
                     by:
                       description: Name of the request that undid the step.
                       maxLength: 253
@@ -8117,11 +8235,22 @@ spec:
                         baseline allows, without enough pods that are starting.
                       format: date-time
                       type: string
+                    starting:
+                      description: How many of the pods that it lacks still have time
+                        to start. Absent if the counts are from before the end of
+                        the last step, or from a rollback.
+                      minimum: 0
+                      type: integer
                     trouble:
                       description: What is wrong with the pods that run the change,
                         even if it may still pass.
                       maxLength: 1024
                       type: string
+                    untried:
+                      description: True if its pods show nothing about the change,
+                        for example because none has been restarted to read a changed
+                        ConfigMap.
+                      type: boolean
                   required:
                   - name
                   - ready

@@ -13,8 +13,9 @@ from countersign.api.approval_request_spec import ApprovalRequestSpec, Verify
 from countersign.api.approval_request_status import ApprovalRequestStatus, Block
 from countersign.api.causes import Cause, response_to
 from countersign.api.command_output import CommandOutput
-from countersign.api.conditions import DRY_RUN, ConditionType
+from countersign.api.conditions import ConditionType
 from countersign.api.metadata import Metadata
+from countersign.api.outcome import Health
 from countersign.api.phase import MOVING, OPEN, Phase
 from countersign.api.progress import ExecutionProgress, RollbackOutcome
 from countersign.api.signature import Signature
@@ -335,14 +336,34 @@ class ApprovalRequest(Model):
 
     @property
     def successful(self) -> bool:
-        """Whether the action has succeeded, and nothing has withdrawn that since."""
+        """Whether its phase is Succeeded, and no later check or user has withdrawn that."""
         reverted = self.status.condition(ConditionType.REVERTED)
         return self.phase is Phase.SUCCEEDED and reverted is None and self.why_no_help is None
 
     @property
-    def has_failing_url(self) -> bool:
-        """Whether it has succeeded, although a URL was failing at its end."""
-        return self.successful and self.progress is not None and self.progress.has_failing_url
+    def ended_failing(self) -> bool:
+        """Whether its health was Failing when it ended."""
+        return self.status.result is not None and self.status.result.health == Health.FAILING
+
+    @property
+    def later_request(self) -> str | None:
+        """The approved request that has replaced its changes, if nothing else went wrong."""
+        failure = self.progress.failure if self.progress else None
+        if failure is not None and (failure.cause != Cause.LATER_REQUEST or failure.roll_back):
+            return None
+        if self.why_no_help is not None or (failure is not None and failure.harm):
+            return None
+        return next(filter(None, (step.request for step in self.status.overwritten_steps)), None)
+
+    @property
+    def counts_as_success(self) -> bool:
+        """Whether it resolves its incident, can become a playbook, and is stored as a success."""
+        return self.successful and not self.ended_failing and self.later_request is None
+
+    @property
+    def needs_alarm(self) -> bool:
+        """Whether its execution has ended in a way that users have to be notified of."""
+        return self.ended_failing or (self.phase is Phase.FAILED and self.later_request is None)
 
     @property
     def has_lost_hold(self) -> bool:
@@ -363,43 +384,18 @@ class ApprovalRequest(Model):
 
     @property
     def is_inconclusive(self) -> bool:
-        """Whether it counts neither as a success nor as a failure, at least so far."""
+        """Whether it earns no trust and costs none, at least so far."""
         if self.rollback_outcome is not None:
             return False  # A request that was rolled back has failed, whatever the cause.
         if self.kept_by:
             return True  # An approver has decided, not the evidence.
+        if self.later_request is not None or (self.successful and self.ended_failing):
+            return True
         if self.status.helped is not None:
             return self.status.helped.answer == "Unknown"
         verified = self.status.condition(ConditionType.VERIFIED)
         is_open = verified is not None and verified.reason in ("Superseded", OUTCOME_UNKNOWN)
         return self.awaits_check or is_open
-
-    @property
-    def outcome(self) -> str:
-        """The phase for display, including whether the change was made and is still in place."""
-        approved = self.status.condition(ConditionType.APPROVED)
-        if approved is not None and approved.reason == DRY_RUN:
-            return "planned only"
-        afterward = self._afterward or ("kept early" if self.kept_by else None)
-        return ", ".join(filter(None, (self.phase, afterward)))
-
-    @property
-    def _afterward(self) -> str | None:
-        """What has become of the change since it was made; None if there is nothing to add."""
-        if self.status.undone_by is not None or self.status.undone_steps:
-            return "partly undone" if self.status.undone_by is None else "undone"
-        if self.status.condition(ConditionType.REVERTED) is not None:
-            return "reverted"
-        if self.phase is Phase.FAILED and (rollback := self.rollback_outcome):
-            return rollback
-        if self.phase is Phase.FAILED and self.progress is not None and self.progress.is_kept:
-            return "change kept"
-        if self.status.hold is not None and self.successful and not self.has_failing_url:
-            state = self.status.hold.state.lower()
-            state = "partly lost" if state == "held" and self.has_lost_hold else state
-            return state if state in ("held", "persisted") else f"hold {state}"
-        failing = "URL failing" if self.has_failing_url else None
-        return "did not help" if self.why_no_help else failing
 
     @property
     def phase(self) -> Phase:

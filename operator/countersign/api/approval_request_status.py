@@ -9,6 +9,7 @@ from pydantic import ConfigDict, Field
 from countersign.api.conditions import Condition, ConditionType, condition
 from countersign.api.helped import Helped
 from countersign.api.hold import HoldStatus
+from countersign.api.outcome import OverwrittenStep, RequestOutcome
 from countersign.api.phase import TRANSITIONS, Phase
 from countersign.api.progress import ExecutionProgress
 from countersign.api.signature import MAX_SIGNATURES
@@ -122,6 +123,11 @@ class ApprovalRequestStatus(Model):
     )
     message: str | None = Field(
         default=None, description="Human-readable summary of the current state.", max_length=1024
+    )
+    outcome: RequestOutcome | None = Field(
+        default=None,
+        description="Whether production works, and whether the change is in place. Absent in "
+        "requests that a release before 0.8.0 has last written.",
     )
     conditions: tuple[Condition, ...] = Field(
         default=(),
@@ -283,6 +289,12 @@ class ApprovalRequestStatus(Model):
     undone_steps: tuple[UndoneStep, ...] = Field(
         default=(),
         description="The steps that have been undone, and by which requests.",
+        max_length=MAX_STEPS,
+    )
+    overwritten_steps: tuple[OverwrittenStep, ...] = Field(
+        default=(),
+        description="The steps whose values other writers have replaced, as far as the operator "
+        "has seen until its later check.",
         max_length=MAX_STEPS,
     )
 

@@ -1,4 +1,4 @@
-"""Decides whether a failure rolls a request back. Other code only reports its cause.
+"""Why a request fails, and whether that rolls it back. Other code only reports the cause.
 
 docs/reference/rollback.md has the same table.
 """
@@ -6,43 +6,90 @@ docs/reference/rollback.md has the same table.
 from __future__ import annotations
 
 from dataclasses import dataclass
-from enum import Enum, auto
+from enum import StrEnum
 from typing import Literal
 
-from countersign.api.progress import Failure
+from pydantic import Field
+
+from countersign.api.conditions import STOPPED
+from countersign.errors import OUTCOME_UNKNOWN
 from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.operations.model.safeguards import Safeguards
+from countersign.schema.models import Model
 from countersign.schema.notices import Diagnosis, Notice
 from countersign.text.untrusted import clip
 
 
-class Cause(Enum):
-    """Why a request cannot succeed."""
+class Cause(StrEnum):
+    """Why a request cannot succeed. The status stores these values."""
 
-    FAILED = auto()
-    """A step, a test or a check has failed, or a workload is worse than before."""
-    UNKNOWN = auto()
-    """The outcome of a command or a check is unknown, or a target cannot be read."""
-    OVERTAKEN = auto()
+    ACTION_FAILED = "ActionFailed"
+    """The API server has rejected a step, or a command has exited with an error."""
+    STALE = "Stale"
+    """The target of a step has changed since it was planned."""
+    UNHEALTHY = "Unhealthy"
+    """A workload is worse than before or has no serving pod, or a target reports an error."""
+    UNTRIED = "Untried"
+    """No pod serves, and none is known to have read the changed configuration."""
+    TIMEOUT = "Timeout"
+    PRECONDITION_FAILED = "PreconditionFailed"
+    WAIT_FAILED = "WaitFailed"
+    TEST_FAILED = "TestFailed"
+    URL_WORSE = "UrlWorse"
+    METRIC_FAILED = "MetricFailed"
+    REVERTED = "Reverted"
+    """Another writer has restored an old value."""
+    TARGET_DELETED = "TargetDeleted"
+    SUPERSEDED = "Superseded"
+    """Another writer has replaced the target, or has interrupted its rollout."""
+    COMMAND_UNKNOWN = "CommandUnknown"
+    METRIC_UNKNOWN = "MetricUnknown"
+    UNREADABLE = "Unreadable"
+    """A target, or the objects of a wait, could not be read."""
+    OVERTAKEN = "Overtaken"
     """A later release or an autoscaler has taken the place of a change."""
-    UNTESTED = auto()
+    LATER_REQUEST = "LaterRequest"
+    """A later approved request has replaced a change."""
+    UNTESTED = "Untested"
     """A test has no result, which its requester can bring about."""
-    INTERNAL_ERROR = auto()
-    """A bug in the operator has interrupted a verification or the observation."""
-    CANCELED_BY_REQUESTER = auto()
-    STOPPED = auto()
-    """An approver has canceled the request, or a user has deleted it."""
-    ROLLBACK_REQUESTED = auto()
+    INTERNAL_ERROR = "InternalError"
+    """A bug in the operator has interrupted the request."""
+    CANCELED_BY_REQUESTER = "CanceledByRequester"
+    STOPPED = "Stopped"
+    """A user has canceled or deleted the request."""
+    ROLLBACK_REQUESTED = "RollbackRequested"
 
+
+REASONS: dict[str, tuple[Cause, ...]] = {
+    "Stale": (Cause.STALE,),
+    "Degraded": (Cause.UNHEALTHY, Cause.REVERTED, Cause.TARGET_DELETED),
+    "Timeout": (Cause.TIMEOUT, Cause.WAIT_FAILED),
+    "PreconditionFailed": (Cause.PRECONDITION_FAILED,),
+    "CheckFailed": (Cause.METRIC_FAILED, Cause.TEST_FAILED, Cause.URL_WORSE),
+    "Superseded": (Cause.SUPERSEDED, Cause.OVERTAKEN, Cause.LATER_REQUEST),
+    OUTCOME_UNKNOWN: (
+        Cause.COMMAND_UNKNOWN,
+        Cause.METRIC_UNKNOWN,
+        Cause.UNREADABLE,
+        Cause.UNTESTED,
+        Cause.UNTRIED,
+    ),
+    "InternalError": (Cause.INTERNAL_ERROR,),
+    STOPPED: (Cause.STOPPED, Cause.CANCELED_BY_REQUESTER, Cause.ROLLBACK_REQUESTED),
+}
+"""The causes that each reason of a condition stands for. A failed action has its error's reason."""
+_REASON_OF = {cause: reason for reason, causes in REASONS.items() for cause in causes}
 
 Response = Literal["roll back", "observe", "keep"]
 """To ``observe`` is to finish the approved observation and checks, and to roll back on harm."""
 
 _RESPONSES: dict[Cause, tuple[Response, Response]] = {
-    # With an optional rollback, and with one that a policy requires.
-    Cause.FAILED: ("roll back", "roll back"),
-    Cause.UNKNOWN: ("observe", "observe"),
+    # With an optional rollback, and with one that a policy requires. Any other cause is harm.
+    Cause.COMMAND_UNKNOWN: ("observe", "observe"),
+    Cause.METRIC_UNKNOWN: ("observe", "observe"),
+    Cause.UNREADABLE: ("observe", "observe"),
     Cause.OVERTAKEN: ("observe", "observe"),
+    Cause.LATER_REQUEST: ("observe", "observe"),
     Cause.UNTESTED: ("observe", "roll back"),
     Cause.INTERNAL_ERROR: ("observe", "roll back"),
     Cause.CANCELED_BY_REQUESTER: ("keep", "roll back"),
@@ -55,32 +102,87 @@ def response_to(cause: Cause, safeguards: Safeguards) -> Response:
     """Return what follows a failure under the safeguards that were approved."""
     if not safeguards.rollback:
         return "keep"
-    optional, required = _RESPONSES[cause]
+    optional, required = _RESPONSES.get(cause, ("roll back", "roll back"))
     return required if safeguards.rollback_required else optional
+
+
+def cause_of_error(reason: str) -> Cause:
+    """Return why a step has failed that an error with this reason has ended."""
+    causes = (Cause.STALE, Cause.STOPPED, Cause.COMMAND_UNKNOWN)
+    return next((cause for cause in causes if _REASON_OF[cause] == reason), Cause.ACTION_FAILED)
+
+
+CAUSE_DESCRIPTION = (
+    "The exact cause of the failure, such as Unhealthy, UrlWorse, TestFailed, Reverted, "
+    "TargetDeleted or LaterRequest. Absent in requests of releases before 0.8.0."
+)
+
+
+class Failure(Model):
+    """Why the request fails."""
+
+    reason: str = Field(description="The reason of the condition that reports it.", max_length=64)
+    cause: str | None = Field(default=None, description=CAUSE_DESCRIPTION, max_length=63)
+    message: str = Field(description="The cause, in words.", max_length=VALUE_LIMIT)
+    diagnosis: Diagnosis | None = Field(
+        default=None, description="The message in parts, if it has more than the cause."
+    )
+    step: int | None = Field(
+        default=None,
+        description="The index of the step that failed. Absent if all steps had succeeded.",
+        ge=0,
+    )
+    roll_back: bool = Field(description="Whether the failure triggers the rollback.")
+    observe: bool | None = Field(
+        default=None,
+        description="True while the rollback depends on the observation.",
+    )
+    harm: str | None = Field(
+        default=None, description="The harm that was observed.", max_length=VALUE_LIMIT
+    )
+    wait: int | None = Field(
+        default=None, description="If a wait after that step has failed: its index.", ge=0
+    )
+
+    def may_be(self, *causes: Cause) -> bool:
+        """Whether it has one of these causes.
+
+        Releases up to 0.7.0 stored only the reason. For their failures, the answer is yes if one of
+        the causes has that reason.
+        """
+        possible = (self.cause,) if self.cause else REASONS.get(self.reason, (Cause.ACTION_FAILED,))
+        return any(cause in possible for cause in causes)
+
+    @property
+    def explanation(self) -> str:
+        """The message without the advice that releases up to 0.5.0 appended to it."""
+        return self.diagnosis.cause if self.diagnosis else self.message
 
 
 @dataclass(frozen=True)
 class Problem:
-    """The report of a failure. Except for ``cause``, it has the fields of ``Failure``."""
+    """The report of a failure, with the fields of ``Failure``."""
 
     cause: Cause
-    reason: str
     message: str
     step: int | None = None
     wait: int | None = None
     advice: tuple[Notice, ...] = ()
+    error_reason: str = ""
+    """For a failed action: the reason of its error, such as Forbidden."""
 
     @property
     def is_harm(self) -> bool:
         """Whether it decides the outcome, so that nothing else has to be awaited."""
-        return self.cause is Cause.FAILED
+        return self.cause not in _RESPONSES
 
     @property
     def failure(self) -> Failure:
         """Its record for the status, before the decision on the rollback."""
         message = clip(self.message, VALUE_LIMIT)
         return Failure(
-            reason=self.reason,
+            reason=self.error_reason or _REASON_OF[self.cause],
+            cause=self.cause,
             message=message,
             diagnosis=Diagnosis(cause=message, advice=self.advice) if self.advice else None,
             step=self.step,

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from enum import Enum, auto
 from typing import Annotated, Literal
 
 from pydantic import Field
 
+from countersign.api.causes import Cause, Failure
 from countersign.api.check_progress import CheckProgress
 from countersign.api.command_output import CommandOutput
-from countersign.api.conditions import STOPPED
 from countersign.api.signature import USER_NAME_LIMIT
 from countersign.api.url_progress import UrlProgress
 from countersign.cluster.interface import OUTPUT_LIMIT
@@ -19,11 +20,17 @@ from countersign.operations.model.plan import MAX_NAMES, MAX_STEPS, VALUE_LIMIT
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.model.workloads import Names
 from countersign.schema.models import Model, Time
-from countersign.schema.notices import Diagnosis
 
-RollbackOutcome = Literal["rolled back", "partly rolled back", "rollback failed"]
 _OF_VERIFICATION = ("Degraded", "Superseded", "Timeout")
 """By these reasons alone, records of 0.3.0 show that a step failed its verification."""
+
+
+class RollbackOutcome(Enum):
+    """How a rollback has ended."""
+
+    COMPLETE = auto()
+    PARTIAL = auto()
+    FAILED = auto()
 
 
 PodSpecs = Annotated[
@@ -70,6 +77,11 @@ class StepProgress(Model):
     overwritten: bool | None = Field(
         default=None,
         description="True if another writer has since replaced the target or a planned value.",
+    )
+    left_to_later_request: bool | None = Field(
+        default=None,
+        description="True if a later approved request has replaced all of the step's values. A "
+        "rollback leaves them as they are.",
     )
     message: str | None = Field(default=None, description="The result.", max_length=VALUE_LIMIT)
     retries: int | None = Field(
@@ -119,37 +131,6 @@ class StepProgress(Model):
     @property
     def may_have_changed(self) -> bool:
         return self.changed is not False
-
-
-class Failure(Model):
-    """Why the request fails."""
-
-    reason: str = Field(description="The reason of the condition that reports it.", max_length=64)
-    message: str = Field(description="The cause.", max_length=VALUE_LIMIT)
-    diagnosis: Diagnosis | None = Field(
-        default=None, description="The message in parts, if it has more than the cause."
-    )
-    step: int | None = Field(
-        default=None,
-        description="The index of the step that failed. Absent if all steps had succeeded.",
-        ge=0,
-    )
-    roll_back: bool = Field(description="Whether the failure triggers the rollback.")
-    observe: bool | None = Field(
-        default=None,
-        description="True while the rollback depends on the observation.",
-    )
-    harm: str | None = Field(
-        default=None, description="The harm that was observed.", max_length=VALUE_LIMIT
-    )
-    wait: int | None = Field(
-        default=None, description="If a wait after that step has failed: its index.", ge=0
-    )
-
-    @property
-    def cause(self) -> str:
-        """The message without the advice that releases up to 0.5.0 appended to it."""
-        return self.diagnosis.cause if self.diagnosis else self.message
 
 
 class Improvement(Model):
@@ -312,8 +293,14 @@ class ExecutionProgress(Model):
         return {entry.step for entry in self.steps if entry.job_ended}
 
     @property
-    def has_failing_url(self) -> bool:
-        return any(url.result == "StillFailing" for url in self.url_checks)
+    def left_to_later_requests(self) -> set[int]:
+        """The steps that a rollback skips, because later requests have replaced their values."""
+        return {entry.step for entry in self.steps if entry.left_to_later_request}
+
+    @property
+    def still_failing_urls(self) -> tuple[UrlProgress, ...]:
+        """The URL checks whose result is StillFailing."""
+        return tuple(url for url in self.url_checks if url.result == "StillFailing")
 
     @property
     def has_passed_checks(self) -> bool:
@@ -324,7 +311,7 @@ class ExecutionProgress(Model):
     def was_kept_early(self) -> bool:
         """Whether a user has ended the observation without a rollback, to keep the change."""
         failure = self.failure
-        is_stopped = failure is not None and failure.reason == STOPPED and not failure.roll_back
+        is_stopped = failure is not None and failure.may_be(Cause.STOPPED) and not failure.roll_back
         return is_stopped and self.observed_since is not None and not self.overwritten
 
     @property
@@ -366,7 +353,7 @@ class ExecutionProgress(Model):
     def rollback_outcome(self) -> RollbackOutcome | None:
         """How the rollback of a request that has ended went; None if none was started.
 
-        It is "rolled back" only if no step is still applied, or may be, and no rollback failed.
+        It is complete only if no step is still applied, or may be, and no rollback failed.
         A workload that is worse than before the request counts as such a failure.
         """
         if not self.rollback:
@@ -375,6 +362,6 @@ class ExecutionProgress(Model):
             workload.recovered is False and not workload.as_before
             for workload in self.recovery or ()
         ):
-            return "rollback failed"
-        is_whole = set(self.possibly_applied) <= set(self.rolled_back)
-        return "rolled back" if is_whole else "partly rolled back"
+            return RollbackOutcome.FAILED
+        is_whole = set(self.possibly_applied) <= {*self.rolled_back, *self.left_to_later_requests}
+        return RollbackOutcome.COMPLETE if is_whole else RollbackOutcome.PARTIAL

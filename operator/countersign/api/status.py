@@ -9,6 +9,7 @@ from typing import Literal
 from pydantic import Field
 from pydantic.config import JsonDict
 
+from countersign.api.causes import CAUSE_DESCRIPTION
 from countersign.api.command_output import CommandOutput
 from countersign.api.progress import PodSpecs
 from countersign.api.signature import MAX_SIGNATURES, USER_NAME_LIMIT
@@ -210,7 +211,8 @@ class ResultNote(LeanModel):
         default=False,
         description="True if the request has failed, and a change that did not help is still "
         "applied, a workload has not recovered from the rollback, or either is unknown. Also true "
-        "if another workload has lost all its ready pods during a success.",
+        "if the health is Failing, if a URL is failing, or if another workload has lost all its "
+        "ready pods during a success.",
     )
     happened: str = Field(
         default="", description="After a failure: what happened.", max_length=VALUE_LIMIT
@@ -241,6 +243,13 @@ class Result(Model):
         default=None,
         description="The message in parts. Absent after an internal error, and in older results.",
     )
+    cause: str | None = Field(default=None, description=CAUSE_DESCRIPTION, max_length=63)
+    health: str | None = Field(
+        default=None,
+        description="The value of outcome.health when the request ended. Incidents, playbooks and "
+        "trust depend on it.",
+        max_length=63,
+    )
     changed: bool = Field(description="Whether the cluster was changed.")
     overwritten: bool | None = Field(
         default=None,
@@ -269,6 +278,7 @@ class UndoneStep(Model):
         description="Zero-based index of the step in plan.steps.", ge=0, le=MAX_STEPS - 1
     )
     by: str = Field(description="Name of the request that undid the step.", max_length=253)
+    at: Time | None = Field(default=None, description="When that request ended.")
 
 
 EventType = Literal["propose", "plan", "sign", "decide", "exec", "verify", "record"]

@@ -11,9 +11,11 @@ from datetime import datetime
 from typing import Literal
 
 from countersign.api.approval_request_status import ApprovalRequestStatus
+from countersign.api.causes import Failure
 from countersign.api.conditions import OBSERVING, SUSPENDED, Condition, ConditionType
+from countersign.api.outcome import OverwrittenStep
 from countersign.api.phase import Phase
-from countersign.api.progress import ExecutionProgress, Failure, StepProgress
+from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.api.status import Result, StepResult
 from countersign.errors import OUTCOME_UNKNOWN
 from countersign.operations.model.plan import Plan, PlanStep
@@ -53,6 +55,7 @@ class Step:
     also because another writer has changed the target since."""
     forward: StepProgress | None = None
     rollback: StepProgress | None = None
+    overwritten: OverwrittenStep | None = None
 
     @property
     def saves_old_values(self) -> bool:
@@ -94,7 +97,9 @@ def _step(
     state = _forward_state(
         forward, has_stopped=has_stopped, is_suspended=bool(suspension_of(status))
     )
-    applied = None if forward.overwritten else forward.changed and not forward.removed
+    overwritten = next((other for other in status.overwritten_steps if other.step == index), None)
+    is_replaced = forward.overwritten or (overwritten is not None and not overwritten.partly)
+    applied = None if is_replaced else forward.changed and not forward.removed
     if rollback is not None:
         unfinished: StepState = "RollbackFailed" if has_ended else "RollingBack"
         ended: StepState = "RolledBack" if rollback.state == "Succeeded" else "RollbackFailed"
@@ -106,7 +111,7 @@ def _step(
     is_undone = any(undone.step == index for undone in status.undone_steps)
     if index in progress.in_effect and (is_undone or (status.undone_by and planned.undo)):
         state, applied = "Undone", False
-    return Step(index, planned, state, applied, forward, rollback)
+    return Step(index, planned, state, applied, forward, rollback, overwritten)
 
 
 def _forward_state(entry: StepProgress, *, has_stopped: bool, is_suspended: bool) -> StepState:
@@ -179,7 +184,9 @@ def _from_result(status: ApprovalRequestStatus, plan: Plan, result: Result) -> E
     failure = None
     if status.phase is Phase.FAILED:
         failed = next((at for at, step in enumerate(results) if step.outcome == "Failed"), None)
-        failure = Failure(reason=reason, message=result.message, step=failed, roll_back=False)
+        failure = Failure(
+            reason=reason, cause=result.cause, message=result.message, step=failed, roll_back=False
+        )
     return ExecutionProgress(writer="", steps=tuple(filter(None, steps)), failure=failure)
 
 

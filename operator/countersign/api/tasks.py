@@ -10,6 +10,7 @@ from pydantic import Field
 
 from countersign.api.helped import Helped
 from countersign.api.hold import HoldStatus
+from countersign.api.outcome import OverwrittenStep
 from countersign.api.status import KnowledgeReference
 from countersign.api.workloads import WorkloadRecord
 from countersign.operations.model.plan import VALUE_LIMIT
@@ -72,6 +73,8 @@ class TaskResult:
     """The state of the hold, if the task follows one."""
     workloads: tuple[WorkloadRecord, ...] | None = None
     """The health of the workloads, if the task has looked at them."""
+    overwritten_steps: tuple[OverwrittenStep, ...] | None = None
+    """The steps that other writers have overwritten, if the task has looked at their targets."""
 
 
 def pending(tasks: Mapping[str, TaskStatus]) -> tuple[str, ...]:

@@ -35,6 +35,16 @@ class UrlProgress(Model):
         description="The commonest status or error of the latest round.",
         max_length=_ERROR_LIMIT,
     )
+    baseline_error: str | None = Field(
+        default=None,
+        description="The commonest status or error of the baseline.",
+        max_length=_ERROR_LIMIT,
+    )
+    may_be_wrong: bool | None = Field(
+        default=None,
+        description="True if the latest error is one that a wrong URL causes: a 3xx or 4xx status, "
+        "an unknown host or an untrusted certificate.",
+    )
     result: UrlResult | None = Field(default=None, description="Absent until it is decided.")
     other_request: str | None = Field(
         default=None,
@@ -73,5 +83,10 @@ class UrlProgress(Model):
             del rounds[min(changes, key=changes.__getitem__)]
         return self.model_copy(update={"rounds": tuple(rounds)})
 
-    def with_error(self, error: str | None) -> UrlProgress:
-        return self.model_copy(update={"error": error and clip(error, _ERROR_LIMIT)})
+    def with_error(self, error: str | None, *, may_be_wrong: bool = False) -> UrlProgress:
+        """Record the commonest error of the latest round."""
+        fields = {
+            "error": error and clip(error, _ERROR_LIMIT),
+            "may_be_wrong": may_be_wrong or None,
+        }
+        return self.model_copy(update=fields)

@@ -125,6 +125,17 @@ class WorkloadRecord(WorkloadState):
         description="What is wrong with the pods that run the change, even if it may still pass.",
         max_length=VALUE_LIMIT,
     )
+    starting: int | None = Field(
+        default=None,
+        description="How many of the pods that it lacks still have time to start. Absent if the "
+        "counts are from before the end of the last step, or from a rollback.",
+        ge=0,
+    )
+    untried: bool | None = Field(
+        default=None,
+        description="True if its pods show nothing about the change, for example because none "
+        "has been restarted to read a changed ConfigMap.",
+    )
     baseline: Baseline | None = Field(
         default=None,
         description="Its health before the first step. Absent if that is unknown, or if the "

@@ -12,3 +12,4 @@ class Goal(StrEnum):
     APPROVED = "approved"
     EXECUTED = "executed"
     END = "end"
+    HEALTHY = "healthy"

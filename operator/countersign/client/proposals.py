@@ -35,7 +35,7 @@ from countersign.parsing import Foreign, Rejection
 from countersign.parsing.request_secrets import secret_problem
 from countersign.schema.resources import API_VERSION, KIND
 from countersign.text.untrusted import clip, one_line
-from countersign.view.state import is_failing
+from countersign.view.offers import can_be_kept
 
 _MAX_PREFIX = 48
 """Leaves space for suffixes, which names of other objects add to that of the request."""
@@ -289,7 +289,7 @@ def _check_can_keep(request: ApprovalRequest) -> None:
         raise ClientError(f"{request.key} is rolling back. Nothing was done.")
     if request.phase not in MOVING or request.spec.cancelled:
         raise ClientError(f"{request.key} is not being observed. Nothing was done.")
-    if not request.is_observed or is_failing(request):
+    if not can_be_kept(request):
         raise ClientError(
             "Only a complete and healthy change can be kept. Nothing was done. To stop it without "
             f"a rollback: kubectl countersign cancel {command_name(request)}"

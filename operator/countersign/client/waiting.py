@@ -10,6 +10,7 @@ from http import HTTPStatus
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import Condition, ConditionType
+from countersign.api.outcome import ChangeState, Health
 from countersign.api.phase import Phase
 from countersign.api.tasks import pending
 from countersign.client.api import Client, command_name, read
@@ -17,6 +18,7 @@ from countersign.client.errors import NotFoundError, WaitTimeoutError
 from countersign.client.goal import Goal
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError, is_transient
+from countersign.evidence.outcome import outcome_of
 from countersign.schema.resources import DECIDING
 from countersign.view.offers import CALL_OFF, KEEP, ROLL_BACK, STOP, offers
 
@@ -144,6 +146,10 @@ def has_reached(request: ApprovalRequest, goal: Goal) -> bool:
             return done or _is_true(request, ConditionType.EXECUTED)
         case Goal.END:
             return done
+        case Goal.HEALTHY:
+            outcome = outcome_of(request)
+            is_in_place = outcome.change in (ChangeState.APPLIED, ChangeState.NONE)
+            return done and is_in_place and outcome.health in (Health.HEALTHY, None)
 
 
 async def versions(

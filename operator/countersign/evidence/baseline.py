@@ -215,12 +215,27 @@ def with_snapshot(
     state, now, half = snapshot.state, snapshot.now, STEADY / 2
     record = record or WorkloadRecord(**dict(state))
     update = dict(state) | {"short_since": (record.short_since or now) if is_short else None}
+    update |= {"starting": None, "untried": None}  # Only a comparison can tell.
     if state.ready != record.ready:
         update["ready_changes"] = (*record.ready_changes, ReadyChange(at=now, ready=state.ready))
     if record.short_since and not is_short:
         length = min(now - record.short_since, half) if record.ready else half
         update["short_seconds"] = (record.short_seconds or 0) + length.seconds
     return with_missing_pods(record.model_copy(update=update), now, is_settled=is_settled)
+
+
+def with_starting_pods(
+    record: WorkloadRecord, available: int | None = None, *, is_tried: bool = True
+) -> WorkloadRecord:
+    """Return the record of a poll after the last step, with the pods that may still become ready.
+
+    ``available`` is how many pods are serving or have time to start. If that was not counted, the
+    missing pods are taken to be starting, unless one shows a fault.
+    """
+    if available is None:
+        available = record.ready if record.fault else record.desired
+    starting = max(0, min(available, record.desired) - record.ready)
+    return record.model_copy(update={"starting": starting, "untried": not is_tried or None})
 
 
 def without_trouble(record: WorkloadRecord) -> WorkloadRecord:

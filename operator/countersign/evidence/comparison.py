@@ -22,6 +22,7 @@ from countersign.evidence.baseline import (
     stay_up_time,
     usual_startup,
     with_snapshot,
+    with_starting_pods,
     without_trouble,
 )
 from countersign.evidence.changed_workloads import ChangedWorkload, is_released
@@ -109,7 +110,9 @@ def compare(
     if _has_another_release(change, snapshot, period, pod_spec):
         state = "" if snapshot.ready >= snapshot.desired else f" {snapshot.state.described}."
         message = f"{change.workload.described} was changed after this request.{state}"
-        return Comparison("released", message, without_trouble(with_snapshot(record, snapshot)))
+        record = without_trouble(with_snapshot(record, snapshot))
+        record = record if period.is_running else with_starting_pods(record)
+        return Comparison("released", message, record)
     record = record or with_snapshot(None, snapshot)
     count = _Count(change, snapshot, period, record.baseline, record.lacked_pods)
     record = with_snapshot(
@@ -126,7 +129,19 @@ def compare(
     is_open = count.is_unsettled or steady < snapshot.ready or (may_improve and record.lacked_pods)
     message, is_tried = _message(result, count, record), count.is_tried or gain is not None
     is_mostly_ready = _crashes_only_late(snapshot)
+    if not period.is_running:
+        record = with_starting_pods(record, count.available, is_tried=is_tried)
     return Comparison(result, message, record, is_open, may_improve, is_tried, is_mostly_ready)
+
+
+def needed_pods(expected: int, *, has_unready_pod: bool, is_required: bool) -> int:
+    """Return how many pods must be available: nine tenths of those that are expected.
+
+    Unless a policy requires the rollback, one unready pod of three or more is also tolerated.
+    """
+    has_spare = has_unready_pod and expected >= _SPARE_FROM and not is_required
+    tenth = expected // 10
+    return expected - (max(tenth, 1) if has_spare else tenth)
 
 
 def _has_another_release(
@@ -306,14 +321,9 @@ class _Count:
 
     @property
     def needed(self) -> int:
-        """How many pods must be available: nine tenths of those expected.
-
-        Unless a policy requires the rollback, one unready pod of three or more is also tolerated.
-        """
-        is_lenient = self.expected >= _SPARE_FROM and not self.period.is_required
-        has_spare = is_lenient and NOT_READY in self.snapshot.faults.values()
-        tenth = self.expected // 10
-        return self.expected - (max(tenth, 1) if has_spare else tenth)
+        has_unready_pod = NOT_READY in self.snapshot.faults.values()
+        is_required = self.period.is_required
+        return needed_pods(self.expected, has_unready_pod=has_unready_pod, is_required=is_required)
 
     @cached_property
     def is_outage(self) -> bool:

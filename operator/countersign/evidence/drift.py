@@ -67,6 +67,34 @@ def drift(step: PlanStep, live: JsonObject, written: JsonObject | None = None) -
     return tuple(drifts.values())
 
 
+def compared_fields(step: PlanStep) -> set[str]:
+    """Return the fields of a step in which ``drift`` can find a difference."""
+    return {change.field for change in step.in_full if _is_compared(step.operation, change)}
+
+
+def confirmed_fields(step: PlanStep, live: JsonObject) -> set[str]:
+    """Return the fields that are known to have exactly the values that a step has planned.
+
+    A value that the plan hides counts only if the operation itself can compare it.
+    """
+    operation = step.operation
+    if not operation.writes_fields:
+        return set()
+    drifted = {difference.field for difference in _differing(step, live)}
+    changes = [change for change in step.in_full if change.field not in drifted]
+    if not changes or operation.unmet(step.in_full, live) is not None:
+        return {change.field for change in changes}
+    visible = (change for change in changes if _is_compared(operation, change))
+    return {
+        change.field for change in visible if change.after in _texts(_value(live, change.field))
+    }
+
+
+def _is_compared(operation: Operation, change: Change) -> bool:
+    is_description = operation.in_words(change) and change.after != APPROVAL_TIME
+    return not is_description and _is_comparable(change)
+
+
 def _differing(step: PlanStep, live: JsonObject) -> Iterator[Drift]:
     """Yield the planned fields that have another value in one version of the target."""
     operation, planned = step.operation, step.in_full
@@ -79,9 +107,7 @@ def _differing(step: PlanStep, live: JsonObject) -> Iterator[Drift]:
         if unmet is not None:
             how = _compare_unmet(change, live, unmet)
         else:
-            is_description = operation.in_words(change) and change.after != APPROVAL_TIME
-            is_compared = not is_description and _is_comparable(change)
-            how = _compare(operation, change, live) if is_compared else None
+            how = _compare(operation, change, live) if _is_compared(operation, change) else None
         if how is not None:
             yield Drift(change.field, how)
 

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from typing import Literal
 
 from countersign.cluster.interface import FIELD_MANAGER, JsonObject
 from countersign.cluster.metadata import controller_of
 from countersign.cluster.objects import number, part
-from countersign.evidence.drift import Drift, How, drift
+from countersign.evidence.drift import Drift, How, compared_fields, drift
 from countersign.operations.bases.stamp import stamps_on
 from countersign.operations.holds.exclusions import cannot_last
 from countersign.operations.holds.marks import record_on
@@ -58,12 +58,16 @@ class Effect:
 
     ``change`` is the planned one that it is about; None if it is about the whole object.
     ``manager`` has set the field's present value; empty if that is unknown.
+    ``lost_fields`` are all that lack their planned values, and ``is_partial`` means that others
+    still have them.
     """
 
     state: State
     change: Change | None = None
     manager: str = ""
     replicas: int = 0
+    lost_fields: tuple[str, ...] = field(default=(), compare=False)
+    is_partial: bool = field(default=False, compare=False)
 
 
 IN_EFFECT = Effect("in-effect")
@@ -83,7 +87,9 @@ def effect_of(
     the plan has warned of a controller.
     """
     effect = _effect(step, live, written, request_uid, is_managed=is_managed)
-    return effect if effect == IN_EFFECT or step.owner_step is None else Effect("handed-back")
+    if effect == IN_EFFECT or step.owner_step is None:
+        return effect
+    return replace(effect, state="handed-back", change=None, manager="", replicas=0)
 
 
 def _effect(
@@ -115,7 +121,12 @@ def _effect(
     if written is None and hold not in ("Held", "Persisted"):
         drifts += _taken_over(step, live)
     is_expected = hold in ("Superseded", "Ended")
-    return _of_drifts(step, live, drifts, is_managed=is_managed, is_expected=is_expected)
+    effect = _of_drifts(step, live, drifts, is_managed=is_managed, is_expected=is_expected)
+    lost = tuple(dict.fromkeys(difference.field for difference in drifts))
+    is_partial = bool(compared_fields(step).difference(lost))
+    return (
+        effect if effect == IN_EFFECT else replace(effect, lost_fields=lost, is_partial=is_partial)
+    )
 
 
 def _sets_annotation(change: Change) -> bool:
@@ -135,15 +146,15 @@ def _of_drifts(
 ) -> Effect:
     """Judge a step whose target still exists, by the fields that lack their planned values."""
     changes = {change.field: change for change in step.in_full}
-    excluded = {field for field in changes if cannot_last(keys_of(field), step.not_held or ())}
+    excluded = {name for name in changes if cannot_last(keys_of(name), step.not_held or ())}
     if drifts and excluded == changes.keys():
         return Effect("not-held", changes[drifts[0].field])
     drifts = [difference for difference in drifts if difference.field not in excluded]
     drifted = {difference.field: difference.how for difference in drifts}
     effects = [
-        _of_field(changes[field], how, live, is_managed=is_managed, is_expected=is_expected)
-        for field, how in drifted.items()
-        if field != REPLICAS
+        _of_field(changes[name], how, live, is_managed=is_managed, is_expected=is_expected)
+        for name, how in drifted.items()
+        if name != REPLICAS
     ]
     if effects or not drifts:  # A later release can also happen to restore some of the old values.
         return max(effects, key=lambda effect: effect.state == "changed", default=IN_EFFECT)

@@ -5,9 +5,11 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 
 from countersign.cluster.interface import Api, JsonObject
+from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import part
 from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, is_transient
+from countersign.evidence.baseline import Snapshot
 from countersign.evidence.changed_workloads import (
     affected_by,
     all_affected,
@@ -40,6 +42,8 @@ class IndirectEffects:
     plan: Plan
     step: PlanStep
     position: Position
+    snapshots: dict[Workload, Snapshot]
+    """Receives the latest state of each workload that is read."""
     _results: dict[str, Progress] = field(default_factory=dict)
     """By workload. Only those that are underway are read again."""
 
@@ -58,6 +62,7 @@ class IndirectEffects:
                     self._results[name] = await self._judge(evidence, entry, period)
                 except ApiError as error:
                     self._results[name] = _unread(error)
+        self.snapshots.update(evidence.snapshots)
         results = (self._results[name] for name in due)
         worst = min(
             results, key=lambda p: (_WORST_FIRST.index(p.state), p.inconclusive), default=own

@@ -63,6 +63,8 @@ class Evidence:
     quiet: QuietWorkloads = field(default_factory=dict)
     """The workloads whose pods need not be read. A look that ends a period starts without any."""
     effects: dict[int, Effect] = field(default_factory=dict)
+    targets: dict[int, JsonObject | None] = field(default_factory=dict)
+    """The object behind each of the ``effects``; None if it does not exist."""
     comparisons: dict[ChangedWorkload, Comparison] = field(default_factory=dict)
     snapshots: dict[Workload, Snapshot] = field(default_factory=dict)
     pod_specs: dict[str, str] = field(default_factory=dict)
@@ -147,6 +149,7 @@ class Evidence:
                 self.errors.append(error)
                 self.has_unread_steps = True
                 continue
+            self.targets[index] = live
             self.effects[index] = effect_of(
                 step,
                 live,
@@ -175,6 +178,8 @@ class Evidence:
                 return quiet.comparison
         snapshot = await self.snapshot(workload, change.entries, period.now, period.began)
         if snapshot is None:
+            if name in self.records:  # Its last counts must not pass for present ones.
+                self.records[name] = self.records[name].model_copy(update={"untried": True})
             deleted = WorkloadRecord(name=name, ready=0, desired=0)
             return Comparison("released", f"{name} was deleted after this request.", deleted)
         record, live = self.records.get(name), snapshot.live

@@ -15,7 +15,7 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part, selects
 from countersign.cluster.pods import Pod
 from countersign.evidence import pod_state
-from countersign.evidence.baseline import Snapshot, with_snapshot
+from countersign.evidence.baseline import Snapshot, with_snapshot, with_starting_pods
 from countersign.evidence.changed_workloads import ChangedWorkload
 from countersign.evidence.comparison import Comparison, Period, Result
 from countersign.evidence.pod_state import is_created_since
@@ -157,6 +157,10 @@ def compare_service(
     had_none = baseline is not None and baseline.is_unhealthy and not baseline.ready
     gain = Gain(ready=ready, earned=False, steps=change.indexes) if had_none and ready else None
     record = record.model_copy(update={"trouble": message if is_short else None, "gain": gain})
+    if not period.is_running:
+        record = with_starting_pods(
+            record, is_tried=progress.state != "unverified" or not snapshot.doubt
+        )
     return Comparison(result, message, record, is_open=result == "partial")
 
 

@@ -30,14 +30,22 @@ class CheckedUrl(NamedTuple):
     """Whether its latest round has followed the rollback."""
 
     @property
-    def is_failing(self) -> bool:
-        """Whether its latest round needs attention."""
+    def is_down(self) -> bool:
+        """Whether its latest round is worse than the baseline, or half of its requests failed."""
         return self.progress.latest >= _FAILING or self.is_worse
 
     @property
     def is_worse(self) -> bool:
         """Whether its latest round is worse than the baseline. One round decides nothing."""
         return is_bad_round(self.progress.baseline, self.progress.latest)
+
+    @property
+    def seems_wrong(self) -> bool:
+        """Whether it failed like a wrong URL before and after the change, which proves nothing."""
+        progress = self.progress
+        is_same_error = progress.error == progress.baseline_error
+        was_down = progress.baseline >= _FAILING and not self.is_worse
+        return self.is_down and was_down and is_same_error and bool(progress.may_be_wrong)
 
     def counts(self, when: str = "") -> str:
         """Return, for example, ``cart: 0 of 20 requests succeeded before, 20 of 20 now``."""

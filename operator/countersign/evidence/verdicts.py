@@ -25,6 +25,8 @@ from countersign.text.untrusted import clip
 
 CHANGED_LATER = "ChangedLater"
 """The reason if another change makes it impossible to judge this one."""
+UNHEALTHY = "Unhealthy"
+"""The reason if a workload is worse than before, or if none has a serving pod."""
 Stage = Literal["verification", "watch", "observation"]
 """Until a step is verified, while a controller may revert it, and until the request ends."""
 _NAME_LIMIT = 200
@@ -47,7 +49,7 @@ STILL_IN_EFFECT = Finding("Yes", "InEffect", "The change is still in effect.")
 _NOTHING = Finding("Unknown", "NotObservable", "There is no evidence of whether it helped.")
 
 
-_Ending = Literal["reverted", "degraded", "superseded", "overtaken", "unverified"]
+_Ending = Literal["reverted", "deleted", "superseded", "overtaken", "unverified"]
 
 
 class _Row(NamedTuple):
@@ -66,7 +68,7 @@ _EFFECTS: dict[State, _Row] = {
     "autoscaled": _Row("overtaken", "overtaken", "unverified"),
     "reverted": _Row("reverted", "reverted", "reverted", "No"),
     "restored": _Row("reverted", "reverted", "reverted"),
-    "gone": _Row("degraded", "degraded", "degraded", "No"),
+    "gone": _Row("deleted", "deleted", "deleted", "No"),
     "replaced": _Row("superseded", "superseded", "superseded"),
     "changed": _Row("superseded", "overtaken", "unverified"),
     "handed-back": _UNVERIFIED,
@@ -92,8 +94,8 @@ class _Consequence(NamedTuple):
 
 
 _CONSEQUENCES: dict[Result, _Consequence] = {
-    "worse": _Consequence(False, "No", "Unhealthy"),  # The request fails immediately.
-    "down": _Consequence(False, "No", "Unhealthy"),  # See ``nothing_serves``.
+    "worse": _Consequence(False, "No", UNHEALTHY),  # The request fails immediately.
+    "down": _Consequence(False, "No", UNHEALTHY),  # See ``nothing_serves``.
     "partial": _Consequence(False, "Unknown", "PartlyAvailable"),
     "whole": _Consequence(True, "Yes", "Healthy"),
     "stopped": _Consequence(True, "Unknown", "NotObservable"),
@@ -201,7 +203,7 @@ def conclusion(findings: Sequence[Finding]) -> Finding:
     def rank(finding: Finding) -> tuple[bool, ...]:
         return (
             finding.reason == "Reverted",
-            finding.reason == "Unhealthy",
+            finding.reason == UNHEALTHY,
             finding.reason == CHANGED_LATER,
             finding.answer == "No",
             finding.reason == "NotChecked",
@@ -216,7 +218,7 @@ def conclusion(findings: Sequence[Finding]) -> Finding:
     if worst.reason == "Healthy" and worst.proof != "Pods" and len(healthy) > 1:
         return replace(worst, message=f"All pods of {len(healthy)} workloads are ready.")
     own = max((finding for finding in findings if finding.is_about_target), key=rank, default=None)
-    if own and worst.reason in ("PartlyAvailable", "Unhealthy") and not worst.is_about_target:
+    if own and worst.reason in ("PartlyAvailable", UNHEALTHY) and not worst.is_about_target:
         return replace(worst, message=f"{own.message} {worst.message}")
     return worst
 

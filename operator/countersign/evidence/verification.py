@@ -14,13 +14,13 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.metadata import Workload
 from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError
-from countersign.evidence.baseline import with_snapshot
+from countersign.evidence.baseline import Snapshot, with_snapshot
 from countersign.evidence.changed_workloads import is_released, selects_nodes, workload_of
 from countersign.evidence.comparison import Period
 from countersign.evidence.completion import completion_of, interruption_of, updated_pods
 from countersign.evidence.diagnosis.causes import diagnose
 from countersign.evidence.diagnosis.next_step import continuation, deleting_pods
-from countersign.evidence.effect import effect_of
+from countersign.evidence.effect import IN_EFFECT, Effect, effect_of
 from countersign.evidence.forced_rollback import deletion_of_blocking_pods
 from countersign.evidence.indirect_effects import IndirectEffects
 from countersign.evidence.pod_state import CRASH_LOOP_RESTARTS, crashes
@@ -67,10 +67,14 @@ class Verifier:
     """The most updated and available pods that its rollout has had."""
     on_advance: Callable[[int], None] = lambda _: None
     """Is called with each new maximum of those, which restarts the timeout."""
+    effect: Effect = IN_EFFECT
+    """What had become of the change when the target was last read."""
+    snapshots: dict[Workload, Snapshot] = field(default_factory=dict)
+    """The latest state of the workloads that the verification has waited for."""
     _deadline: float = 0.0
     _timeout: float = 0.0
     _has_advanced: bool = False
-    _live: JsonObject | None = None
+    live: JsonObject | None = None
     """The latest version of the target."""
     _is_target_done: bool = False
 
@@ -105,18 +109,18 @@ class Verifier:
 
     def _judged(self, outcome: Outcome, live: JsonObject) -> Progress:
         """How far the change has taken effect."""
-        self._live, step = live, self.position.net or self.step
+        self.live, step = live, self.position.net or self.step
         if step.is_deletion:
             return completion_of(self.step, live, None)
         self._note_advance(live)
-        effect = effect_of(
+        self.effect = effect_of(
             step,
             live,
             outcome.written,
             request_uid=self.context.request_uid,
             is_managed=self.plan.may_be_overwritten,
         )
-        progress = progress_of(effect, "verification")
+        progress = progress_of(self.effect, "verification")
         if progress is None and self.position.is_last_on_target:
             progress = interruption_of(self.plan, step, live)
         return progress or completion_of(step, live, outcome.live)
@@ -137,7 +141,7 @@ class Verifier:
 
         The step does not fail if it has replaced every pod, and lacks only those that were missing.
         """
-        step, live, workload = self.step, self._live, workload_of(self.step)
+        step, live, workload = self.step, self.live, workload_of(self.step)
         if live is None or workload is None or step.is_deletion or self._is_target_done:
             return failure
         if is_released(live, self.position.pod_specs.get(step.described)):
@@ -206,13 +210,16 @@ class Verifier:
         if own.state not in ("done", "unverified"):
             return own
         self._is_target_done = True
+        workload = workload_of(self.step)
+        if own.state == "done" and workload and self.live and not self.step.is_deletion:
+            self.snapshots[workload] = Snapshot(workload, self.live, (), self.clock.now())
         # The --timeout of a drain or deletion does not include the replacement of its pods.
         self._deadline, self._timeout = self._deadline + seconds - self._timeout, seconds
-        effects = IndirectEffects(self.api, self.plan, self.step, self.position)
+        effects = IndirectEffects(self.api, self.plan, self.step, self.position, self.snapshots)
         began, since, pause = self.context.approved_at, self.clock.now(), _POLL_SECONDS
         while True:
             period = Period(began, since, self.clock.now(), timedelta(seconds=self._timeout))
-            progress = await effects.look(own, self._live, period)
+            progress = await effects.look(own, self.live, period)
             if progress.state != "underway":
                 return progress
             if loop.time() >= self._deadline:
@@ -249,7 +256,7 @@ class Verifier:
         while True:
             try:
                 async with asyncio.timeout_at(self._deadline):
-                    live = self._live or outcome.live
+                    live = self.live or outcome.live
                     return await self._watch_until_result(outcome, outcome.watched, live)
             except TimeoutError:
                 last = await self._read(outcome, outcome.watched)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 from datetime import datetime
+from typing import Literal
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
@@ -17,7 +18,9 @@ from countersign.incidents.anomalies import alert_of, anomaly_key
 from countersign.incidents.status import disposition_of, is_automatic
 from countersign.stores.records import LISTED_COMMAND, NOT_EXECUTED, Execution, KnowledgeEntry
 from countersign.text.untrusted import clip, one_line, visible
+from countersign.view.outcome import outcome_sentence
 from countersign.view.sections import sections_of
+from countersign.view.state import revert_of
 from countersign.view.steps import reported_steps, step_line
 
 _TITLE_LIMIT = 50
@@ -25,6 +28,8 @@ _COMMAND_LIMIT = 200
 _RESULT_LIMIT = 500
 _CATEGORY_LIMIT = 128
 _SERVICE_LIMIT = 253
+_Verdict = Literal["success", "failure", "overwritten"]
+_SYMBOLS: dict[_Verdict, str] = {"success": "✅", "failure": "❌", "overwritten": "↪️"}
 
 
 def knowledge_entry(
@@ -40,11 +45,11 @@ def knowledge_entry(
 
     ``incident_name`` is the name of the linked incident, which may not exist.
     """
-    success, automatic, translate = request.successful, is_automatic(request), language.translate
+    automatic, translate = is_automatic(request), language.translate
     mode = translate(_mode(request))
     alert, category = _alert_and_category(incident)
     incident_name = request.spec.incident or incident_name
-    heading = _joined(f"{'✅' if success else '❌'} {mode}", alert)
+    heading = _joined(f"{_SYMBOLS[_verdict(request)]} {mode}", alert)
     rows = [
         ("Alert name", alert or translate("none")),
         ("Category", category),
@@ -57,6 +62,8 @@ def knowledge_entry(
         ("Incident ID", one_line(incident_name or "") or translate("none")),
         ("Approval ID", f"{request.key} ({request.metadata.uid})"),
     ]
+    if outcome := outcome_sentence(request, language):
+        rows.append(("Outcome", outcome))
     if links := request.spec.links:
         shown = language.listed(f"{each.name} `{each.url}`" for each in links)
         rows.append(("Requester's links", shown))
@@ -100,19 +107,27 @@ def _mode(request: ApprovalRequest) -> str:
     return "Automatic repair" if is_automatic(request) else "Human-approved repair"
 
 
+def _verdict(request: ApprovalRequest) -> _Verdict:
+    """Return the tag that says how a request has ended."""
+    if request.counts_as_success:
+        return "success"
+    return "overwritten" if request.later_request and not request.ended_failing else "failure"
+
+
 def _tags(request: ApprovalRequest, category: str) -> tuple[str, ...]:
     if _failed_in_planning(request):
         return (NOT_EXECUTED, "failure", category)
-    success, approval = request.successful, request.status.approval
     if request.is_listed_command:
-        return (LISTED_COMMAND, "success" if success else "failure", category)
+        return (LISTED_COMMAND, _verdict(request), category)
+    approval = request.status.approval
     break_glass = approval is not None and approval.mode is ApprovalMode.BREAK_GLASS
+    has_failed = not request.successful and request.later_request is None
     return (
         disposition_of(request),
-        "success" if success else "failure",
+        _verdict(request),
         category,
         "execution",
-        *(() if success else ("execution_failed",)),
+        *(("execution_failed",) if has_failed else ()),
         *(("break_glass",) if break_glass else ()),
     )
 
@@ -176,7 +191,7 @@ def execution_record(
     status, metadata = request.status, request.metadata
     if status.plan is None or _failed_in_planning(request):
         return None
-    success = request.successful
+    success = request.counts_as_success
     targets = (step.target for step in status.plan.steps)
     names = (f"{each.namespace or ''}/{each.kind}/{each.name}" for each in targets)
     return Execution(
@@ -240,11 +255,10 @@ def _signers(request: ApprovalRequest, language: Language) -> str:
 
 def _result(request: ApprovalRequest) -> str:
     message = request.status.message or ""
-    if reverted := request.status.condition(ConditionType.REVERTED):
-        return f"reverted: {reverted.message}"
-    if request.why_no_help:
-        return f"did not help: {request.why_no_help}"
-    if request.phase is Phase.SUCCEEDED:
+    if request.why_no_help or request.status.condition(ConditionType.REVERTED):
+        reverted = revert_of(request)
+        return f"reverted: {reverted}" if reverted else f"did not help: {request.why_no_help}"
+    if request.phase is Phase.SUCCEEDED or request.later_request:
         return message
     return f"failed: {message or 'unknown reason'}"
 

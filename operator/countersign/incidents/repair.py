@@ -109,7 +109,7 @@ class ExecutedRequest:
     async def resolved_incident(self) -> Incident | None:
         """Return the incident with the status that it gets from this request."""
         incident = await self.incident()
-        if incident is None or not self.request.successful:
+        if incident is None or not self.request.counts_as_success:
             return incident
         status = resolved(incident, public_request(self.request), self.action, self.now)
         return incident.model_copy(update={"status": status})
@@ -161,8 +161,8 @@ async def resolve_incident(executed: ExecutedRequest) -> TaskResult:
     incident = await executed.incident()
     if incident is None:
         return _skipped(await _no_incident(executed))
-    if not executed.request.successful:
-        return _skipped("The repair did not help.")
+    if not executed.request.counts_as_success:
+        return _skipped(_why_no_success(executed.request))
     if await executed.undoes_repair():
         return _skipped("Undoing a repair does not resolve its incident.")
     status = resolved(incident, public_request(executed.request), executed.action, executed.now)
@@ -206,7 +206,7 @@ async def save_playbook(executed: ExecutedRequest, *, create: bool = True) -> Ta
     if await executed.incident() is None:
         return _skipped(await _no_incident(executed))
     found = await executed.extracted_playbook()
-    if found is None or not executed.request.successful:
+    if found is None or not executed.request.counts_as_success:
         return _skipped(await _why_no_playbook(executed))
     name, spec = found
     existing = await executed.followed_playbook() or await executed.playbook(name)
@@ -243,7 +243,7 @@ async def count_outcome(executed: ExecutedRequest) -> TaskResult:
         name = playbook.metadata.name
         return _skipped(f"Playbook {name} describes a manual repair that differs from this one.")
     uid, at = executed.request.metadata.uid, finished_at(executed.request) or executed.now
-    status = with_outcome(playbook, uid, at, success=executed.request.successful)
+    status = with_outcome(playbook, uid, at, success=executed.request.counts_as_success)
     if status != playbook.status:
         executed.update(await executed.repository.write_playbook(playbook, status))
     counts = f"{status.successes} of {status.executions} succeeded"
@@ -264,12 +264,20 @@ async def retry_conflicts(
     return await task(executed)
 
 
+def _why_no_success(request: ApprovalRequest) -> str:
+    if request.later_request is not None:
+        return f"Request {request.later_request} has replaced this change."
+    if request.successful:
+        return "The health was Failing when the request ended."
+    return "The repair did not help."
+
+
 async def _why_no_playbook(executed: ExecutedRequest) -> str:
     request = executed.request
     if request.spec.undoes is not None:
         return "An undo does not become a playbook."
-    if not request.successful:
-        return "The repair did not help."
+    if not request.counts_as_success:
+        return _why_no_success(request)
     if executed.action == HIDDEN:
         return "A value that looks like a password does not become part of a playbook."
     if await executed.is_part_of_playbook():

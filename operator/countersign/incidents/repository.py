@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import datetime
+from datetime import date, datetime
 from http import HTTPStatus
 from typing import Literal, TypeVar
 
@@ -29,6 +29,7 @@ from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import part
 from countersign.errors import ApiError
+from countersign.evidence.outcome import status_patch
 from countersign.incidents.firing_label import FIRING, read_label
 from countersign.incidents.links import was_checked
 from countersign.schema.models import Model, first_problem
@@ -94,6 +95,11 @@ class IncidentRepository:
         """Return the requests of a namespace that have not ended, or have follow-up tasks left."""
         return await self._list(ApprovalRequest, namespace, ("fieldSelector", f"{COMPLETED_ON}="))
 
+    async def completed_requests(self, namespace: str, day: date) -> list[ApprovalRequest]:
+        """Return the requests of a namespace that became complete on a day, in UTC."""
+        selector = ("fieldSelector", f"{COMPLETED_ON}={day}")
+        return await self._list(ApprovalRequest, namespace, selector)
+
     async def keeping_old_values(self, namespace: str | None) -> list[ApprovalRequest]:
         """Return the requests whose saved values are to be deleted, in one namespace or in all."""
         selector = ("fieldSelector", f"{OLD_VALUES_STATE}=Kept")
@@ -108,7 +114,7 @@ class IncidentRepository:
         self, request: ApprovalRequest, status: ApprovalRequestStatus
     ) -> ApprovalRequest:
         """Write the status of a finished request that was undone, or whose success is withdrawn."""
-        return await self._write(request, "status", status_changes(request, status))
+        return await self._write(request, "status", status_patch(request, status))
 
     async def create_playbook(self, namespace: str, name: str, spec: PlaybookSpec) -> Playbook:
         body = {

@@ -143,7 +143,7 @@ class IncidentService:
         """Approve the playbook of the repair, unless the request or the playbook was deleted."""
         latest = resolving_repair(incident.status)
         request = await self._request(incident, latest) if latest is not None else None
-        if request is None or not request.successful:
+        if request is None or not request.counts_as_success:
             return
         executed = ExecutedRequest(request, self._backends)
         result = await retry_conflicts(partial(save_playbook, create=False), executed)

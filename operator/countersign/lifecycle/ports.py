@@ -5,6 +5,7 @@ They call these interfaces, so that they import nothing from incidents, notifica
 
 from __future__ import annotations
 
+from datetime import date
 from typing import Protocol
 
 from countersign.api.approval_request import ApprovalRequest
@@ -37,6 +38,9 @@ class RequestReader(Protocol):
 
     async def incomplete_requests(self, namespace: str) -> list[ApprovalRequest]:
         """List the requests that have not ended, or that still have follow-up tasks."""
+
+    async def completed_requests(self, namespace: str, day: date) -> list[ApprovalRequest]:
+        """List the requests that became complete on a day, in UTC."""
 
     async def is_checked_by(self, policy: str, request: ApprovalRequest) -> bool:
         """Whether an admission policy has been in effect since the request was created."""

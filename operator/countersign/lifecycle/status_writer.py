@@ -7,11 +7,12 @@ from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
-from countersign.api.changes import original_mark, precondition, read_as, status_changes
+from countersign.api.changes import original_mark, precondition, read_as
 from countersign.api.events import EventDraft, Noted, event_object
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.errors import ApiError
+from countersign.evidence.outcome import status_patch
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.policy.approval_policy import POLICY_PLURAL
 from countersign.schema.resources import API_VERSION, PLURAL
@@ -50,7 +51,7 @@ class KubernetesStatusWriter:
         self, request: ApprovalRequest, status: ApprovalRequestStatus
     ) -> ApprovalRequest:
         """Write those fields of the status that differ, without a precondition."""
-        body = {"status": status_changes(request, status)}
+        body = {"status": status_patch(request, status, self._clock.now())}
         return await self._saved(request_path(request), body)
 
     async def save_if_unchanged(
@@ -59,7 +60,7 @@ class KubernetesStatusWriter:
         """Write the status only if the request has not changed since it was read."""
         body = {
             "metadata": precondition(request.metadata),
-            "status": status_changes(request, status),
+            "status": status_patch(request, status, self._clock.now()),
         }
         return await self._saved(request_path(request), body)
 

@@ -61,6 +61,9 @@ _REQUEST_COLUMNS: list[Column] = [
     ("Helped", "string", ".status.helped.answer", 1, "Whether the change helped."),
     ("Hold", "string", ".status.hold.state", 1, "State of the hold."),
     ("Message", "string", ".status.message", 1, "Summary of the current state."),
+    # These are last, so that scripts find the other columns in their places, also with -o wide.
+    ("Health", "string", ".status.outcome.health", 0, "Whether its workloads and checks work."),
+    ("Change", "string", ".status.outcome.change", 0, "Whether the change is in place."),
 ]
 _POLICY_COLUMNS: list[Column] = [
     ("Accepted", "string", _ACCEPTED.format("status"), 0, "Whether the policy is valid."),

@@ -15,6 +15,7 @@ from countersign.api.step_states import StepState
 from countersign.client.proposals import Proposal
 from countersign.client.waiting import message_of
 from countersign.cluster.interface import OUTPUT_LIMIT
+from countersign.evidence.outcome import outcome_of
 from countersign.mcp.denials import denial_message
 from countersign.operations.model.change import Change
 from countersign.operations.model.plan import Plan, PlanStep
@@ -30,6 +31,7 @@ from countersign.view.model import RequestView, StepView
 from countersign.view.offers import advised_undo
 from countersign.view.origin import Origin
 from countersign.view.request import view_of
+from countersign.view.state import aftermath_of, is_finished_dry_run, label_of
 
 _MAX_TEXT = 2000
 """The most characters of a text that another user wrote."""
@@ -135,7 +137,15 @@ class RequestSummary(Answer):
 
     name: str = Field(description="NAMESPACE/NAME, as other tools accept it.")
     phase: Phase
-    finished: bool = Field(description="Only the phase Succeeded means that the change was made.")
+    finished: bool = Field(description="Read health and changeState to learn how it ended.")
+    health: str | None = Field(
+        default=None,
+        description="Whether it works: Progressing, Healthy, Failing or Unknown. Absent if nothing "
+        "is measured.",
+    )
+    change_state: str = Field(
+        description="None, Applied, Partial, RolledBack, Undone, Overwritten or Unknown."
+    )
     outcome: str = Field(
         default="", description="The phase with a note, if there is one: Failed, rolled back."
     )
@@ -275,11 +285,15 @@ def _summary(request: ApprovalRequest) -> dict[str, Any]:
     if message == status.message and (blocks := block_sentences(request)):
         lacks_approvals = ("Waiting for approval.",) if status.missing_signatures else ()
         message = "\n".join((*lacks_approvals, *blocks))
+    outcome = outcome_of(request)
+    has_note = aftermath_of(request) is not None or is_finished_dry_run(request)
     return {
         "name": request.key,
         "phase": request.phase,
         "finished": request.phase.terminal,
-        "outcome": "" if request.outcome == request.phase else request.outcome,
+        "health": outcome.health,
+        "change_state": outcome.change,
+        "outcome": label_of(request) if has_note else "",
         "action": status.plan.summary if status.plan is not None else understood,
         "message": failure_message(request) or message,
         "requested_by": request.spec.requested_by or "",

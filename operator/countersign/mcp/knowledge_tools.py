@@ -33,7 +33,9 @@ class KnowledgeTools(Tools):
     ) -> list[Experience]:
         """Search the knowledge base for past changes and their outcomes.
 
-        Use it to learn how similar problems were handled. The best match comes first.
+        Use it to learn how similar problems were handled. Search by the alert's name first, such
+        as KubePodCrashLooping, and then in the English terms of Kubernetes, such as OOMKilled. The
+        best match comes first.
         """
         async with (
             self.client(context) as client,

@@ -27,7 +27,14 @@ for _library in ("httpx", "httpcore"):  # They log URLs.
 
 
 class NoAnswerError(CountersignError):
-    """There was no complete HTTP response. The message gives a short reason."""
+    """There was no complete HTTP response. The message gives a short reason.
+
+    ``may_be_wrong_url`` means that the host is unknown, or that its certificate is not trusted.
+    """
+
+    def __init__(self, message: str, *, may_be_wrong_url: bool = False) -> None:
+        super().__init__(message)
+        self.may_be_wrong_url = may_be_wrong_url
 
 
 @dataclass(frozen=True)
@@ -82,7 +89,7 @@ class HttpClient:
         except TimeoutError:
             raise NoAnswerError("timed out") from None
         except (httpx.HTTPError, httpx.InvalidURL, OSError, ValueError) as error:
-            raise NoAnswerError(f"no answer ({_reason(error)})") from None
+            raise _no_answer(error) from None
 
     async def close(self) -> None:
         for client in self._clients.values():
@@ -157,15 +164,16 @@ async def _body(response: httpx.Response, limit: int) -> bytes:
     return bytes(body)
 
 
-def _reason(error: Exception) -> str:
+def _no_answer(error: Exception) -> NoAnswerError:
     """Describe the error in a few words. The text of an error can contain the URL."""
     cause: BaseException | None = error
     while cause is not None:
         if isinstance(cause, ssl.SSLCertVerificationError):
-            return f"its certificate is not trusted: {cause.verify_message}"
+            reason = f"its certificate is not trusted: {cause.verify_message}"
+            return NoAnswerError(f"no answer ({reason})", may_be_wrong_url=True)
         if isinstance(cause, socket.gaierror):
-            return "its host is unknown"
+            return NoAnswerError("no answer (its host is unknown)", may_be_wrong_url=True)
         if isinstance(cause, ConnectionRefusedError):
-            return "connection refused"
+            return NoAnswerError("no answer (connection refused)")
         cause = cause.__cause__ or cause.__context__
-    return type(error).__name__
+    return NoAnswerError(f"no answer ({type(error).__name__})")

@@ -10,6 +10,7 @@ from collections import Counter
 from dataclasses import dataclass
 from functools import partial
 from math import ceil
+from typing import NamedTuple
 
 from countersign.network.http import HttpClient, NoAnswerError
 
@@ -19,6 +20,13 @@ _SPACING_SECONDS = 5
 """The shortest time between the starts of two rounds on one URL."""
 _NEW_CONNECTION = {"Connection": "close"}
 _SUCCESSFUL = range(200, 300)
+_OF_WRONG_URL = range(300, 500)
+"""Redirects and client errors. A working service answers a wrong URL with one of these."""
+
+
+class _Error(NamedTuple):
+    text: str
+    may_be_wrong_url: bool
 
 
 @dataclass(frozen=True)
@@ -28,6 +36,8 @@ class Answers:
     started: float
     failures: int
     commonest_error: str | None
+    may_be_wrong_url: bool = False
+    """Whether that error is one that a wrong URL causes."""
 
 
 class UrlRounds:
@@ -56,14 +66,17 @@ class UrlRounds:
                 results = await asyncio.gather(*(self._error() for _ in range(self._size)))
                 errors = Counter(filter(None, results))
                 commonest = max(errors, key=errors.__getitem__, default=None)
-                self._latest = Answers(started, errors.total(), commonest)
+                text, may_be_wrong_url = commonest or (None, False)
+                self._latest = Answers(started, errors.total(), text, may_be_wrong_url)
             return self._latest
 
-    async def _error(self) -> str | None:
+    async def _error(self) -> _Error | None:
         """Send one request on a new connection, and return why it has failed, if it has."""
         try:
             async with self._connections:
                 response = await self._client.send("GET", self._url, headers=_NEW_CONNECTION)
         except NoAnswerError as error:
-            return str(error)
-        return None if response.code in _SUCCESSFUL else f"HTTP status {response.code}"
+            return _Error(str(error), error.may_be_wrong_url)
+        if response.code in _SUCCESSFUL:
+            return None
+        return _Error(f"HTTP status {response.code}", response.code in _OF_WRONG_URL)

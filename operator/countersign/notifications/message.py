@@ -15,8 +15,10 @@ from pydantic import Field, GetPydanticSchema, computed_field
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import BlastRadius, Link
 from countersign.api.conditions import ConditionType
+from countersign.api.outcome import CHANGE_DESCRIPTION, HEALTH_DESCRIPTION
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode
+from countersign.evidence.outcome import outcome_of
 from countersign.i18n.language import ENGLISH, Language
 from countersign.incidents.status import incident_name, is_automatic
 from countersign.notifications.news import News, NewsKind, named_news
@@ -119,6 +121,16 @@ class Notification(Model):
         exclude=True, description="The complete text, or hidden if it contains a secret."
     )
 
+    @computed_field(description=HEALTH_DESCRIPTION)  # type: ignore[prop-decorator]
+    @property
+    def health(self) -> str | None:
+        return outcome_of(self.approval_request).health
+
+    @computed_field(description=CHANGE_DESCRIPTION)  # type: ignore[prop-decorator]
+    @property
+    def change_state(self) -> str:
+        return outcome_of(self.approval_request).change
+
     @computed_field  # type: ignore[prop-decorator]
     @property
     def view(self) -> RequestSummary:
@@ -182,7 +194,9 @@ def _as_approved(request: ApprovalRequest) -> ApprovalRequest:
     approved = request.status.condition(ConditionType.APPROVED)
     message = approved.message if approved is not None else request.status.message
     update = {"phase": Phase.APPROVED, "message": message, "result": None, "helped": None}
-    status = request.status.model_copy(update=update | {"progress": None})
+    stages = (ConditionType.PLANNED, ConditionType.APPROVED)
+    conditions = tuple(each for each in request.status.conditions if each.type in stages)
+    status = request.status.model_copy(update=update | {"progress": None, "conditions": conditions})
     return request.model_copy(update={"status": status})
 
 
@@ -190,7 +204,7 @@ def _notification(
     step: NotificationStep, name: str, request: ApprovalRequest, action: str, now: datetime
 ) -> Notification:
     spec, status, plan = request.spec, request.status, request.status.plan
-    outcome = _outcome(request, step)
+    result = _status(request, step)
     namespaces = _namespaces(request)
     required = status.required_signatures
     if required is None:
@@ -201,7 +215,7 @@ def _notification(
     return Notification(
         id=f"{request.metadata.uid}/{name}",
         step=step,
-        status=outcome,
+        status=result,
         phase=request.phase,
         message=one_line(status.message or ""),
         action_title=one_line(action)[:_TITLE_LIMIT],
@@ -223,7 +237,7 @@ def _notification(
         related_services=tuple(dict.fromkeys(services)),
         data_impact=one_line(estimate.data_impact),
         duration_ms=status.result.duration_milliseconds if status.result else 0,
-        error=_error(request) if outcome not in (None, NotificationStatus.SUCCESS) else None,
+        error=_error(request) if result not in (None, NotificationStatus.SUCCESS) else None,
         risk_level=str(status.risk_level or spec.risk_level or "unknown"),
         proposer=one_line(spec.requested_by or "unknown"),
         # Searched for in the original action: ``action`` is hidden if it contains a secret.
@@ -239,7 +253,7 @@ def _notification(
     )
 
 
-def _outcome(request: ApprovalRequest, step: NotificationStep) -> NotificationStatus | None:
+def _status(request: ApprovalRequest, step: NotificationStep) -> NotificationStatus | None:
     if request.phase is Phase.SUCCEEDED and step is NotificationStep.EXECUTED:
         return NotificationStatus.SUCCESS
     if request.phase is not Phase.FAILED:

@@ -9,9 +9,11 @@ from datetime import UTC, datetime, timedelta
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import SUSPENDED, ConditionType
 from countersign.client.playbooks import links_of
+from countersign.evidence.outcome import outcome_of
 from countersign.server import words
 from countersign.server.words import count, page_text
 from countersign.view.model import RequestView
+from countersign.view.outcome import change_label, health_label, tone_of
 from countersign.view.request import view_of
 from countersign.view.state import state_of
 
@@ -76,8 +78,18 @@ def ending(request: ApprovalRequest) -> Tag:
     return Tag(page_text(label), f"outcome {tone}")
 
 
+def outcome_tags(request: ApprovalRequest) -> Iterator[Tag]:
+    """Yield the health and the state of the change, once the request has started."""
+    if request.progress is None:
+        return
+    found, language = outcome_of(request), words.current()
+    if found.health is not None:
+        yield Tag(health_label(found.health, language), f"health {tone_of(found.health)}")
+    yield Tag(change_label(found.change, language), "change")
+
+
 def outcome(request: ApprovalRequest) -> Entry:
     """Return the row for any request, with what has become of it."""
     finished = request.status.condition(ConditionType.FINISHED)
     time = finished.last_transition_time if finished else request.metadata.creation_timestamp
-    return Entry(request, time, (ending(request),))
+    return Entry(request, time, (ending(request), *outcome_tags(request)))

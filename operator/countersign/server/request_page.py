@@ -17,6 +17,8 @@ from countersign.client.signing import outdated
 from countersign.client.targets import old_values, origins
 from countersign.client.undo_preview import UndoPreview, preview_undo
 from countersign.cluster.interface import JsonObject
+from countersign.evidence.health import is_worse_than_before
+from countersign.evidence.outcome import outcome_of
 from countersign.incidents.trust import playbook_trust
 from countersign.operations.model.roles import EXECUTOR
 from countersign.parsing.render import action_text, manifest_text
@@ -32,8 +34,8 @@ from countersign.view.blocks import block_sentences
 from countersign.view.headline import headline, is_only_planned
 from countersign.view.model import RequestView
 from countersign.view.offers import ASK, UNDO, offers
+from countersign.view.outcome import outcome_sentence, tone_of
 from countersign.view.request import view_of
-from countersign.view.state import is_failing
 
 _EARLIER = 5
 """The most earlier requests for the same target that a page shows."""
@@ -66,6 +68,8 @@ async def request(
         walk=_walk(menu, found),
         request=found,
         outcome=ending(found),
+        outcome_sentence=outcome_sentence(found, words.current()),
+        health_tone=tone_of(outcome_of(found).health),
         headline=headline(found, view, words.current()),
         is_only_planned=is_only_planned(found),
         view=view,
@@ -89,7 +93,7 @@ async def request(
         approval_effect=_approval_effect(found, explained.explanation, own, me),
         undo=undo,
         running=running,
-        is_failing=is_failing(found),
+        is_worse=is_worse_than_before(found),
         moving=found.phase in MOVING,
         every=_WATCHED_SECONDS if found.phase in MOVING else _CHECKED_SECONDS,
         problem=problem or outdated(found, me),

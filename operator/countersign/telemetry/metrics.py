@@ -27,6 +27,13 @@ class PrometheusMeter:
             buckets=_BUCKETS,
             registry=self.registry,
         )
+        self._outcomes = Counter(
+            "countersign_outcomes",
+            "Executed requests, by their phase and their health when they finished. The health is "
+            "None if there was nothing to measure.",
+            ["phase", "health"],
+            registry=self.registry,
+        )
         self._retries = Counter(
             "countersign_retries",
             "Retries after a transient error.",
@@ -81,6 +88,9 @@ class PrometheusMeter:
     def finished(self, operation: str, phase: str, seconds: float) -> None:
         """Record how long after its approval an execution has ended."""
         self._executions.labels(operation, phase).observe(seconds)
+
+    def ended_with(self, phase: str, health: str | None) -> None:
+        self._outcomes.labels(phase, health or "None").inc()
 
     def retried(self, operation: str) -> None:
         self._retries.labels(operation).inc()

@@ -9,12 +9,12 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
 from countersign.api.status import ResultNote
+from countersign.evidence.health import is_worse_than_before, worse_urls
 from countersign.evidence.recovery import stopped_workloads
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.schema.notices import UNDO
 from countersign.view.model import Headline, RequestView
-from countersign.view.state import is_failing, worse_urls
 
 
 def headline(request: ApprovalRequest, view: RequestView, language: Language = ENGLISH) -> Headline:
@@ -36,7 +36,7 @@ def headline(request: ApprovalRequest, view: RequestView, language: Language = E
         alarms.append(Phrase("Rolling back. Cause: {cause}").of(cause=cause))
     worse = (language.translate(url.counts()) for url in worse_urls(request))
     alarm = language.sentences((*map(language.word, alarms), *worse))
-    is_undecided = is_failing(request) and failure is None and not request.spec.cancelled
+    is_undecided = is_worse_than_before(request) and failure is None and not request.spec.cancelled
     return Headline(alarm, message, language.word(_outlook(request)) if is_undecided else "")
 
 
@@ -74,15 +74,6 @@ def no_help(request: ApprovalRequest, language: Language = ENGLISH) -> str:
     return language.word(Phrase("It did not help. {evidence}").of(evidence=evidence))
 
 
-def revert_of(request: ApprovalRequest) -> str | None:
-    """How another writer has reverted the change, while or after it ran; None if none has."""
-    if reverted := request.status.condition(ConditionType.REVERTED):
-        return reverted.message
-    progress = request.progress
-    failure = progress.failure if progress and progress.overwritten else None
-    return failure.cause if failure and failure.reason == "Degraded" else None
-
-
 def _later_news(request: ApprovalRequest, language: Language) -> Headline | None:
     """What has happened since the request ended, and has made its message untrue."""
     status = request.status
@@ -96,9 +87,18 @@ def _later_news(request: ApprovalRequest, language: Language) -> Headline | None
         return Headline(language.translate(reverted.message), "")
     if request.why_no_help is not None:
         return Headline(no_help(request, language), "")
+    if request.later_request and _was_overwritten_afterward(request):
+        replaced = Phrase("Request {name} has changed the same values since.")
+        return Headline("", language.word(replaced.of(name=request.later_request)))
     if status.hold is not None and request.has_lost_hold:
         return Headline(language.translate(status.hold.message), "")
     return None
+
+
+def _was_overwritten_afterward(request: ApprovalRequest) -> bool:
+    finished = request.status.condition(ConditionType.FINISHED)
+    times = (step.at for step in request.status.overwritten_steps if step.request)
+    return finished is not None and all(time > finished.last_transition_time for time in times)
 
 
 def failure_note(request: ApprovalRequest, language: Language = ENGLISH) -> Headline | None:

@@ -7,10 +7,12 @@ from dataclasses import dataclass, replace
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
+from countersign.api.outcome import Health
 from countersign.api.phase import MOVING, Phase
+from countersign.evidence.health import objections_to_keeping
+from countersign.evidence.outcome import outcome_of
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
-from countersign.view.state import is_failing
 
 
 @dataclass(frozen=True)
@@ -62,7 +64,7 @@ def offers(request: ApprovalRequest, may: Permissions = ANYONE) -> tuple[Offer, 
 
 def advised_undo(request: ApprovalRequest, language: Language = ENGLISH) -> str:
     """The offer to undo a request that has failed or did not help; otherwise empty."""
-    is_advised = not request.successful and UNDO in offers(request)
+    is_advised = not (request.successful or request.later_request) and UNDO in offers(request)
     return UNDO.written(request, language) if is_advised else ""
 
 
@@ -92,9 +94,19 @@ def _ways_to_stop(request: ApprovalRequest, may: Permissions) -> Iterator[Offer]
     """
     must_roll_back = may.user is not None and request.rolls_back_if_canceled_by(may.user)
     if not (request.is_rolling_back or must_roll_back):
-        yield KEEP if may.keep and request.is_observed and not is_failing(request) else STOP
+        yield KEEP if may.keep and _is_worth_keeping(request) else STOP
     if request.can_roll_back:
         yield CALL_OFF if request.status.waiting_for_request else ROLL_BACK
+
+
+def can_be_kept(request: ApprovalRequest) -> bool:
+    """Whether the operator would end the request as a success if an approver kept it now."""
+    return request.is_observed and not any(objections_to_keeping(request))
+
+
+def _is_worth_keeping(request: ApprovalRequest) -> bool:
+    """Whether to offer to keep a request. While something is failing, it would be no success."""
+    return can_be_kept(request) and outcome_of(request).health != Health.FAILING
 
 
 def _is_worth_undoing(request: ApprovalRequest) -> bool:

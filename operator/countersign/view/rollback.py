@@ -6,8 +6,9 @@ from collections.abc import Iterable, Iterator
 from datetime import timedelta
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.causes import Failure
 from countersign.api.duration import format_duration
-from countersign.api.progress import ExecutionProgress, Failure, RollbackOutcome
+from countersign.api.progress import ExecutionProgress, RollbackOutcome
 from countersign.evidence.changed_workloads import all_affected, workloads_of
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
@@ -18,9 +19,9 @@ from countersign.operations.reverse.outlook import undo_outlook
 from countersign.view.model import Section
 
 _OUTCOMES: dict[RollbackOutcome, Phrase] = {
-    "rolled back": Phrase("All changes were rolled back."),
-    "partly rolled back": Phrase("Only some of the changes were rolled back."),
-    "rollback failed": Phrase("The rollback failed. Check the targets now."),
+    RollbackOutcome.COMPLETE: Phrase("All changes were rolled back."),
+    RollbackOutcome.PARTIAL: Phrase("Only some of the changes were rolled back."),
+    RollbackOutcome.FAILED: Phrase("The rollback failed. Check the targets now."),
 }
 _AUTOMATIC = Phrase("Rolls back on failure, without another approval.")
 _NONE = Phrase("None. If a step fails, the rest do not run and all changes stay applied.")

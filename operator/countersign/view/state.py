@@ -1,18 +1,64 @@
-"""The state of a request in a few words, and whether that is good or bad news."""
+"""The label of a request: its phase, and what has become of it, as in ``Failed, rolled back``.
+
+The CSV export and MCP have these labels as released strings. Code does not compare them.
+"""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from enum import Enum
 
-from countersign.api.conditions import ConditionType
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.causes import Cause
+from countersign.api.conditions import DRY_RUN, ConditionType
+from countersign.api.outcome import ChangeState, Health
 from countersign.api.phase import Phase
-from countersign.evidence.urls import CheckedUrl, checked_urls
+from countersign.api.progress import RollbackOutcome
+from countersign.evidence.health import is_worse_than_before
+from countersign.evidence.outcome import outcome_of
+from countersign.view.model import Tone
 
-if TYPE_CHECKING:
-    from countersign.api.approval_request import ApprovalRequest
-    from countersign.view.model import Tone
 
-_TONES: dict[Phase, Tone] = {
+class Aftermath(Enum):
+    """What a label adds to the phase. The values are the words for it."""
+
+    UNDONE = "undone"
+    PARTLY_UNDONE = "partly undone"
+    REVERTED = "reverted"
+    OVERWRITTEN = "overwritten"
+    ROLLED_BACK = "rolled back"
+    PARTLY_ROLLED_BACK = "partly rolled back"
+    ROLLBACK_FAILED = "rollback failed"
+    CHANGE_KEPT = "change kept"
+    KEPT_EARLY = "kept early"
+    HELD = "held"
+    PERSISTED = "persisted"
+    HOLD_PARTLY_LOST = "hold partly lost"
+    HOLD_SUPERSEDED = "hold superseded"
+    HOLD_EXPIRED = "hold expired"
+    HOLD_ENDED = "hold ended"
+    DID_NOT_HELP = "did not help"
+    URL_FAILING = "URL failing"
+
+
+_OF_ROLLBACK = {
+    RollbackOutcome.COMPLETE: Aftermath.ROLLED_BACK,
+    RollbackOutcome.PARTIAL: Aftermath.PARTLY_ROLLED_BACK,
+    RollbackOutcome.FAILED: Aftermath.ROLLBACK_FAILED,
+}
+_OF_HOLD = {
+    "Held": Aftermath.HELD,
+    "Persisted": Aftermath.PERSISTED,
+    "Superseded": Aftermath.HOLD_SUPERSEDED,
+    "Expired": Aftermath.HOLD_EXPIRED,
+    "Ended": Aftermath.HOLD_ENDED,
+}
+_TONES: dict[Aftermath | Phase | None, Tone] = {
+    Aftermath.UNDONE: "",
+    Aftermath.PARTLY_UNDONE: "warn",
+    Aftermath.REVERTED: "bad",
+    Aftermath.OVERWRITTEN: "",
+    Aftermath.DID_NOT_HELP: "bad",
+    Aftermath.URL_FAILING: "warn",
     Phase.PENDING: "warn",
     Phase.APPROVED: "busy",
     Phase.EXECUTING: "busy",
@@ -22,32 +68,89 @@ _TONES: dict[Phase, Tone] = {
 }
 
 
-def state_of(request: ApprovalRequest) -> tuple[str, Tone]:
-    """The label is English, such as ``Succeeded, did not help``."""
-    status, label = request.status, request.outcome
-    if request.phase is Phase.FAILED and status.plan is None:
-        return "Failed to plan", ""
-    if request.is_rolling_back or is_failing(request):
-        return f"{label}, {'rolling back' if request.is_rolling_back else 'failing'}", "bad"
+def aftermath_of(request: ApprovalRequest) -> Aftermath | None:
+    """Return what has become of a request; None if its phase says it all."""
+    status = request.status
     if request.undone_by:
-        return label, "" if status.undone_by else "warn"
-    is_unsolved = request.why_no_help or request.has_failing_url or request.has_lost_hold
-    if is_unsolved or status.condition(ConditionType.REVERTED):
+        return Aftermath.UNDONE if status.undone_by else Aftermath.PARTLY_UNDONE
+    if status.condition(ConditionType.REVERTED) is not None:
+        return Aftermath.REVERTED
+    if request.phase.terminal and request.later_request is not None:
+        return Aftermath.OVERWRITTEN
+    if request.phase is Phase.FAILED:
+        return _after_failure(request)
+    return _after_success(request) if request.phase is Phase.SUCCEEDED else None
+
+
+def _after_success(request: ApprovalRequest) -> Aftermath | None:
+    if request.why_no_help is not None:
+        return Aftermath.DID_NOT_HELP
+    if request.progress and request.progress.still_failing_urls:
+        return Aftermath.URL_FAILING
+    if (hold := request.status.hold) is not None:
+        is_partly_lost = hold.state == "Held" and request.has_lost_hold
+        return Aftermath.HOLD_PARTLY_LOST if is_partly_lost else _OF_HOLD[hold.state]
+    return Aftermath.KEPT_EARLY if request.kept_by else None
+
+
+def _after_failure(request: ApprovalRequest) -> Aftermath | None:
+    progress, rollback = request.progress, request.rollback_outcome
+    if progress is None or rollback is None:
+        return Aftermath.CHANGE_KEPT if progress and progress.is_kept else None
+    has_written = any(entry.changed for entry in progress.rollback_entries)
+    was_overwritten = outcome_of(request).change == ChangeState.OVERWRITTEN
+    if rollback is RollbackOutcome.COMPLETE and was_overwritten and not has_written:
+        return Aftermath.REVERTED if revert_of(request) else Aftermath.OVERWRITTEN
+    return _OF_ROLLBACK[rollback]
+
+
+def revert_of(request: ApprovalRequest) -> str | None:
+    """Return how another writer has reverted the change, during the request or afterward."""
+    if reverted := request.status.condition(ConditionType.REVERTED):
+        return reverted.message
+    progress = request.progress
+    if progress is None or (failure := progress.failure) is None:
+        return None
+    # Releases up to 0.7.0 gave a deleted target the same reason. Only after a revert does the
+    # rollback find the old values in place.
+    has_old_values = not set(progress.overwritten).isdisjoint(progress.rolled_back)
+    is_known = failure.cause is not None or has_old_values
+    return failure.explanation if is_known and failure.may_be(Cause.REVERTED) else None
+
+
+def label_of(request: ApprovalRequest) -> str:
+    """Return the released label, such as ``Succeeded, did not help``."""
+    if is_finished_dry_run(request):
+        return "planned only"
+    aftermath = aftermath_of(request)
+    return f"{request.phase}, {aftermath.value}" if aftermath else str(request.phase)
+
+
+def state_of(request: ApprovalRequest) -> tuple[str, Tone]:
+    """Return the English label for terminals and pages, and whether it is good or bad news.
+
+    Unlike the released label, it also tells how a running request is doing.
+    """
+    label, health = label_of(request), outcome_of(request).health
+    if request.phase is Phase.FAILED and request.status.plan is None:
+        return "Failed to plan", ""
+    if request.is_rolling_back:
+        return f"{label}, rolling back", "bad"
+    if health == Health.FAILING:
+        return label if request.phase.terminal else f"{label}, failing", "bad"
+    if is_worse_than_before(request):
+        return f"{label}, may fail", "warn"
+    if request.has_lost_hold and not request.undone_by:
         return label, "bad"
     # A user has ended the observation, and nothing is known against the change.
     is_stopped = request.progress and request.progress.was_kept_early and not request.spec.keep
-    has_tone = label.startswith(request.phase) and not is_stopped
-    return label, _TONES.get(request.phase, "") if has_tone else ""
+    of_phase: Tone = (
+        "" if is_stopped or is_finished_dry_run(request) else _TONES.get(request.phase, "")
+    )
+    return label, _TONES.get(aftermath_of(request), of_phase)
 
 
-def is_failing(request: ApprovalRequest) -> bool:
-    """Whether it runs, and its pods or the latest round of a URL are worse than before."""
-    return request.trouble is not None or bool(worse_urls(request))
-
-
-def worse_urls(request: ApprovalRequest) -> list[CheckedUrl]:
-    """Return the URLs whose latest round is worse, while that can still fail a running request."""
-    plan, progress = request.status.plan, request.progress
-    if request.phase.terminal or plan is None or progress is None or progress.failure is not None:
-        return []
-    return [url for url in checked_urls(plan, progress) if url.is_worse]
+def is_finished_dry_run(request: ApprovalRequest) -> bool:
+    """Whether it is a dry run that has ended with its plan."""
+    approved = request.status.condition(ConditionType.APPROVED)
+    return approved is not None and approved.reason == DRY_RUN

@@ -81,6 +81,11 @@ def step_line(step: StepView, language: Language = ENGLISH) -> str:
     return language.word(with_status.of(step=label, status=step.status.label, title=step.title))
 
 
+def state_label(state: StepState) -> str:
+    """Return the English words for the state of a step."""
+    return _LABELS[state].text
+
+
 def step_status(
     step: Step, language: Language, *, has_failed: bool, has_own_verdict: bool
 ) -> StepStatus | None:
@@ -99,6 +104,8 @@ def step_status(
     if step.state == "RolledBack" and step.forward is not None and step.forward.state == "Failed":
         label = Phrase("Failed, rolled back")
     errors = tuple(map(language.translate, step.errors))
+    if step.state == "Failed" and step.overwritten is not None and step.overwritten.request:
+        label, errors = _BOTH.of(state=Phrase("Applied"), note=note), ()  # It did nothing wrong.
     return StepStatus(step.state, language.word(label), step.applied, errors)
 
 
@@ -109,10 +116,13 @@ def _note(step: Step, *, has_failed: bool, has_own_verdict: bool) -> Phrase | No
     if entry is None or not has_ended or step.planned.is_test:
         return None
     if step.applied is None:
-        return Phrase("overwritten") if entry.overwritten else Phrase("unknown whether applied")
+        is_overwritten = entry.overwritten or step.overwritten
+        return Phrase("overwritten") if is_overwritten else Phrase("unknown whether applied")
     if not step.applied:
         is_restored = step.state == "RollbackFailed" and entry.may_have_changed
         return Phrase("old values restored") if is_restored else Phrase("changed nothing")
+    if step.overwritten is not None:
+        return Phrase("partly overwritten")
     if has_failed:
         return Phrase("still applied")
     # A command has its exit status instead of a verification.

@@ -41,12 +41,16 @@ class FakeMeter:
 
     def __init__(self) -> None:
         self.counted: list[tuple[Any, ...]] = []
+        self.outcomes: list[tuple[str, str | None]] = []
 
     def decided(self, decision: str) -> None:
         self.counted.append(("decided", decision))
 
     def finished(self, operation: str, phase: str, seconds: float) -> None:
         self.counted.append(("finished", str(operation), phase, seconds))
+
+    def ended_with(self, phase: str, health: str | None) -> None:
+        self.outcomes.append((phase, health))
 
     def retried(self, operation: str) -> None:
         self.counted.append(("retried", str(operation)))

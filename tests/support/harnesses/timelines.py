@@ -145,7 +145,7 @@ def _harness(timeline):
     harness = IncidentHarness(incident())
     named = list(zip(_NAMES, timeline.workloads, strict=False))
     clusters = [_create(harness, name, workload) for name, workload in named]
-    harness.workload = clusters[0]
+    harness.workload, harness.workloads = clusters[0], clusters
     commands = []
     if any(workload.change in _OF_CONFIG_MAP for workload in timeline.workloads):
         commands.append(patch_settings(VERSION="2"))

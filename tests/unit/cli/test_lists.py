@@ -80,9 +80,10 @@ def test_a_narrow_terminal_shows_the_most_important_columns() -> None:
     assert table(item(), width=20)[0].split() == ["NAME", "RISK", "APPROVERS"]
     denied = item(phase="Denied", status={"message": "Denied by alice: Not now."})
     assert [re.split("  +", line) for line in past(denied, width=60)] == [
-        ["WHEN", "NAME", "PHASE", "REQUESTED-BY", "SIGNED-BY"],
-        ["3m10s ago", "scale-web", "Denied", "agent", "-"],
+        ["WHEN", "NAME", "PHASE", "HEALTH", "CHANGE"],
+        ["3m10s ago", "scale-web", "Denied", "-", "None"],
         ["", CHANGE.strip()],
+        ["", "requested by agent"],
         ["", "Denied by alice: Not now."],
         ["Columns omitted: TOOK. Use -o wide to see them."],
     ]
@@ -101,8 +102,18 @@ def test_a_narrow_terminal_shows_the_most_important_columns() -> None:
 @for_each(
     ("command", "phase", "fitting", "others"),
     [
-        ("list", "Pending", "NAME RISK APPROVERS", " ".join((*COLUMNS, *WIDE_COLUMNS))),
-        ("history", "Denied", "WHEN NAME PHASE", "WHEN NAME PHASE REQUESTED-BY SIGNED-BY TOOK"),
+        (
+            "list",
+            "Pending",
+            "NAME RISK APPROVERS",
+            " ".join((*COLUMNS, *WIDE_COLUMNS, "HEALTH CHANGE")),
+        ),
+        (
+            "history",
+            "Denied",
+            "WHEN NAME PHASE",
+            "WHEN NAME PHASE REQUESTED-BY SIGNED-BY TOOK HEALTH CHANGE",
+        ),
     ],
 )
 def test_on_a_terminal_columns_that_do_not_fit_are_left_out_unless_all_are_wanted(
@@ -151,7 +162,7 @@ def test_history_shows_approvals_and_denials() -> None:
         result = {"durationMilliseconds": milliseconds, "message": "done", "changed": True}
         done = item(phase="Succeeded", spec={"signatures": entries}, status={"result": result})
         assert past(done)[1].startswith("3m10s ago   scale-web   Succeeded   agent")
-        assert past(done)[1].endswith(f"alice, bob (denied)   {took}")
+        assert f"alice, bob (denied)   {took} " in past(done)[1]
 
 
 def test_history_shows_what_was_approved_automatically() -> None:
@@ -225,7 +236,7 @@ def test_options_filter_the_history(capsys: pytest.CaptureFixture[str]) -> None:
 
 def test_the_table_marks_a_rollout_whose_pods_fail() -> None:
     web = {"name": "Deployment shop/web", "ready": 2, "desired": 3, "trouble": "A pod is failing."}
-    assert "Executing, failing" in table(item(phase="Executing", status={"workloads": [web]}))[1]
+    assert "Executing, may fail" in table(item(phase="Executing", status={"workloads": [web]}))[1]
 
 
 def test_history_shows_when_requests_ended_and_reverts() -> None:

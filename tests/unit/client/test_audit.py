@@ -59,7 +59,7 @@ ROWS: tuple[tuple[dict[str, Any], str], ...] = (
             f"alice: ok|{KNOWN.metadata.uid}|{PLAN.digest}|"
             "kubectl scale deployment/web --replicas=5 --namespace=shop|night, shop|2|||||||"
             "Deployment shop/web spec.replicas: 3|Deployment shop/web spec.replicas: 5|"
-            "Deployment shop/web: replicas 3 → 5|"
+            "Deployment shop/web: replicas 3 → 5|||None"
         ),
     ),
     (
@@ -79,7 +79,7 @@ ROWS: tuple[tuple[dict[str, Any], str], ...] = (
         },
         (
             "2026-11-27T11:56:50Z|shop|scale-web||kubectl scale deployment/web --replicas=5|"
-            f"||||||unknown|Pending|||||{KNOWN.metadata.uid}||||||||||||||"
+            f"||||||unknown|Pending|||||{KNOWN.metadata.uid}||||||||||||||||None"
         ),
     ),
 )
@@ -191,10 +191,11 @@ def succeeded(*steps: dict[str, Any]) -> ApprovalRequest:
 def test_a_row_reports_what_is_applied_now_and_not_when_the_request_failed(
     steps: list[dict[str, Any]], later: dict[str, Any], applied: str
 ) -> None:
-    assert cells_of(left_applied(*steps))["Why not"] == STATE
+    assert cells_of(left_applied(*steps))["Why not"] == "It broke."
     row = cells_of(afterward(left_applied(*steps), **later))
     assert (row["Why not"], row["Still applied"]) == ("It broke.", applied)
-    assert ("still applied" in row["Steps"]) == (applied == "Step 1")
+    assert (", applied)" in row["Steps"]) == (applied == "Step 1")
+    assert "still applied" not in row["Steps"]
 
 
 def test_the_message_of_an_older_release_is_marked_as_outdated_after_an_undo() -> None:
@@ -222,5 +223,8 @@ def test_a_revert_during_the_execution_is_reported_like_a_later_one() -> None:
     request = failed([entry(0) | {"overwritten": True}], steps=[scale(3, 5)], roll_back=False)
     progress = request.status.to_json()["progress"]
     progress["failure"] |= {"reason": "Degraded", "message": "It was changed back by flux"}
+    # Without the cause, which earlier releases did not store, the target may have been deleted.
+    assert cells_of(afterward(request, progress=progress))["Taken back by"] == ""
+    progress["failure"] |= {"cause": "Reverted"}
     row = cells_of(afterward(request, progress=progress))
     assert (row["Taken back by"], row["Still applied"]) == ("It was changed back by flux", "")

@@ -66,7 +66,8 @@ async def test_a_status_is_merged_into_the_subresource_and_only_what_has_changed
     [sent] = list(kmock)
     assert sent.headers["Content-Type"] == "application/merge-patch+json"
     assert sent.data["status"]["phase"] == "Executing"
-    assert set(sent.data["status"]) == {"phase", "message", "conditions", "uid"}
+    always = {"uid", "outcome", "overwrittenSteps"}
+    assert set(sent.data["status"]) == {"phase", "message", "conditions", *always}
 
 
 async def test_a_conditional_write_has_uid_and_resource_version_as_preconditions(

@@ -13,6 +13,7 @@ from countersign.client.steps import split_steps
 from countersign.client.waiting import how_to_stop
 from countersign.schema.models import format_seconds
 from countersign.view.request import view_of
+from countersign.view.state import label_of
 from tests.support.fakes.api_server import unavailable
 from tests.support.harnesses.incidents import IncidentHarness, incident
 from tests.support.harnesses.terminals import plain
@@ -69,7 +70,7 @@ async def test_a_value_that_does_not_help_is_rolled_back_once_each_container_has
     harness = await IncidentHarness(
         incident(state="down", fault="config"), OTHER_SETTING
     ).repaired()
-    assert harness.request.outcome == "Failed, rolled back"
+    assert label_of(harness.request) == "Failed, rolled back"
     assert harness.message.startswith(
         "Deployment shop/web is still unhealthy, as before the request: 0 of 3 pods ready "
         "(crashing: exit code 2)."
@@ -123,7 +124,7 @@ async def test_a_workload_that_was_healthy_and_stays_broken_has_a_failed_rollbac
     await harness.break_it()
     harness.workload.pull_fails_until = 10_000  # The registry is down.
     await harness.repaired()
-    assert harness.request.outcome == "Failed, rollback failed"
+    assert label_of(harness.request) == "Failed, rollback failed"
 
 
 @in_virtual_time

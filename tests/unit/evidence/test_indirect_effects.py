@@ -13,6 +13,7 @@ from countersign.operations.model.plan import plan_digest
 from countersign.operations.objects.conventions import _reconciled, has_new_error
 from countersign.policy.facts import facts_of
 from countersign.view.request import view_of
+from countersign.view.state import label_of
 from tests.support.fakes.api_server import forbidden
 from tests.support.harnesses.incidents import IncidentHarness, incident
 from tests.support.objects.builders import policy, under
@@ -97,7 +98,7 @@ async def test_the_plan_of_a_service_counts_its_pods_before_and_after():
     view = view_of(harness.request)
     assert "Service shop/web loses all its ready pods." in view.dangers
     assert "selects 3 ready pods before the change, and 0 afterward." in view.consequences
-    assert harness.request.outcome == "Failed, rolled back"
+    assert label_of(harness.request) == "Failed, rolled back"
 
 
 @pytest.mark.parametrize(
@@ -142,7 +143,7 @@ async def test_a_rollout_fails_if_it_takes_all_pods_from_a_service(field, is_use
         harness.service["spec"]["ports"][0]["targetPort"] = "http"
     await harness.repaired()
     assert (("Service shop/web", "Traffic") in affected(harness)) == is_used
-    assert harness.request.outcome == ("Failed, rolled back" if is_used else "Succeeded")
+    assert label_of(harness.request) == ("Failed, rolled back" if is_used else "Succeeded")
     assert harness.workload.serving[-1] == 3
 
 
@@ -166,7 +167,9 @@ async def test_a_service_change_outlasts_a_failed_step_only_if_it_has_helped(sta
     harness.cluster.patch = without_config_maps
     await harness.reconcile()
     await harness.pass_time(2)
-    assert (harness.request.outcome, harness.workload.serving[-1]) == (outcome, 3), harness.message
+    assert (label_of(harness.request), harness.workload.serving[-1]) == (outcome, 3), (
+        harness.message
+    )
 
 
 @in_virtual_time

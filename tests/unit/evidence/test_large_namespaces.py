@@ -6,6 +6,7 @@ import asyncio
 
 import pytest
 
+from countersign.view.state import label_of
 from tests.support.fakes.api_server import forbidden, unavailable
 from tests.support.fakes.incident_pods import Run
 from tests.support.harnesses.incidents import IncidentHarness, incident
@@ -72,7 +73,7 @@ async def test_the_pods_of_a_quiet_workload_are_read_once_a_minute():
     await asyncio.sleep(120)
     assert harness.cluster.listed["pods"] == 2 * PODS
     await running
-    assert harness.request.outcome == "Succeeded", harness.message
+    assert label_of(harness.request) == "Succeeded", harness.message
 
 
 @in_virtual_time
@@ -129,7 +130,7 @@ async def test_the_pods_of_other_workloads_are_not_read_to_judge_a_workload(is_r
     await harness.approve()
     asyncio.get_running_loop().call_later(1, harness.cluster.listed.clear)  # It is replaced.
     await harness.reconcile()
-    assert harness.request.outcome == "Succeeded", harness.message
+    assert label_of(harness.request) == "Succeeded", harness.message
     assert 0 < harness.cluster.listed["pods"] < 600
 
 

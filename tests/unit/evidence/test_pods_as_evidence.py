@@ -8,6 +8,7 @@ from datetime import timedelta
 
 import pytest
 
+from countersign.api.progress import RollbackOutcome
 from countersign.view.request import view_of
 from tests.support.fakes.api_server import forbidden
 from tests.support.fakes.pod_controller import PodController
@@ -184,7 +185,7 @@ async def test_a_target_that_cannot_be_read_does_not_hide_harm_to_another():
     pods.fault_of = from_then_on(harness, 60, "crashes", lambda name: name == "web-2")
     later(20, harness.cluster.faults["get"].append, forbidden())
     assert await executed(harness) == "False/Degraded"
-    assert harness.request.rollback_outcome == "rolled back"
+    assert harness.request.rollback_outcome == RollbackOutcome.COMPLETE
 
 
 @in_virtual_time

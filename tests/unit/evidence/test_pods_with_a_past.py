@@ -15,6 +15,7 @@ from countersign.evidence.pod_state import (
     own_eviction,
 )
 from countersign.evidence.symptoms import reason_to_look_up, with_causes
+from countersign.view.state import label_of
 from tests.support.fakes.incident_pods import Run, stamp
 from tests.support.for_each import for_each
 from tests.support.harnesses.incidents import IncidentHarness, incident
@@ -160,4 +161,4 @@ async def test_a_long_startup_counts_if_the_timeout_allows_for_it():
     harness.set_variable("START_AFTER", "700")
     await harness.break_it(800)
     await harness.repaired()
-    assert harness.request.outcome == "Succeeded", harness.message
+    assert label_of(harness.request) == "Succeeded", harness.message

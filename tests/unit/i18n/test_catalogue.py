@@ -103,8 +103,6 @@ NO_SENTENCES = {
     # Keys of a map.
     "by default",
     "with the flag",
-    "partly rolled back",
-    "rollback failed",
     # Kinds of Flux.
     "image repository",
     "image update",

@@ -7,6 +7,7 @@ import pytest
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.hold import HeldObject, HoldState, HoldStatus
 from countersign.notifications.message import message_of
+from countersign.view.state import label_of
 from tests.support.objects.builders import after, approved, finished, with_status
 from tests.support.objects.messages import message_after, slack_text
 
@@ -60,7 +61,7 @@ def test_each_object_that_loses_its_hold_is_announced_while_others_are_held() ->
     first, second = (message_after(after_deletions(n), after_deletions(n + 1)) for n in (0, 1))
     assert first.id != second.id
     assert "Part of the hold has ended" in slack_text(second)
-    assert after_deletions(1).outcome == "Succeeded, hold partly lost"
+    assert label_of(after_deletions(1)) == "Succeeded, hold partly lost"
 
 
 def test_the_end_of_a_hold_on_several_objects_has_the_same_name_as_for_one() -> None:

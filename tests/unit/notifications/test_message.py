@@ -150,6 +150,8 @@ def test_the_message_about_an_execution_has_every_field() -> None:
         "relatedServices": ["web", "api"],
         "dataImpact": "read-only",
         "durationMs": 1500,
+        "health": "Healthy",
+        "changeState": "Applied",
         "error": None,
         "riskLevel": "medium",
         "proposer": "agent",

@@ -91,7 +91,10 @@ async def test_a_result_states_the_change_once() -> None:
 @in_virtual_time
 async def test_a_later_revert_is_not_announced_as_a_change_that_did_not_help() -> None:
     success = await scaled()
-    for reason, event in (("Reverted", "⚠️ Reverted"), ("Unhealthy", "❌ Did not help")):
+    for reason, event in (
+        ("Reverted", "⚠️ Reverted"),
+        ("Unhealthy", "❌ Did not help · Health: Failing"),
+    ):
         message = about(answered_no(success, reason, "Evidence."), NewsKind.DID_NOT_HELP)
         assert headline(message) == f"{event} · risk medium"
         assert all("Evidence." in text for text in texts(message))

@@ -134,4 +134,4 @@ async def test_progress_follows_the_rollout_and_a_deleted_workload_is_a_failure(
     live = copy.deepcopy(history.live)
     live["status"]["updatedReplicas"] = 0
     assert step.operation.progress(step.planned, live).state == "underway"
-    assert step.operation.gone(step.planned).state == "degraded"
+    assert step.operation.gone(step.planned).state == "deleted"

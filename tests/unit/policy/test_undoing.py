@@ -20,6 +20,7 @@ from countersign.policy.assessment import PolicyContext, assess
 from countersign.policy.facts import past_approval
 from countersign.policy.requirement import Undone
 from countersign.policy.requirements.undo import undone_status
+from countersign.view.state import label_of
 from tests.support.objects.builders import (
     START,
     after,
@@ -230,9 +231,9 @@ def test_a_request_is_undone_only_when_all_its_steps_are() -> None:
     both = scaled_both()
     for _ in range(2):  # The follow-up task can run again.
         both = both.with_status(undone_status(both, executed(undo_of("b", "first"))))
-        assert (both.outcome, both.status.undone_by) == ("Succeeded, partly undone", None)
+        assert (label_of(both), both.status.undone_by) == ("Succeeded, partly undone", None)
     both = both.with_status(undone_status(both, executed(undo_of("a", "second"))))
-    assert (both.outcome, both.status.undone_by) == ("Succeeded, undone", "second")
+    assert (label_of(both), both.status.undone_by) == ("Succeeded, undone", "second")
     assert set(both.undone_by) == {"first", "second"}
 
 

@@ -34,6 +34,8 @@ MADE_OF_PARTS = {
     *("Succeeded, hold expired", "Succeeded, hold ended", "Succeeded, hold partly lost"),
     *("Failed to plan", "Executing, rolling back", "Approved, rolling back"),
     *("Succeeded, kept early", "Executing, failing", "Approved, failing"),
+    *("Executing, may fail", "Approved, may fail", "Failed, reverted"),
+    *("Succeeded, overwritten", "Failed, overwritten"),
     *("low", "medium", "high", "critical"),
     *("low risk", "medium risk", "high risk", "critical risk"),
     *PROTECTED.values(),

@@ -12,6 +12,7 @@ from countersign.notifications.message import message_of
 from countersign.server import request_page
 from countersign.view.offers import UNDO, offers
 from countersign.view.request import view_of
+from countersign.view.state import label_of
 from tests.support.for_each import for_each
 from tests.support.harnesses.pages import user_who_sees
 from tests.support.harnesses.terminals import plain
@@ -213,7 +214,7 @@ RAN = [entry(0), entry(1, "Failed")]
     ],
 )
 def test_the_outcome_reports_what_is_still_applied(ended, outcome, expected, can_undo):
-    assert (ended.outcome, labels(ended), UNDO in offers(ended)) == (outcome, expected, can_undo)
+    assert (label_of(ended), labels(ended), UNDO in offers(ended)) == (outcome, expected, can_undo)
     assert ("To undo it" in plain(details(ended, NOW))) == can_undo
 
 

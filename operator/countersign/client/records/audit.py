@@ -14,6 +14,7 @@ from datetime import datetime
 from typing import TYPE_CHECKING
 
 from countersign.api.conditions import ConditionType
+from countersign.api.outcome import ChangeState
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode, TimelineEvent
 from countersign.client.namespaces import read_index
@@ -21,6 +22,8 @@ from countersign.client.permitted import PermittedReader
 from countersign.cluster.interface import ObjectPath
 from countersign.cluster.leader_election import LEASE
 from countersign.cluster.objects import listed, part
+from countersign.evidence.change_state import step_state_of
+from countersign.evidence.outcome import outcome_of
 from countersign.i18n.language import ENGLISH
 from countersign.incidents.status import incident_name
 from countersign.operations.objects.secrets import without_secrets
@@ -29,9 +32,9 @@ from countersign.schema.models import format_seconds
 from countersign.schema.resources import DEFAULT_NAMESPACE, INDEX_CLUSTER_KEY, NAMESPACE_VARIABLE
 from countersign.text.untrusted import clip_words, escape
 from countersign.view.changes.net import object_lines
-from countersign.view.headline import revert_of
 from countersign.view.sections import sections_of
-from countersign.view.steps import reported_steps, step_line
+from countersign.view.state import label_of, revert_of
+from countersign.view.steps import reported_steps, state_label, step_line
 
 if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
@@ -72,6 +75,8 @@ COLUMNS = (
     "New values",
     "Net change",
     "Cancellation",
+    "Health",
+    "Change state",
 )
 _FORMULA = re.compile(r'(^|;)(?=[\s"]*[=+\-@＝＋－＠])')
 """The beginning of a formula.
@@ -104,6 +109,7 @@ async def cluster_name(client: Client) -> str:
 def row(request: ApprovalRequest, cluster: str = "") -> list[str]:
     """The cells of a request, in the order of ``COLUMNS``. Times are in UTC."""
     spec, status, times = request.spec, request.status, _signing_times(request)
+    outcome = outcome_of(request)
     cells = (
         format_seconds(request.metadata.creation_timestamp),
         request.metadata.namespace,
@@ -129,6 +135,8 @@ def row(request: ApprovalRequest, cluster: str = "") -> list[str]:
         " ".join(f"{each.name}={without_secrets(each.url)}" for each in spec.links),
         *map(_cell, _changes(status.plan.steps if status.plan else ())),
         _cancellation(request),
+        outcome.health,
+        outcome.change,
     )
     return [_FORMULA.sub(r"\1'", escape(each or "")) for each in cells]
 
@@ -140,9 +148,9 @@ def _execution(request: ApprovalRequest) -> tuple[str | None, ...]:
     return (
         format_seconds(status.attempts[0].started_at) if status.attempts else None,
         _time(finished.last_transition_time if finished else None),
-        request.outcome,
+        label_of(request),
         None if request.phase is Phase.SUCCEEDED else _why_not(request),
-        ", ".join(request.undone_by) or revert_of(request),
+        ", ".join(request.undone_by) or revert_of(request) or request.later_request,
     )
 
 
@@ -154,18 +162,14 @@ def _cancellation(request: ApprovalRequest) -> str:
 
 
 def _why_not(request: ApprovalRequest) -> str | None:
-    """The message, or only its cause if the state that it describes may have passed."""
+    """The message, or only its cause if it describes changes in place, which may have passed."""
     status = request.status
-    if not (request.undone_by or (request.changed_steps and _has_ended_hold(request))):
+    if not (request.undone_by or request.changed_steps):
         return status.message
     note = status.result.note if status.result else None
-    return note.cause if note else f"When it ended: {status.message}"
-
-
-def _has_ended_hold(request: ApprovalRequest) -> bool:
-    """Whether a sync can have reverted a held change since."""
-    hold = request.status.hold
-    return hold is not None and (hold.losses > 0 or hold.state not in ("Held", "Persisted"))
+    if note is None:
+        return f"When it ended: {status.message}"
+    return note.cause or note.state
 
 
 def _command(request: ApprovalRequest) -> str:
@@ -202,20 +206,29 @@ def _cell(texts: Iterable[str]) -> str:
     return text if len(escape(text)) <= _CELL_LIMIT else clip_words(text, _CELL_LIMIT)
 
 
-def _as_of_now(step: StepView, request: ApprovalRequest) -> StepView:
-    """Correct a step's status by what other writers have done, or may have done, to its change."""
+def _for_audit(step: StepView, request: ApprovalRequest) -> StepView:
+    """Label a step with the last known state of its change.
+
+    An export is read long afterward, so it says "applied", and never "still applied".
+    """
     if (status := step.status) is None or status.applied is False:
         return step
-    if len(request.steps) == 1 and revert_of(request):
-        status = replace(status, label=f"{status.state}, reverted", applied=False)
-    elif request.status.condition(ConditionType.REVERTED) or _has_ended_hold(request):
+    state = step_state_of(request, request.steps[step.number - 1])
+    if state is ChangeState.OVERWRITTEN:
+        how = "reverted" if revert_of(request) else "overwritten"
+        status = replace(status, label=f"{status.state}, {how}", applied=False)
+    elif state is ChangeState.UNKNOWN and status.applied:
         status = replace(status, label=f"{status.state}, unknown whether applied", applied=None)
+    elif state is ChangeState.APPLIED and request.phase is Phase.FAILED:
+        has_ended = status.state in ("Succeeded", "Failed", "RollbackFailed")
+        label = f"{state_label(status.state)}, applied" if has_ended else status.label
+        status = replace(status, label=label)
     return replace(step, status=status)
 
 
 def _steps(request: ApprovalRequest) -> tuple[str, str, str]:
     """Each step with its status, the steps that are still applied, and the view's sections."""
-    steps = [_as_of_now(step, request) for step in reported_steps(request)]
+    steps = [_for_audit(step, request) for step in reported_steps(request)]
     applied = (
         f"Step {each.number}{' (unknown)' if each.status.applied is None else ''}"
         for each in steps

@@ -7,6 +7,7 @@ from datetime import timedelta
 
 from countersign.api.duration import format_duration
 from countersign.errors import ApiError
+from countersign.evidence.health import objections_to_keeping
 from countersign.evidence.urls import CheckedUrl, checked_urls
 from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.looking import Look
@@ -24,7 +25,8 @@ async def keep_early(execution: Execution, seen: Look, period: timedelta) -> str
     ``seen`` is the present state of the targets, and ``period`` the approved observation.
     """
     journal = execution.journal
-    if harm := next(_signs_of_harm(journal, seen), None):
+    problem = seen.failure() or seen.unreadable()
+    if harm := problem.message if problem else next(objections_to_keeping(journal.current), None):
         return f"It is not known to be healthy. {harm}"
     try:
         is_checked = await execution.sources.requests.is_checked_by(KEEPING_POLICY, journal.request)
@@ -38,27 +40,13 @@ async def keep_early(execution: Execution, seen: Look, period: timedelta) -> str
     counts = (f"{record.compared}." for record in journal.workloads[:1])
     urls = (
         url.model_copy(update={"result": "StillFailing"})
-        if url.was_requested_again and CheckedUrl("", url).is_failing
+        if url.was_requested_again and CheckedUrl("", url).is_down
         else url
         for url in journal.progress.url_checks
     )
     observation = clip(" ".join((*sentences, *counts)), VALUE_LIMIT)
     journal.update(kept_by=user, observation=observation, url_checks=tuple(urls))
     return None
-
-
-def _signs_of_harm(journal: Journal, seen: Look) -> Iterator[str]:
-    """Yield what pods and the latest measurements show, even if it could still have passed."""
-    if problem := seen.failure() or seen.unreadable():
-        yield problem.message
-    for record in journal.workloads:
-        if record.trouble or (record.desired and not record.ready):
-            yield record.trouble or f"{record.described}."
-    urls = checked_urls(journal.plan, journal.progress)
-    yield from (url.counts() for url in urls if url.is_worse)
-    for name, state in _metric_states(journal).items():
-        if state == "Failed":
-            yield f"Check {name} has failed."
 
 
 def _cut_short(journal: Journal, period: timedelta) -> Iterator[str]:

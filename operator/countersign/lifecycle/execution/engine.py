@@ -17,11 +17,11 @@ import structlog
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import cancelled
 from countersign.api.causes import Cause, Problem
-from countersign.api.conditions import STOPPED
 from countersign.api.progress import ExecutionProgress
 from countersign.api.status import Attempt
 from countersign.cluster.interface import Cluster
 from countersign.errors import ApiError, CountersignError, StaleError, is_transient
+from countersign.evidence.outcome import outcome_of
 from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.approval.stage import ApprovalStage, HeldBackError
 from countersign.lifecycle.approval.transitions import Transition, event_draft
@@ -43,7 +43,11 @@ from countersign.lifecycle.execution.actions import (
 from countersign.lifecycle.execution.health_watch import stay_up_of
 from countersign.lifecycle.execution.helm_fields import release_helm_fields
 from countersign.lifecycle.execution.journal import Journal, TakenOverError, journal_of
-from countersign.lifecycle.execution.looking import look_at_neighbors, recheck
+from countersign.lifecycle.execution.looking import (
+    look_at_neighbors,
+    note_verified_workloads,
+    recheck,
+)
 from countersign.lifecycle.execution.next_action import finished_tests, next_action
 from countersign.lifecycle.execution.note import note_of
 from countersign.lifecycle.execution.observation import Observation
@@ -141,6 +145,7 @@ class Engine:
         journal = execution.journal
         try:
             await self._run(execution)
+            note_verified_workloads(execution)
             await look_at_neighbors(execution)
             await look_at_urls_after_rollback(execution)
         except HeldBackError as error:
@@ -156,7 +161,7 @@ class Engine:
         attempt = self._attempt(started, execution.error)
         warnings = [*await self._defeating_holds(execution), *await release_helm_fields(execution)]
         note = note_of(
-            journal.request,
+            journal.current,
             journal.plan,
             journal.progress,
             warnings,
@@ -245,14 +250,16 @@ class Engine:
         """
         final = status.finished(request, ending, self._clock.now())
         reason = "Succeeded" if ending.success else "Failed"
-        events = [event_draft("end", reason, final, well=ending.success)]
+        ended = request.with_status(final)
+        events = [event_draft("end", reason, final, well=not ended.needs_alarm)]
         if request.skips_required_rollback:
             events.append(event_draft("kept", "RollbackSkipped", final))
-        final = await self._followups.after_execution(request.with_status(final), *events)
+        final = await self._followups.after_execution(ended, *events)
         plan, approved_at = request.status.plan, request.status.approved_at
         if plan is not None and approved_at is not None:
             seconds = (self._clock.now() - approved_at).total_seconds()
             self._meter.finished(plan.type, str(final.phase), seconds)
+            self._meter.ended_with(str(final.phase), outcome_of(ended).health)
         return Transition(final)
 
     async def _with_latest_generation(self, request: ApprovalRequest) -> ApprovalRequest:
@@ -343,7 +350,7 @@ def _record_bug(journal: Journal, action: Action, error: Exception) -> bool:
 
     Returns whether it did. After a bug in any other action, it is unknown what was written.
     """
-    problem = Problem(Cause.INTERNAL_ERROR, status.INTERNAL_ERROR, status.internal_error(error))
+    problem = Problem(Cause.INTERNAL_ERROR, status.internal_error(error))
     match action:
         case _ if not journal.plan.has_rollback:
             return False
@@ -374,7 +381,7 @@ def _start_requested_rollback(journal: Journal, stop: Stop) -> bool:
         return True
     if failure and failure.roll_back:
         return False
-    journal.fail(Problem(Cause.ROLLBACK_REQUESTED, STOPPED, f"it was {stop.reason}"))
+    journal.fail(Problem(Cause.ROLLBACK_REQUESTED, f"it was {stop.reason}"))
     return True
 
 

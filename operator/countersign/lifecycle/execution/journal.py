@@ -73,8 +73,9 @@ class Journal(ABC):
         writer = secrets.token_hex(8)
         earlier = request.progress or ExecutionProgress(writer=writer)
         self.progress = earlier.model_copy(update={"writer": writer})
-        self.workloads = tuple(filter(self._is_current, request.status.workloads))
+        self.workloads = _counts(filter(self._is_current, request.status.workloads))
         """The health of the workloads, which every write of the status includes."""
+        self.overwritten_steps = request.status.overwritten_steps
         plan = request.status.plan.with_uids(self.progress.created)
         self.plan = with_arrivals(plan, (record.name for record in self.workloads))
         self._reporting = asyncio.Lock()
@@ -136,6 +137,17 @@ class Journal(ABC):
             hold_until=None if self.request.spec.hold_ended else self.request.hold_until,
             not_held=self.plan.steps[ref.index].not_held or (),
         )
+
+    @property
+    def findings(self) -> dict[str, Any]:
+        """The fields of the status that hold what the operator has seen of the targets."""
+        return {"workloads": self.workloads, "overwritten_steps": self.overwritten_steps}
+
+    @property
+    def current(self) -> ApprovalRequest:
+        """A copy of the request with everything in the journal, even if it is never stored."""
+        fields = {"progress": self.progress, **self.findings}
+        return self.request.with_status(self.request.status.model_copy(update=fields))
 
     @property
     @abstractmethod
@@ -240,7 +252,7 @@ class Journal(ABC):
 
     async def report_health(self) -> None:
         """Write the last status message again if a workload's pod counts have changed since."""
-        if self._reported is not None and self._reported[1] != self.workloads:
+        if self._reported is not None and _counts(self._reported[1]) != _counts(self.workloads):
             await self.report(self._reported[0])
 
     def end_reports(self) -> None:
@@ -287,7 +299,7 @@ class StoredJournal(Journal):
                     await self._read()
                 running = status.running(
                     self.request, self.plan, self.progress, message, self.clock.now()
-                ).model_copy(update={"progress": self.progress, "workloads": self.workloads})
+                ).model_copy(update={"progress": self.progress, **self.findings})
                 self.request = await self._status_writer.save_if_unchanged(self.request, running)
             except ApiError as error:
                 if not (error.conflict or is_transient(error)):
@@ -323,7 +335,7 @@ class MemoryJournal(Journal):
 
     @property
     def recorded(self) -> ApprovalRequest:
-        fields: dict[str, Any] = {"workloads": self.workloads}
+        fields = self.findings
         if len(self.plan.steps) > 1:  # Otherwise the condition Executed reports it.
             fields["applied_steps"] = self.progress.in_effect
         return self.request.with_status(self.request.status.model_copy(update=fields))
@@ -363,6 +375,16 @@ class MemoryJournal(Journal):
             log.warning("failed to write the progress", error=str(error))
             return False
         return True
+
+
+def _counts(records: Iterable[WorkloadRecord]) -> tuple[WorkloadRecord, ...]:
+    """Return the records without what only a fresh poll shows, such as the starting pods.
+
+    That is not worth a write of its own, and a new attempt must not report it as current.
+    """
+    return tuple(
+        record.model_copy(update={"starting": None, "untried": None}) for record in records
+    )
 
 
 def journal_of(

@@ -8,7 +8,8 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from countersign.api.causes import Cause, Problem
-from countersign.errors import OUTCOME_UNKNOWN, ApiError
+from countersign.errors import ApiError
+from countersign.evidence.baseline import with_snapshot, with_starting_pods
 from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads
 from countersign.evidence.neighbors import lost_neighbors
 from countersign.evidence.net_change import watched_steps
@@ -33,7 +34,10 @@ from countersign.lifecycle.execution.health_watch import (
 )
 from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.metric_checks import PATIENCE
-from countersign.lifecycle.execution.result import REASONS, problem_of
+from countersign.lifecycle.execution.other_writers import (
+    note_other_writers,
+    record_failed_verification,
+)
 from countersign.lifecycle.execution.step import Execution
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import MAX_NAMES, VALUE_LIMIT
@@ -65,31 +69,29 @@ class Look:
     def failure(self) -> Problem | None:
         """Return harm, or else any other failure. Records the overwritten steps."""
         failures = [
-            Problem(Cause.FAILED, REASONS["degraded"], comparison.message)
+            Problem(Cause.UNHEALTHY, comparison.message)
             for comparison in self.evidence.comparisons.values()
             if comparison.result == "worse"
         ]
         failures += (failure for _, failure in self.record_overwritten())
-        return max(failures, key=lambda failure: failure.is_harm, default=None)
+        return max(failures, key=_gravity, default=None)
 
     def unreadable(self) -> Problem | None:
         if not self.evidence.errors:
             return None
         error = self.evidence.errors[0]
         message = f"The targets could not be read, so the outcome is unknown: {error}"
-        return Problem(Cause.UNKNOWN, OUTCOME_UNKNOWN, message)
+        return Problem(Cause.UNREADABLE, message)
 
     def record_overwritten(self) -> Iterator[tuple[int, Problem]]:
         """Record the steps that have lost their planned values, and yield the failure of each."""
         for index, progress in self.changed.items():
             if progress.state == "unverified":
                 continue
-            message = clip(progress.message, VALUE_LIMIT)
-            self.journal.note(
-                StepRef(index), state="Failed", verified=False, overwritten=True, message=message
-            )
-            problem = problem_of(with_advice(self.journal.plan, progress))
-            yield index, replace(problem, message=self._about(index, progress.message))
+            ref, advised = StepRef(index), with_advice(self.journal.plan, progress)
+            problem = record_failed_verification(self.journal, ref, advised)
+            self.journal.note(ref, state="Failed", message=clip(problem.message, VALUE_LIMIT))
+            yield index, replace(problem, message=self._about(index, problem.message))
 
     def record_evidence(self) -> list[Finding]:
         """Record which steps the evidence still verifies, and return the findings."""
@@ -128,6 +130,11 @@ class Look:
         return message if len(steps) == 1 else f"{steps[index].described}: {message}"
 
 
+def _gravity(failure: Problem) -> tuple[bool, bool]:
+    """Rank harm first. A later request comes last, so that it hides no other writer."""
+    return failure.is_harm, failure.cause is not Cause.LATER_REQUEST
+
+
 async def look(
     execution: Execution,
     stage: Stage,
@@ -146,6 +153,7 @@ async def look(
     outcomes = execution.outcomes.items()
     written = {ref.index: outcome.written for ref, outcome in outcomes if not ref.is_rollback}
     await evidence.add_effects(journal.plan, steps, request.metadata.uid, written)
+    await note_other_writers(journal, execution.overwriters, evidence.effects, evidence.targets)
     await poll(evidence, journal, workloads, period_of(journal, since))
     journal.update(pod_specs=evidence.pod_specs | journal.progress.pod_specs)
     return Look(journal, evidence, stage)
@@ -202,7 +210,7 @@ async def _after_suspension(execution: Execution) -> None:
     seen.record_evidence()
     failures = [replace(failure, step=index) for index, failure in seen.record_overwritten()]
     if failures:
-        journal.fail(max(failures, key=lambda failure: failure.is_harm))
+        journal.fail(max(failures, key=_gravity))
 
 
 async def look_at_neighbors(execution: Execution) -> None:
@@ -216,3 +224,24 @@ async def look_at_neighbors(execution: Execution) -> None:
     except ApiError:
         return  # The later check looks again.
     journal.update(outages=tuple(clip(name, _NAME_LIMIT) for name in lost[:MAX_NAMES]) or None)
+
+
+def note_verified_workloads(execution: Execution) -> None:
+    """Record the pods that the verifications have last seen, unless a later poll has counted them.
+
+    A request that is not observed would otherwise end with counts from before its rollout ended.
+    """
+    journal = execution.journal
+    if journal.progress.rollback or journal.progress.recovery:
+        return
+    records = {record.name: record for record in journal.workloads}
+    known = {
+        change.workload for change in changed_workloads(journal.plan, journal.progress.in_effect)
+    }
+    for workload, snapshot in execution.verified_workloads.items():
+        record = records.get(workload.described)
+        if workload in known and (
+            record is None or (record.starting is None and not record.trouble)
+        ):
+            records[workload.described] = with_starting_pods(with_snapshot(record, snapshot))
+    journal.note_workloads(records.values())

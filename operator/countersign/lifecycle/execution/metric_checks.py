@@ -10,8 +10,6 @@ from typing import TypeAlias
 
 from countersign.api.causes import Cause, Problem
 from countersign.api.check_progress import CheckProgress
-from countersign.errors import OUTCOME_UNKNOWN
-from countersign.lifecycle.execution.result import CHECK_FAILED
 from countersign.network.prometheus import Prometheus, Query, QueryError
 from countersign.operations.model.checks import PlannedCheck
 from countersign.schema.models import format_seconds
@@ -109,11 +107,11 @@ class Measuring:
                     f"Check {check.label} measured {done.value} at {time}; "
                     f"the value must be {check.threshold}."
                 )
-                return Problem(Cause.FAILED, CHECK_FAILED, message)
+                return Problem(Cause.METRIC_FAILED, message)
         for check, done in self._pairs:
             if done.state != "Passed":
                 message = (
                     f"Check {check.label} lacks data, so the outcome is unknown: {done.problem}."
                 )
-                return Problem(Cause.UNKNOWN, OUTCOME_UNKNOWN, message)
+                return Problem(Cause.METRIC_UNKNOWN, message)
         return None

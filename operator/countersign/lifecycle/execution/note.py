@@ -9,18 +9,20 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.conditions import STOPPED
-from countersign.api.progress import ExecutionProgress, Failure, Recovery
+from countersign.api.causes import REASONS, Cause, Failure
+from countersign.api.outcome import ChangeState
+from countersign.api.progress import ExecutionProgress, Recovery, RollbackOutcome
 from countersign.api.status import ResultNote
 from countersign.api.workloads import WorkloadRecord
 from countersign.errors import OUTCOME_UNKNOWN
+from countersign.evidence.change_state import change_state_of
 from countersign.evidence.missing_pods import missing_pods
 from countersign.evidence.neighbors import outage_message
 from countersign.evidence.recovery import deleted_pods, recovery_sentences, stopped_workloads
 from countersign.evidence.urls import CheckedUrl, checked_urls, counts_of
 from countersign.evidence.verdicts import checks_only_readiness
 from countersign.lifecycle.execution import result
-from countersign.lifecycle.execution.result import REASONS, listed_steps, unverified_steps
+from countersign.lifecycle.execution.result import listed_steps, unverified_steps
 from countersign.lifecycle.execution.rollback_order import (
     command_may_still_run,
     kept_steps,
@@ -52,7 +54,9 @@ def note_of(
 
     ``warnings`` become advice, such as about other requests' holds. ``records`` has the pod counts.
     """
-    if progress.failure is not None:
+    if (later := request.later_request) is not None:
+        note = _overwritten_note(request, later, warnings)
+    elif progress.failure is not None:
         note = _failure_note(plan, progress, progress.failure, warnings, records, now)
     else:
         note = _success_note(request, plan, progress, warnings, records, now)
@@ -99,6 +103,29 @@ def _doubtful_baselines(progress: ExecutionProgress) -> Iterator[str]:
         )
 
 
+def _overwritten_note(
+    request: ApprovalRequest, later: str, warnings: Sequence[Notice]
+) -> ResultNote:
+    """Report that a later request has replaced changes, and that nothing else went wrong."""
+    plan, progress = request.status.plan, request.progress
+    if plan is None or progress is None:
+        raise ValueError("an overwritten request has no plan or no progress")
+    state = f"Request {later} has replaced this change."
+    if change_state_of(request) is not ChangeState.OVERWRITTEN:
+        state = f"Request {later} has replaced part of this change."
+    not_run = [index for index in range(len(plan.steps)) if progress.of_step(index) is None]
+    stopped = [f"{name} was left with 0 replicas." for name in stopped_workloads(plan, progress)]
+    return ResultNote(
+        state=_joined(
+            *(stopped if not_run else ()),
+            state,
+            *listed_steps({"Not run": not_run}),
+            counts_of(checked_urls(plan, progress)),
+        ),
+        advice=tuple(warnings)[:MAX_ADVICE],
+    )
+
+
 def _success_note(
     request: ApprovalRequest,
     plan: Plan,
@@ -108,13 +135,12 @@ def _success_note(
     now: datetime,
 ) -> ResultNote:
     # A URL that worked until another request made its change is not mistyped.
-    unexplained = (url for url in progress.url_checks if not url.started_during)
-    is_failing = any(url.result == "StillFailing" for url in unexplained)
-    is_unexplained = is_failing and not only_stops_workloads(plan.steps)
+    unexplained = [url for url in progress.still_failing_urls if not url.started_during]
+    is_unexplained = unexplained and not only_stops_workloads(plan.steps)
     advice = (_CHECK_URL, *warnings) if is_unexplained else tuple(warnings)
     return ResultNote(
         state=_joined(*_success(request, plan, progress, records), missing_pods(records, now)),
-        needs_attention=bool(progress.outages) or progress.has_failing_url,
+        needs_attention=bool(progress.outages or progress.still_failing_urls),
         advice=advice[:MAX_ADVICE],
     )
 
@@ -144,7 +170,9 @@ def _failure_note(
         is_no_better = any(
             w.url_check or w.ready <= w.ready_before for w in progress.improved or ()
         )
-        is_left = is_no_better or failure.reason == result.CHECK_FAILED
+        is_left = is_no_better or failure.may_be(
+            Cause.TEST_FAILED, Cause.METRIC_FAILED, Cause.URL_WORSE
+        )
     elif progress.recovery and are_only_restarts_left:
         is_left = False
     if len(plan.steps) == 1 and (is_all_kept or is_kept_early):
@@ -152,17 +180,18 @@ def _failure_note(
     unfinished = tuple(_unfinished(plan, progress, failure))
     observed = progress.observation if failure.step is not None and not unfinished else None
     events = (_event(plan, progress, failure), *steps, *workloads, observed)
-    advice = dict.fromkeys((*_advice(plan, progress, failure), *warnings))
     hold = HOLD_ENDS if _ends_hold(plan, progress) else ""
     urls = _current_urls(plan, progress)
-    is_left = is_left or any(url.is_failing for url in urls)
+    is_left = is_left or any(url.is_down for url in urls)
+    check_url = (_CHECK_URL,) if any(url.seems_wrong for url in urls) else ()
+    advice = dict.fromkeys((*_advice(plan, progress, failure), *check_url, *warnings))
     return ResultNote(
         state=_joined(*unfinished, state, counts_of(urls), hold),
         needs_attention=is_left or bool(unfinished) or not _has_recovered(plan, progress),
         happened=_joined(
             *(event for event in events if event != state), missing_pods(records, now)
         ),
-        cause=_joined(sentence(failure.harm or ""), sentence(failure.cause), *errors),
+        cause=_joined(sentence(failure.harm or ""), sentence(failure.explanation), *errors),
         advice=tuple(advice)[:MAX_ADVICE],
     )
 
@@ -212,7 +241,7 @@ def _success(
         yield next((f"Step {e.step + 1}: {e.message}." for e in entries if e and e.message), "")
     else:
         yield "No step had anything to change."
-    yield "A URL is failing." if progress.has_failing_url else ""
+    yield "A URL is failing." if progress.still_failing_urls else ""
     yield counts_of(checked_urls(plan, progress))
     yield outage_message(progress.outages) if progress.outages else ""
     tests = [index for index in progress.in_effect if plan.steps[index].is_test]
@@ -289,7 +318,7 @@ def _is_unknown(plan: Plan, progress: ExecutionProgress, failure: Failure) -> bo
     entries = (*progress.steps, *progress.rollback)
     if any(e.changed is None and e.step not in progress.rolled_back for e in entries):
         return True
-    return failure.reason == "Stale" and len(plan.steps) == 1 and not progress.rolled_back
+    return failure.may_be(Cause.STALE) and len(plan.steps) == 1 and not progress.rolled_back
 
 
 def _is_reverted(progress: ExecutionProgress) -> bool:
@@ -329,14 +358,15 @@ def _state_of_changes(
 
 def _event(plan: Plan, progress: ExecutionProgress, failure: Failure) -> str:
     """Report in the past tense at which point the request has failed."""
-    if failure.reason == result.NOT_MET:
+    if failure.may_be(Cause.PRECONDITION_FAILED):
         return "A check before the first step failed."
     if failure.wait is not None and failure.step is not None:
         return f"A check after step {failure.step + 1} failed."
     if failure.step is not None and plan.steps[failure.step].is_test:
-        by_result = {result.CHECK_FAILED: "The test failed.", OUTCOME_UNKNOWN: _UNTESTED}
-        if failure.reason in by_result:
-            return by_result[failure.reason]
+        if failure.may_be(Cause.TEST_FAILED):
+            return "The test failed."
+        if failure.may_be(Cause.UNTESTED):
+            return _UNTESTED
     if progress.was_kept_early:
         return "The observation was ended early, so the result is not verified."
     return _where(plan, progress, failure) if len(plan.steps) > 1 else _what(progress, failure)
@@ -344,7 +374,7 @@ def _event(plan: Plan, progress: ExecutionProgress, failure: Failure) -> str:
 
 def _where(plan: Plan, progress: ExecutionProgress, failure: Failure) -> str:
     """Name the step at which a plan with several steps has ended."""
-    is_stopped = failure.reason == STOPPED
+    is_stopped = failure.may_be(Cause.STOPPED, Cause.ROLLBACK_REQUESTED)
     if failure.step is None and len(progress.steps) < len(plan.steps) and not is_stopped:
         return f"Failed after step {len(progress.steps)}."  # A URL got worse during its wait.
     if failure.step is None:
@@ -355,14 +385,12 @@ def _where(plan: Plan, progress: ExecutionProgress, failure: Failure) -> str:
 
 def _what(progress: ExecutionProgress, failure: Failure) -> str:
     """Name the stage at which the only step of a plan has ended."""
-    by_reason = {
-        STOPPED: "The request was stopped.",
-        OUTCOME_UNKNOWN: "The outcome could not be determined.",
-    }
+    if failure.may_be(Cause.STOPPED, Cause.ROLLBACK_REQUESTED):
+        return "The request was stopped."
+    if failure.may_be(*REASONS[OUTCOME_UNKNOWN]):
+        return "The outcome could not be determined."
     is_later = progress.failed_verification or failure.step is None
-    return by_reason.get(failure.reason) or (
-        "The verification failed." if is_later else "The action failed."
-    )
+    return "The verification failed." if is_later else "The action failed."
 
 
 def _advice(plan: Plan, progress: ExecutionProgress, failure: Failure) -> Iterator[Notice]:
@@ -370,9 +398,11 @@ def _advice(plan: Plan, progress: ExecutionProgress, failure: Failure) -> Iterat
     is_current = failure.step not in progress.rolled_back
     if own := failure.diagnosis.advice if failure.diagnosis and is_current else ():
         yield from own
-    elif _is_unknown(plan, progress, failure) or progress.rollback_outcome == "rollback failed":
+    elif (
+        _is_unknown(plan, progress, failure) or progress.rollback_outcome is RollbackOutcome.FAILED
+    ):
         yield Notice.of("CheckTarget", "Check the target before you propose the change again.")
-    has_waited = failure.reason in (REASONS["underway"], REASONS["degraded"])
+    has_waited = failure.may_be(Cause.TIMEOUT, Cause.WAIT_FAILED, Cause.UNHEALTHY)
     has_later_steps = any(step.stays_applied for step in plan.steps[len(progress.steps) :])
     if failure.step is not None and has_waited and has_later_steps and not progress.overwritten:
         number = failure.step + 1

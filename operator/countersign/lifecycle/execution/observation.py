@@ -10,9 +10,7 @@ from typing import Any
 
 from countersign.api.causes import Cause, Problem
 from countersign.api.check_progress import CheckProgress
-from countersign.api.conditions import STOPPED
 from countersign.api.duration import format_duration
-from countersign.errors import OUTCOME_UNKNOWN
 from countersign.evidence.changed_workloads import changed_workloads
 from countersign.evidence.pod_state import STEADY
 from countersign.evidence.reading import QuietWorkloads
@@ -23,7 +21,6 @@ from countersign.lifecycle.execution.early_keep import keep_early
 from countersign.lifecycle.execution.health_watch import INTERVAL
 from countersign.lifecycle.execution.looking import Look, look
 from countersign.lifecycle.execution.metric_checks import PATIENCE, Measuring
-from countersign.lifecycle.execution.result import REASONS
 from countersign.lifecycle.execution.rollback_order import command_may_still_run
 from countersign.lifecycle.execution.step import Execution
 from countersign.lifecycle.execution.url_checks import url_watches
@@ -78,10 +75,10 @@ class Observation:
         """
         if self._action.safeguard or self._plan.safeguards.has_checks:
             if self._execution.stop.kept_by is None or self._journal.progress.failure:
-                return Problem(Cause.STOPPED, STOPPED, why)
+                return Problem(Cause.STOPPED, why)
             self._quiet.clear()
             objection = await keep_early(self._execution, await self._read(), self._action.period)
-            return Problem(Cause.STOPPED, STOPPED, f"{why}. {objection}") if objection else None
+            return Problem(Cause.STOPPED, f"{why}. {objection}") if objection else None
         for index in (index for change in self._workloads for index in change.indexes):
             self._journal.note(StepRef(index), verified=None, message=None)
         self._journal.update(observation=f"The observation ended early: {why}.")
@@ -142,7 +139,7 @@ class Observation:
         to_start = {step.described for step in plan.steps[len(progress.steps) :] if step.scales_up}
         for name in sorted(to_start.intersection(stopped_workloads(plan, progress))):
             message = f"{name} has no pods, because the step that starts it did not run."
-            return Problem(Cause.FAILED, REASONS["degraded"], message)
+            return Problem(Cause.UNHEALTHY, message)
         return None
 
     async def _sleep_until_next_poll(self, end: datetime) -> bool:
@@ -177,9 +174,9 @@ class Observation:
         """Record the result, or return the failure if no workload has a serving pod."""
         for change, down in nothing_serves(seen.evidence.comparisons).items():
             if down.is_tried or change.writes or not change.configuration:
-                return Problem(Cause.FAILED, REASONS["degraded"], down.message)
+                return Problem(Cause.UNHEALTHY, down.message)
             advice = "No pod is known to have read the change. Restart its pods."
-            return Problem(Cause.FAILED, OUTCOME_UNKNOWN, f"{down.message} {advice}")
+            return Problem(Cause.UNTRIED, f"{down.message} {advice}")
         finding = conclusion([*seen.record_evidence(), STILL_IN_EFFECT])
         period = format_duration(self._action.period)
         observed = clip(f"Observed for {period}: {finding.message}", VALUE_LIMIT)

@@ -6,41 +6,34 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.causes import Cause, Problem
-from countersign.api.conditions import STOPPED
 from countersign.api.progress import ExecutionProgress
 from countersign.api.status import Attempt, ResultNote
 from countersign.api.workloads import WorkloadRecord
-from countersign.errors import OUTCOME_UNKNOWN
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.status import Ending
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.text.untrusted import clip, clip_before
 
-CHECK_FAILED = "CheckFailed"
-REASONS = {
-    "done": "Done",
-    "degraded": "Degraded",
-    "reverted": "Degraded",
-    "superseded": "Superseded",
-    "overtaken": "Superseded",
-    "underway": "Timeout",
-    "stopped": STOPPED,
-    "test-failed": CHECK_FAILED,
-    "untested": OUTCOME_UNKNOWN,
+_CAUSES = {
+    "degraded": Cause.UNHEALTHY,
+    "reverted": Cause.REVERTED,
+    "deleted": Cause.TARGET_DELETED,
+    "superseded": Cause.SUPERSEDED,
+    "overtaken": Cause.OVERTAKEN,
+    "underway": Cause.TIMEOUT,
+    "stopped": Cause.STOPPED,
+    "test-failed": Cause.TEST_FAILED,
+    "untested": Cause.UNTESTED,
 }
-"""Reasons of the condition ``Verified``, by how the verification ended."""
-_CAUSES = {"overtaken": Cause.OVERTAKEN, "stopped": Cause.STOPPED, "untested": Cause.UNTESTED}
+"""By how a verification has ended."""
 COMMAND_FAILED = "CommandFailed"
-NOT_MET = "PreconditionFailed"
-"""The reason if a check before the first step has failed."""
 NOTHING_LEFT = "Nothing is left to restore"
 
 
 def problem_of(progress: Progress) -> Problem:
     """Return the report of a verification that has not succeeded."""
-    cause = _CAUSES.get(progress.state, Cause.FAILED)
-    return Problem(cause, REASONS[progress.state], progress.message, advice=progress.advice)
+    return Problem(_CAUSES[progress.state], progress.message, advice=progress.advice)
 
 
 def ending_of(
@@ -58,7 +51,7 @@ def ending_of(
     failure = progress.failure
     verified: bool | None
     if failure is None:
-        doubts = (progress.kept_by, progress.outages, progress.has_failing_url)
+        doubts = (progress.kept_by, progress.outages, progress.still_failing_urls)
         is_in_doubt = any(doubts) or unverified_steps(plan, progress)
         verified = (request.verification.enabled and not is_in_doubt) or None
     else:
@@ -69,7 +62,8 @@ def ending_of(
     return Ending(
         message,
         attempt,
-        reason=failure.reason if failure else REASONS["done"],
+        reason=failure.reason if failure else "Done",
+        cause=failure.cause if failure else None,
         executed=progress.has_applied(len(plan.steps)),
         verified=verified,
         changed=any(entry.changed for entry in progress.steps),

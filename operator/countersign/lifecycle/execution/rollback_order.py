@@ -8,9 +8,9 @@
 
 from __future__ import annotations
 
-from countersign.api.progress import ExecutionProgress, Failure, StepProgress
+from countersign.api.causes import Cause, Failure
+from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.cluster.metadata import Workload
-from countersign.errors import OUTCOME_UNKNOWN
 from countersign.evidence.changed_workloads import (
     changed_workloads,
     existing_workloads,
@@ -26,7 +26,6 @@ from countersign.lifecycle.execution.actions import (
     Verify,
     Weigh,
 )
-from countersign.lifecycle.execution.result import REASONS
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.reverse.dependencies import (
     is_created,
@@ -35,6 +34,15 @@ from countersign.operations.reverse.dependencies import (
     restarts,
     reversible,
 )
+
+_WITHOUT_AN_END = (
+    Cause.COMMAND_UNKNOWN,
+    Cause.UNTESTED,
+    Cause.TIMEOUT,
+    Cause.WAIT_FAILED,
+    Cause.UNREADABLE,
+)
+"""The causes of a failed step that do not show that its command, test or Job has ended."""
 
 
 def next_of_rollback(plan: Plan, progress: ExecutionProgress, *, is_stopped: bool) -> Action:
@@ -64,6 +72,7 @@ def still_to_roll_back(plan: Plan, progress: ExecutionProgress) -> list[StepRef]
         return []
     applied = progress.possibly_applied
     indexes = {*reversible(plan, applied, _staying(plan, progress))} - progress.ended_jobs
+    indexes -= progress.left_to_later_requests
     indexes |= {entry.step for entry in progress.rollback}  # What has begun is finished.
     refs = [StepRef(index, is_rollback=True) for index in sorted(indexes, reverse=True)]
     refs += (
@@ -105,7 +114,7 @@ def command_may_still_run(plan: Plan, progress: ExecutionProgress) -> bool:
     if failure is None or failure.step is None or failure.step not in left:
         return False
     step = plan.steps[failure.step]
-    if not step.runs_program or failure.reason not in (OUTCOME_UNKNOWN, REASONS["underway"]):
+    if not step.runs_program or not failure.may_be(*_WITHOUT_AN_END):
         return False
     # The failure can be that of a wait after the step, which says nothing about the step itself.
     return not _has_exited(step, progress.of_step(failure.step), failure)

@@ -11,16 +11,18 @@ from datetime import datetime, timedelta
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import Retry
 from countersign.api.approval_request_status import ApprovalRequestStatus
+from countersign.api.causes import Cause, Problem
 from countersign.api.command_output import CommandOutput
 from countersign.api.conditions import NO_CHANGE, OBSERVING, SUSPENDED, ConditionType, Status
+from countersign.api.outcome import Health
 from countersign.api.progress import ExecutionProgress
 from countersign.api.status import Attempt, OldValuesStatus, Result, ResultNote, StepResult
 from countersign.api.status_draft import StatusDraft
-from countersign.errors import OUTCOME_UNKNOWN, is_transient
+from countersign.errors import is_transient
+from countersign.evidence.health import health_of
 from countersign.operations.model.plan import VALUE_LIMIT, Plan
 from countersign.text.untrusted import clip, clip_before
 
-INTERNAL_ERROR = "InternalError"
 _ATTEMPTS_KEPT = 16
 _MAX_RETRY_AFTER = timedelta(hours=1)
 
@@ -36,6 +38,7 @@ class Ending:
     attempt: Attempt
     reason: str
     """The reason of the condition ``Verified``, and of ``Executed`` unless all steps ran."""
+    cause: str | None = None
     executed: bool = True
     verified: bool | None = None
     changed: bool = False
@@ -54,7 +57,7 @@ class Ending:
 def outcome_unknown(summary: str, why: str, now: datetime) -> Ending:
     """Return the ending of an interrupted execution whose effect no attempt can find out."""
     message = clip_before(f"{summary}: {why}", f". {unknown_advice(has_printed=False)}")
-    return _interrupted(OUTCOME_UNKNOWN, message, now)
+    return _interrupted(Problem(Cause.COMMAND_UNKNOWN, message), now)
 
 
 def unknown_advice(*, has_printed: bool) -> str:
@@ -77,17 +80,17 @@ def broken(error: Exception, now: datetime) -> Ending:
         ". The change may have been applied: look for this request's UID in the target's "
         "annotation countersign.dev/executed."
     )
-    return _interrupted(INTERNAL_ERROR, f"{internal_error(error)}{advice}", now)
+    return _interrupted(Problem(Cause.INTERNAL_ERROR, f"{internal_error(error)}{advice}"), now)
 
 
 def internal_error(error: Exception) -> str:
     return f"Internal error ({clip(f'{type(error).__name__}: {error}', VALUE_LIMIT // 2)})"
 
 
-def _interrupted(reason: str, message: str, now: datetime) -> Ending:
-    error = clip(message, VALUE_LIMIT)
-    attempt = Attempt(started_at=now, finished_at=now, error=error, transient=False)
-    return Ending(message, attempt, reason, executed=False)
+def _interrupted(problem: Problem, now: datetime) -> Ending:
+    failure = problem.failure
+    attempt = Attempt(started_at=now, finished_at=now, error=failure.message, transient=False)
+    return Ending(problem.message, attempt, failure.reason, failure.cause, executed=False)
 
 
 def retry_delay(error: Exception, number: int, retry: Retry) -> timedelta | None:
@@ -178,6 +181,8 @@ def finished(request: ApprovalRequest, ending: Ending, now: datetime) -> Approva
     if ending.success:
         where = f"{request.status.target} @ {_target_namespace(request)}, {duration} ms"
         draft.add_event("exec", "success", "Executed", f"{where}. {ending.message}")
+    elif ending.cause == Cause.LATER_REQUEST and not request.rollback_outcome:
+        draft.add_event("exec", "warning", "Overwritten", ending.message)
     else:
         draft.add_event("exec", "error", "Failed", ending.message)
     if not ending.changed:
@@ -189,6 +194,7 @@ def finished(request: ApprovalRequest, ending: Ending, now: datetime) -> Approva
             duration_milliseconds=duration,
             message=clip(ending.message, VALUE_LIMIT),
             note=ending.note,
+            cause=ending.cause,
             changed=ending.changed,
             overwritten=ending.overwritten or None,
             output=ending.output or None,
@@ -198,7 +204,18 @@ def finished(request: ApprovalRequest, ending: Ending, now: datetime) -> Approva
         ),
         "old_values": _retention_of_old_values(request, now),
     }
-    return draft.done(ending.message)
+    return _with_health(request.with_status(draft.done(ending.message)))
+
+
+def _with_health(ended: ApprovalRequest) -> ApprovalRequestStatus:
+    """Return the final status with the health in its result, which later polls cannot change."""
+    if (result := ended.status.result) is None:
+        return ended.status
+    health, note = health_of(ended), result.note
+    if note is not None and health is Health.FAILING:
+        note = note.model_copy(update={"needs_attention": True})
+    result = result.model_copy(update={"health": health, "note": note})
+    return ended.status.model_copy(update={"result": result})
 
 
 def _retention_of_old_values(request: ApprovalRequest, now: datetime) -> OldValuesStatus | None:

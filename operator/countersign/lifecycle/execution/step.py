@@ -8,17 +8,19 @@ from collections.abc import AsyncIterator, Callable, Coroutine, Iterable, Iterat
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
+from functools import cached_property
 from typing import Any
 
 import structlog
 
 from countersign.api.approval_request_spec import DEFAULT_TIMEOUT, Retry
-from countersign.api.causes import Cause, Problem
+from countersign.api.causes import Cause, Problem, cause_of_error
 from countersign.api.command_output import CommandOutput
 from countersign.api.conditions import STOPPED
 from countersign.api.phase import Phase
 from countersign.api.progress import Reversal, StepProgress
 from countersign.cluster.interface import Api, Cluster, JsonObject, Printed
+from countersign.cluster.metadata import Workload
 from countersign.errors import (
     OUTCOME_UNKNOWN,
     ApiError,
@@ -27,7 +29,9 @@ from countersign.errors import (
     StaleError,
     is_transient,
 )
-from countersign.evidence.changed_workloads import has_outgrown, with_arrivals
+from countersign.evidence.baseline import Snapshot
+from countersign.evidence.changed_workloads import affected_by, has_outgrown, with_arrivals
+from countersign.evidence.effect import Effect
 from countersign.evidence.position import Position, position_of
 from countersign.evidence.reading import Evidence
 from countersign.evidence.verification import Verifier
@@ -36,6 +40,11 @@ from countersign.lifecycle.approval.stage import ApprovalStage
 from countersign.lifecycle.execution import result
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.journal import GoneError, Journal
+from countersign.lifecycle.execution.other_writers import (
+    note_other_writers,
+    record_failed_verification,
+)
+from countersign.lifecycle.execution.overwriters import Overwriters
 from countersign.lifecycle.execution.reporting import verify_and_report
 from countersign.lifecycle.execution.rollback_order import is_verified
 from countersign.lifecycle.execution.status import retry_delay, unknown_advice
@@ -59,7 +68,6 @@ from countersign.timing.clock import Clock
 from countersign.timing.stopping import Stop, StoppedError, unless_stopped
 
 log = structlog.get_logger()
-_CAUSES = {STOPPED: Cause.STOPPED, OUTCOME_UNKNOWN: Cause.UNKNOWN}
 _INTERRUPTED = "the operator was stopped while it ran"
 _ROLLBACK_RETRY = Retry(delay=timedelta(seconds=10))
 
@@ -138,6 +146,12 @@ class Execution:
     """The error that made a step fail."""
     trailing_waits: TrailingWaits | None = None
     """Set when this attempt starts its first wait after the last change."""
+    verified_workloads: dict[Workload, Snapshot] = field(default_factory=dict)
+    """The workloads of the steps that have succeeded, as their verifications last saw them."""
+
+    @cached_property
+    def overwriters(self) -> Overwriters:
+        return Overwriters(self.sources.requests)
 
 
 class StepRunner:
@@ -212,7 +226,23 @@ class StepRunner:
                     progress = await verify_and_report(
                         verifier, outcome, self._execution.cluster, journal, self._ref, self._stop
                     )
+                await self._note_findings(verifier, progress)
             self._conclude(outcome, progress)
+
+    async def _note_findings(self, verifier: Verifier, progress: Progress) -> None:
+        """Note what the verification of a step has seen of its workloads and of other writers."""
+        if self._ref.is_rollback:
+            return
+        execution, index = self._execution, self._ref.index
+        for entry in affected_by(self._journal.plan, index):
+            execution.verified_workloads.pop(entry.workload, None)
+        if progress.state == "done":
+            execution.verified_workloads |= verifier.snapshots
+        is_deleted = progress.state == "deleted"
+        effect, live = (Effect("gone"), None) if is_deleted else (verifier.effect, verifier.live)
+        await note_other_writers(
+            self._journal, execution.overwriters, {index: effect}, {index: live}
+        )
 
     @asynccontextmanager
     async def _replacing_stuck_pods(self) -> AsyncIterator[None]:
@@ -370,7 +400,7 @@ class StepRunner:
             self._journal.note(StepRef(index, is_rollback=True), state="Succeeded", changed=True)
         progress = progress or Progress("unverified", "")
         self._journal.add_output(progress.output)
-        has_ended = progress.state in ("done", "degraded") and not progress.continues
+        has_ended = progress.state in ("done", "degraded", "deleted") and not progress.continues
         is_job = self._planned.runs_program and not self._planned.is_test
         if has_ended and is_job and not self._ref.is_rollback:
             self._note(job_ended=True)
@@ -381,8 +411,7 @@ class StepRunner:
             verified = progress.state == "done" or None
             self._note(state="Succeeded", verified=verified, message=message or None)
         else:
-            self._note(verified=False, overwritten=progress.overwritten or None)
-            self._record_failure(result.problem_of(progress))
+            self._record_failure(record_failed_verification(self._journal, self._ref, progress))
 
     # --- Failures -----------------------------------------------------------------------------
 
@@ -441,9 +470,9 @@ class StepRunner:
             self._note(changed=changed or (None if reason == OUTCOME_UNKNOWN else changed))
             if not self._ref.is_rollback and (changed or not self._planned.changes):
                 await self._traces.record_steps_after(self._ref.index)
-        problem = Problem(_CAUSES.get(reason, Cause.FAILED), reason, message)
+        problem = Problem(cause_of_error(reason), message, error_reason=reason)
         if self._operation.is_test and reason != STOPPED:  # The error is only about its pod.
-            problem = Problem(Cause.UNTESTED, OUTCOME_UNKNOWN, message)
+            problem = Problem(Cause.UNTESTED, message)
         self._record_failure(problem)
 
     def _fail_unknown(self, why: str) -> None:
@@ -452,7 +481,7 @@ class StepRunner:
         self._execution.error = RejectedError(OUTCOME_UNKNOWN, why)
         self._note(changed=None)
         notices = (Notice.of("CheckTarget", advice),)
-        self._record_failure(Problem(Cause.UNKNOWN, OUTCOME_UNKNOWN, why, advice=notices))
+        self._record_failure(Problem(Cause.COMMAND_UNKNOWN, why, advice=notices))
 
     def _record_failure(self, problem: Problem) -> None:
         message, entry = clip_words(problem.message, VALUE_LIMIT), self._entry

@@ -64,7 +64,8 @@ async def _baseline(execution: Execution, check: PlannedUrlCheck) -> UrlProgress
         rounds=(Round(at=execution.clock.now(), failures=answers.failures),),
         started_during=_suspect(execution, check, answers.failures),
     )
-    return progress.with_error(answers.commonest_error)
+    progress = progress.with_error(answers.commonest_error, may_be_wrong=answers.may_be_wrong_url)
+    return progress.model_copy(update={"baseline_error": progress.error})
 
 
 def _suspect(

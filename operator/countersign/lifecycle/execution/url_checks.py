@@ -21,7 +21,6 @@ from countersign.evidence.urls import (
     result_of,
 )
 from countersign.lifecycle.execution.journal import Journal
-from countersign.lifecycle.execution.result import CHECK_FAILED
 from countersign.lifecycle.execution.rollback_order import command_may_still_run
 from countersign.lifecycle.execution.step import Execution, TrailingWaits, UrlSeries
 from countersign.operations.impact.stops import only_stops_workloads
@@ -130,7 +129,7 @@ class UrlWatch:
         if self._progress.result != "Worse":
             return None
         counts = CheckedUrl(self._check.name, self._progress).counts("with the change")
-        return Problem(Cause.FAILED, CHECK_FAILED, f"A URL got worse. {counts}")
+        return Problem(Cause.URL_WORSE, f"A URL got worse. {counts}")
 
     async def wait_for_delay(self, since: datetime) -> None:
         """Sleep until ``initialDelay`` has passed since the last step ended at ``since``.
@@ -179,7 +178,9 @@ class UrlWatch:
         while True:
             await asyncio.sleep(max(0.0, series.next_start - asyncio.get_running_loop().time()))
             answers = await source.next_round()
-            progress = self._progress.with_error(answers.commonest_error)
+            progress = self._progress.with_error(
+                answers.commonest_error, may_be_wrong=answers.may_be_wrong_url
+            )
             if series.failures[-1:] != [answers.failures]:
                 now = self.execution.clock.now()
                 progress = progress.with_round(Round(at=now, failures=answers.failures))

@@ -10,9 +10,8 @@ from datetime import datetime, timedelta
 from functools import partial
 
 from countersign.api.causes import Cause, Problem
-from countersign.api.conditions import STOPPED
 from countersign.api.duration import format_duration
-from countersign.errors import OUTCOME_UNKNOWN, ApiError, RejectedError, is_transient
+from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.waits import why_waiting
 from countersign.lifecycle.execution import result
 from countersign.lifecycle.execution.actions import Check, Pause, StepRef
@@ -49,7 +48,7 @@ async def run_wait(execution: Execution, action: Pause) -> None:
         await unless_stopped(_wait_after_step(execution, action, since, message), stop)
     except StoppedError:
         following = ref.index + 1 if ref.index + 1 < len(journal.plan.steps) else None
-        journal.fail(Problem(Cause.STOPPED, STOPPED, f"it was {stop.reason}", following))
+        journal.fail(Problem(Cause.STOPPED, f"it was {stop.reason}", following))
     finally:
         stop.only_watching.clear()
         journal.note(ref, waiting_since=None)
@@ -76,7 +75,7 @@ async def run_check(execution: Execution, action: Check) -> None:
                 again = Pause(StepRef(index - 1), position)
                 await unless_stopped(_wait_after_step(execution, again, since, message), stop)
             elif failed := await unless_stopped(_complete(execution, wait, end), stop):
-                journal.fail(Problem(Cause.FAILED, result.NOT_MET, failed[1], step=0))
+                journal.fail(Problem(Cause.PRECONDITION_FAILED, failed[1], step=0))
         except StoppedError:
             return  # The next action aborts the step.
         finally:
@@ -99,7 +98,7 @@ async def _wait_after_step(
     try:
         failed = await unless_harmed(work, execution.cluster, journal, ref.index, *urls)
     except HarmError as harm:
-        _fail_step(execution, ref, None, result.REASONS["degraded"], str(harm).removesuffix("."))
+        _fail_step(execution, ref, None, Cause.UNHEALTHY, str(harm).removesuffix("."))
     except WorseUrlError as worse:
         journal.fail(worse.problem)
     else:
@@ -108,12 +107,11 @@ async def _wait_after_step(
 
 
 def _fail_step(
-    execution: Execution, ref: StepRef, position: int | None, reason: str, message: str
+    execution: Execution, ref: StepRef, position: int | None, cause: Cause, message: str
 ) -> None:
     """Record the failure of the wait at a position after a step."""
-    cause = Cause.UNKNOWN if reason == OUTCOME_UNKNOWN else Cause.FAILED
     execution.journal.note(ref, state="Failed", verified=False, message=clip(message, VALUE_LIMIT))
-    execution.journal.fail(Problem(cause, reason, message, ref.index, position))
+    execution.journal.fail(Problem(cause, message, ref.index, position))
 
 
 def _what(wait: Wait, end: datetime) -> str:
@@ -123,8 +121,8 @@ def _what(wait: Wait, end: datetime) -> str:
     return f"waiting for {wait.described}, until {until} at most"
 
 
-async def _complete(execution: Execution, wait: Wait, end: datetime) -> tuple[str, str] | None:
-    """Wait, and return the reason and the message if that fails.
+async def _complete(execution: Execution, wait: Wait, end: datetime) -> tuple[Cause, str] | None:
+    """Wait, and return the cause and the message if that fails.
 
     It looks at least once, even if the time was up before the operator restarted.
     """
@@ -141,12 +139,12 @@ async def _complete(execution: Execution, wait: Wait, end: datetime) -> tuple[st
             if (reason := await why_waiting(api, wait, steps)) is None:
                 return None
             if not wait.seconds:
-                return result.REASONS["underway"], f"a check failed: {reason}"
+                return Cause.WAIT_FAILED, f"a check failed: {reason}"
             if is_last:
                 timeout = format_duration(timedelta(seconds=wait.seconds))
-                return result.REASONS["underway"], f"the wait timed out after {timeout}: {reason}"
+                return Cause.WAIT_FAILED, f"the wait timed out after {timeout}: {reason}"
         except (ApiError, RejectedError) as error:
             if not is_transient(error) or clock.now() >= last_retry:
-                return OUTCOME_UNKNOWN, f"the objects of the wait could not be read: {error}"
+                return Cause.UNREADABLE, f"the objects of the wait could not be read: {error}"
         left = end - clock.now()
         await asyncio.sleep((_INTERVAL if is_last else min(_INTERVAL, left)).total_seconds())

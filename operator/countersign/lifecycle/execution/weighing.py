@@ -9,10 +9,11 @@ import asyncio
 from dataclasses import dataclass
 from typing import Any
 
+from countersign.api.causes import Cause, Failure
 from countersign.api.check_progress import CheckProgress
-from countersign.api.progress import Failure, Improvement
+from countersign.api.progress import Improvement
 from countersign.api.url_progress import UrlProgress
-from countersign.errors import OUTCOME_UNKNOWN, ApiError, RejectedError
+from countersign.errors import ApiError, RejectedError
 from countersign.evidence.changed_workloads import (
     changed_workloads,
     existing_workloads,
@@ -25,7 +26,6 @@ from countersign.evidence.waits import awaited_workloads
 from countersign.lifecycle.execution.health_watch import INTERVAL, new_evidence, period_of, poll
 from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.metric_checks import PATIENCE, Measuring
-from countersign.lifecycle.execution.result import CHECK_FAILED, REASONS
 from countersign.lifecycle.execution.rollback_order import command_may_still_run
 from countersign.lifecycle.execution.step import Execution
 from countersign.lifecycle.execution.url_checks import url_watches
@@ -62,7 +62,7 @@ def _may_keep(journal: Journal, failure: Failure) -> bool:
     if worse := _worse_urls(journal):
         return all(url.other_request for url in worse)
     baselines = {record.name: record.baseline for record in journal.workloads}
-    if failure.reason != CHECK_FAILED:
+    if not failure.may_be(Cause.TEST_FAILED, Cause.METRIC_FAILED, Cause.URL_WORSE):
         return any(baselines.values())
     before = [baselines.get(workload.described) for workload in existing_workloads(journal.plan)]
     was_all_down = all(baseline is not None and not baseline.ready for baseline in before)
@@ -77,13 +77,13 @@ def _urls_outweigh(journal: Journal, failure: Failure) -> bool:
     """Whether a better URL would keep the changes: only pods fail, and the rollback is optional."""
     plan = journal.plan
     has_pods = failure.step is None or plan.steps[failure.step].affects
-    is_of_pods = has_pods and failure.reason in (REASONS["degraded"], REASONS["underway"])
+    is_of_pods = has_pods and failure.may_be(Cause.UNHEALTHY, Cause.TIMEOUT, Cause.WAIT_FAILED)
     is_excluded = plan.safeguards.rollback_required or journal.progress.overwritten
     return bool(is_of_pods or failure.harm) and not is_excluded
 
 
 def _is_failed_test(failure: Failure) -> bool:
-    return failure.reason == CHECK_FAILED and failure.step is not None
+    return failure.may_be(Cause.TEST_FAILED) and failure.step is not None
 
 
 @dataclass(frozen=True)
@@ -147,7 +147,7 @@ class _Weighing:
         evidence = new_evidence(self.execution.cluster, journal)
         since = journal.progress.observed_since or journal.clock.now()
         await poll(evidence, journal, changes, period_of(journal, since))
-        is_timeout = self.failure.reason == REASONS["underway"]
+        is_timeout = self.failure.may_be(Cause.TIMEOUT, Cause.WAIT_FAILED)
         timed_out = workload_of(plan.steps[index]) if is_timeout and index is not None else None
         urls = checked_urls(plan, journal.progress) if _urls_outweigh(journal, self.failure) else []
         return Keeping(
@@ -164,7 +164,7 @@ class _Weighing:
     async def _is_wait_about(self, improved: set[str]) -> bool:
         """Whether no wait has failed, or it was only for pods of the improved workloads."""
         journal, failure = self.execution.journal, self.failure
-        if failure.step is None or failure.wait is None or failure.reason == OUTCOME_UNKNOWN:
+        if failure.step is None or failure.wait is None or failure.may_be(Cause.UNREADABLE):
             return True
         wait = (journal.plan.steps[failure.step].waits or ())[failure.wait]
         api = self.execution.cluster.acting_as(journal.request.service_account)

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from dataclasses import replace
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.helped import Helped, Proof
+from countersign.api.outcome import OverwrittenStep
 from countersign.api.tasks import TaskResult, TaskState
 from countersign.errors import ApiError, is_transient
 from countersign.evidence.baseline import bounded
@@ -28,10 +29,35 @@ from countersign.evidence.verdicts import (
 from countersign.incidents.knowledge import finished_at
 from countersign.incidents.repair import ExecutedRequest
 from countersign.incidents.withdrawal import is_routine
+from countersign.lifecycle.execution.overwriters import Overwriters
 from countersign.operations.model.plan import Plan
 from countersign.text.untrusted import clip
 
 _ALERTS_ENDED = Finding("Yes", "AlertsEnded", "")
+_ENDED_FAILING = Finding(
+    "Unknown",
+    "EndedFailing",
+    "It was failing when the request ended, so something else may have repaired it.",
+)
+
+
+@dataclass(frozen=True)
+class EarlierLooks:
+    """What the looks before a request's check have found, so that it is not read again."""
+
+    overwriters: Overwriters
+    quiet: QuietWorkloads = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
+class _Look:
+    evidence: Evidence
+    findings: list[Finding]
+    overwritten_steps: tuple[OverwrittenStep, ...] = ()
+
+    def recorded_in(self, result: TaskResult) -> TaskResult:
+        workloads = bounded(self.evidence.records.values())
+        return replace(result, workloads=workloads, overwritten_steps=self.overwritten_steps)
 
 
 def task_result(finding: Finding, now: datetime, state: TaskState) -> TaskResult:
@@ -48,21 +74,25 @@ def task_result(finding: Finding, now: datetime, state: TaskState) -> TaskResult
     return TaskResult(state, message, helped=helped)
 
 
-async def preview_helped(executed: ExecutedRequest, quiet: QuietWorkloads) -> TaskResult:
-    """Look before the check is due. Only the answer No is final, and only for plain evidence."""
-    evidence, findings = await _collect_findings(executed, quiet)
-    worse = {change: c for change, c in evidence.comparisons.items() if c.result == "worse"}
-    reverts = [finding for finding in findings if finding.reason == "Reverted"]
+async def preview_helped(executed: ExecutedRequest, earlier: EarlierLooks) -> TaskResult:
+    """Look before the check is due. Only harm, a revert or a later request ends the check early."""
+    look = await _look(executed, earlier)
+    worse = {change: c for change, c in look.evidence.comparisons.items() if c.result == "worse"}
+    reverts = [finding for finding in look.findings if finding.reason == "Reverted"]
+    replaced = {step.step for step in look.overwritten_steps if step.request and not step.partly}
     result = TaskResult(TaskState.PENDING)
-    if worse or reverts:
+    if replaced and replaced >= {step.index for step in executed.request.changed_steps}:
+        result = task_result(conclusion(look.findings), executed.now, TaskState.DONE)
+    elif worse or reverts:
         finding = conclusion([*reverts, *findings_of(worse)])
         result = task_result(finding, executed.now, TaskState.DONE)
-    return replace(result, workloads=bounded(evidence.records.values()))
+    return look.recorded_in(result)
 
 
 async def check_helped(executed: ExecutedRequest) -> TaskResult:
     """Look at the planned values, the workloads and the incident's alerts again."""
-    evidence, findings = await _collect_findings(executed, {})
+    look = await _look(executed, EarlierLooks(Overwriters(executed.repository)))
+    evidence, findings = look.evidence, list(look.findings)
     plan, progress = executed.request.status.plan, executed.request.progress
     try:
         earlier = progress.outages if progress else None
@@ -85,22 +115,30 @@ async def check_helped(executed: ExecutedRequest) -> TaskResult:
     if lost:
         findings.insert(0, Finding("Unknown", "PartlyAvailable", outage_message(lost)))
     state = TaskState.SKIPPED if evidence.errors else TaskState.DONE
-    result = task_result(conclusion(findings), executed.now, state)
-    return replace(result, workloads=bounded(evidence.records.values()))
+    finding = conclusion(findings)
+    if finding.answer == "Yes" and executed.request.ended_failing:
+        finding = _ENDED_FAILING
+    return look.recorded_in(task_result(finding, executed.now, state))
 
 
-async def _collect_findings(
-    executed: ExecutedRequest, quiet: QuietWorkloads
-) -> tuple[Evidence, list[Finding]]:
+async def _look(executed: ExecutedRequest, earlier: EarlierLooks) -> _Look:
     request, now = executed.request, executed.now
     api = executed.cluster.acting_as(request.service_account)
-    evidence = Evidence.after(request.status.workloads, api, quiet)
+    evidence = Evidence.after(request.status.workloads, api, earlier.quiet)
     if (plan := request.status.plan) is None:
-        return evidence, []
+        return _Look(evidence, [])
     plan = plan.with_uids(request.progress.created if request.progress else {})
     plan = with_arrivals(plan, evidence.records)
     await _read(evidence, request, plan, finished_at(request) or now, now)
-    return evidence, list(_findings(evidence, request, plan))
+    overwritten = await earlier.overwriters.updated(
+        request,
+        request.status.overwritten_steps,
+        steps=dict(enumerate(plan.steps)),
+        effects=evidence.effects,
+        targets=evidence.targets,
+        now=now,
+    )
+    return _Look(evidence, list(_findings(evidence, request, plan, overwritten)), overwritten)
 
 
 async def _read(
@@ -117,8 +155,14 @@ async def _read(
     await evidence.add_comparisons(observed, period, pod_specs)
 
 
-def _findings(evidence: Evidence, request: ApprovalRequest, plan: Plan) -> Iterator[Finding]:
+def _findings(
+    evidence: Evidence, request: ApprovalRequest, plan: Plan, overwritten: Iterable[OverwrittenStep]
+) -> Iterator[Finding]:
+    later_requests = {step.step: step.request for step in overwritten}
     for index, effect in evidence.effects.items():
+        if later := later_requests.get(index):
+            yield changed_later(f"Request {later} has changed {plan.steps[index].described} since.")
+            continue
         finding = finding_of_effect(plan.steps[index], effect)
         is_expected = is_routine(request) and not plan.may_be_overwritten
         yield changed_later(finding.message) if finding.answer == "No" and is_expected else finding

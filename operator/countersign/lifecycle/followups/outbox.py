@@ -20,11 +20,11 @@ from countersign.api.tasks import KNOWLEDGE, REVERT_CHECK, TaskResult, TaskState
 from countersign.api.timeline import translated
 from countersign.errors import ApiError, CountersignError
 from countersign.evidence.changed_workloads import workloads_of
-from countersign.evidence.reading import QuietWorkloads
 from countersign.evidence.verdicts import Finding
 from countersign.incidents.backends import Backends
 from countersign.incidents.repair import ExecutedRequest, retry_conflicts
-from countersign.lifecycle.followups.helped import preview_helped, task_result
+from countersign.lifecycle.execution.overwriters import Overwriters
+from countersign.lifecycle.followups.helped import EarlierLooks, preview_helped, task_result
 from countersign.lifecycle.followups.hold import LOOK_EVERY, as_deleted, follow_hold, next_look
 from countersign.lifecycle.followups.task_status import with_message, with_results
 from countersign.lifecycle.followups.tasks import TASKS, Task, with_check, with_tasks
@@ -84,7 +84,7 @@ class Outbox:
         self._backoff = Backoff()
         self._previewed: dict[str, datetime] = {}
         """When the workloads of a request were last looked at before its delayed check."""
-        self._quiet: dict[str, QuietWorkloads] = {}
+        self._looks: dict[str, EarlierLooks] = {}
         self._deleted: dict[str, asyncio.Task[None]] = {}
         self._releases: set[asyncio.Task[None]] = set()
 
@@ -163,10 +163,11 @@ class Outbox:
         if due is None or due - now > _TIMER_TOLERANCE:
             return request
         self._previewed[request.metadata.uid] = now
-        quiet = self._quiet.setdefault(request.metadata.uid, {})
+        new = EarlierLooks(Overwriters(self._backends.repository))
+        earlier = self._looks.setdefault(request.metadata.uid, new)
         try:
             async with asyncio.timeout(_TASK_TIMEOUT):
-                result = await preview_helped(ExecutedRequest(request, self._backends), quiet)
+                result = await preview_helped(ExecutedRequest(request, self._backends), earlier)
         except Exception as error:  # noqa: BLE001 - the check itself is retried
             log.info("failed to look at the workloads", error=_description(error))
             return request
@@ -271,7 +272,7 @@ class Outbox:
         self.messages.forget(uid)
         self._backoff.forget(uid)
         self._previewed.pop(uid, None)
-        self._quiet.pop(uid, None)
+        self._looks.pop(uid, None)
 
     async def flush(self, seconds: float) -> None:
         """Write the results of messages before the process ends. Nothing is reconciled anymore."""

@@ -13,6 +13,7 @@ from datetime import datetime
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.conditions import ConditionType
+from countersign.api.outcome import OverwrittenStep
 from countersign.api.status import KnowledgeReference
 from countersign.api.status_draft import StatusDraft
 from countersign.api.tasks import (
@@ -50,11 +51,25 @@ def with_results(
             draft.fields["hold"] = result.hold
         if result.workloads is not None:
             draft.fields["workloads"] = result.workloads
+        if result.overwritten_steps is not None:
+            tasks |= _add_overwritten_steps(draft, result.overwritten_steps)
         if result.helped is not None:
             tasks |= add_answer(draft, result.helped)
     draft.fields["tasks"] = tasks
     _set_recorded(draft)
     return draft.done(request.status.message or "")
+
+
+def _add_overwritten_steps(
+    draft: StatusDraft, steps: tuple[OverwrittenStep, ...]
+) -> dict[str, TaskStatus]:
+    """Add the steps to a status. Returns the tasks that have to run because of them."""
+    draft.fields["overwritten_steps"] = steps
+    before = {step.request for step in draft.request.status.overwritten_steps} - {None}
+    if before == {step.request for step in steps} - {None}:
+        return {}
+    # A request that a later one has replaced is no success, so its entry has to be written again.
+    return {KNOWLEDGE: TaskStatus(state=TaskState.PENDING, since=draft.now)}
 
 
 def with_message(

@@ -163,9 +163,8 @@ def replies(
             )
         elif note := content.note_of(message, language):
             undo = map(content.ChatLine, filter(None, [advised_undo(request, language)]))
-            chat = with_body(
-                chat, (*content.note_lines(note, language), *undo), None, language, bot.form
-            )
+            lines = (*content.outcome_lines(message, language), *content.note_lines(note, language))
+            chat = with_body(chat, (*lines, *undo), None, language, bot.form)
         yield Reply(item.reply, Card(chat, mentions=mentions(routes, message)), item.due)
 
 

@@ -9,6 +9,7 @@ from enum import IntEnum
 from countersign.api.approval_request_spec import BlastRadius
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import MOVING, Phase
+from countersign.api.progress import RollbackOutcome
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.notifications.message import Notification, NotificationStep
@@ -24,6 +25,7 @@ from countersign.view.blocks import block_sentences, message_repeats_blocks
 from countersign.view.headline import ending
 from countersign.view.model import Headline, ImpactRow, RequestView
 from countersign.view.offers import advised_undo
+from countersign.view.outcome import outcome_sentence
 from countersign.view.steps import step_line
 from countersign.view.title import beyond_title, reason_of, titled_steps
 
@@ -200,6 +202,7 @@ def result_lines(
 ) -> Iterator[ChatLine]:
     """Yield how far an execution has come, and what still needs attention after the outcome."""
     request, note = message.approval_request, note_of(message, language)
+    yield from outcome_lines(message, language)
     yield from note_lines(note, language)
     if message.withdraws_success:
         yield from map(ChatLine, filter(None, [advised_undo(request, language)]))
@@ -210,9 +213,17 @@ def result_lines(
         shown = (outcome, *(line.text for line in note_lines(note, language)))
         yield from sections(view, language, shown=" ".join(shown))
         yield from map(ChatLine, filter(None, [advised_undo(request, language)]))
-        for warning in view.warnings if request.rollback_outcome != "rolled back" else ():
+        for warning in (
+            view.warnings if request.rollback_outcome is not RollbackOutcome.COMPLETE else ()
+        ):
             text = language.word(Phrase("Warning in the plan: {text}").of(text=warning))
             yield ChatLine(f"⚠️ {text}", Priority.WARNING)
+
+
+def outcome_lines(message: Notification, language: Language) -> Iterator[ChatLine]:
+    """Yield the line with the health and the state of the change, once the request has started."""
+    if text := outcome_sentence(message.approval_request, language):
+        yield ChatLine(text, Priority.WARNING)
 
 
 def note_of(message: Notification, language: Language) -> Headline | None:

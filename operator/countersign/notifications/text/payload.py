@@ -11,8 +11,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.outcome import Health
 from countersign.api.phase import Phase
-from countersign.api.progress import RollbackOutcome
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.notifications.message import (
@@ -21,17 +21,23 @@ from countersign.notifications.message import (
     NotificationStep,
 )
 from countersign.notifications.protection import Message, ProtectionNotification, ProtectionStep
-from countersign.view.headline import revert_of
+from countersign.view.outcome import health_label
+from countersign.view.state import Aftermath, aftermath_of, revert_of
 
 _WEAKENED = {
     ProtectionStep.ENDED: "Namespace protection ended",
     ProtectionStep.LOWERED: "Namespace protection lowered",
     ProtectionStep.WRITER_ADDED: "Writer added to a protected namespace",
 }
-_ROLLBACKS: dict[RollbackOutcome, Phrase] = {
-    "rolled back": Phrase("Rolled back"),
-    "partly rolled back": Phrase("Partly rolled back"),
-    "rollback failed": Phrase("Rollback failed"),
+_ROLLBACKS = {
+    Aftermath.ROLLED_BACK: Phrase("Rolled back"),
+    Aftermath.PARTLY_ROLLED_BACK: Phrase("Partly rolled back"),
+    Aftermath.ROLLBACK_FAILED: Phrase("Rollback failed"),
+}
+_REVERSALS: dict[Aftermath | None, tuple[str, str]] = {
+    Aftermath.UNDONE: ("↩️", "Undone"),
+    Aftermath.PARTLY_UNDONE: ("↩️", "Partly undone"),
+    Aftermath.OVERWRITTEN: ("↪️", "Overwritten"),
 }
 
 
@@ -62,29 +68,30 @@ def headline(message: Message, language: Language = ENGLISH) -> str:
     if risk := request.status.risk_level:  # Not what the requester claims.
         parts.append(f"risk {risk}")
     said = [language.translate(each) for each in parts]
-    rollback = request.rollback_outcome
-    is_left_to_other_writer = reversal and rollback == "rolled back" and len(request.steps) == 1
-    if rollback is not None and is_result and not is_left_to_other_writer:
-        said.insert(1, language.word(_ROLLBACKS[rollback]))
+    if is_result and (aftermath := aftermath_of(request)) in _ROLLBACKS:
+        said.insert(1, language.word(_ROLLBACKS[aftermath]))
     if request.skips_required_rollback and is_result:
         said.insert(1, language.word(Phrase("Required rollback skipped")))
+    if is_result and message.health == Health.FAILING:
+        symbol = "❌"
+        said.insert(1, health_label(Health.FAILING, language))
     return f"{symbol} {' · '.join(said)}"
 
 
 def _reversal(request: ApprovalRequest) -> tuple[str, str] | None:
     """The symbol and the event if an undo or another writer has reversed the change."""
-    if request.undone_by:
-        return "↩️", "Undone" if request.status.undone_by else "Partly undone"
-    return ("⚠️", "Reverted") if revert_of(request) else None
+    reverted = ("⚠️", "Reverted") if revert_of(request) else None
+    return _REVERSALS.get(aftermath_of(request), reverted)
 
 
 def _symbol(message: Notification) -> str:
     if message.phase is Phase.FAILED and message.approval_request.status.plan is None:
         return "•"  # Nothing was attempted.
-    if message.status is NotificationStatus.SUCCESS and message.approval_request.has_failing_url:
+    is_success = message.status is NotificationStatus.SUCCESS
+    if is_success and aftermath_of(message.approval_request) is Aftermath.URL_FAILING:
         return "⚠️"
     if message.status is not None:
-        return "✅" if message.status is NotificationStatus.SUCCESS else "❌"
+        return "✅" if is_success else "❌"
     match message.step:
         case NotificationStep.SIGNATURE_WANTED:
             return "✍️"

@@ -27,6 +27,11 @@ def stamps_on(live: JsonObject) -> list[str]:
     return strings(live, "metadata", "annotations").get(STAMP, "").split(",")
 
 
+def stamped_requests(live: JsonObject) -> list[str]:
+    """Return the UIDs of the requests in an object's stamps, latest first."""
+    return [stamp.partition(".")[0] for stamp in stamps_on(live) if stamp]
+
+
 def is_stamped(live: JsonObject, context: StepContext) -> bool:
     """Whether an object has the stamp of this step, or of a later step of the same request."""
     if context.position is None:

@@ -301,7 +301,7 @@ class Operation(Definition, ABC):
 
     def gone(self, planned: PlannedChange) -> Progress:
         """The progress after the watched object was deleted."""
-        return Progress("degraded", "the target was deleted in the meantime", overwritten=True)
+        return Progress("deleted", "the target was deleted in the meantime", overwritten=True)
 
     def unmet(self, planned: Sequence[Change], live: JsonObject) -> dict[str, str | None] | None:
         """Return the fields that do not have the requested values, with their present ones.

@@ -89,7 +89,7 @@ class Progress:
     ``unverified``: the change is applied, and the target cannot show whether it has taken effect.
     ``reverted``: an old value is back. ``superseded``: another change has interrupted it.
     ``overtaken``: a later release or an autoscaler has taken its place.
-    ``stopped``: no one waits for it any more.
+    ``deleted``: the target is gone. ``stopped``: no one waits for it any more.
     ``test-failed``: a test has run and failed. ``untested``: it has ended without a result.
     ``held``: something else holds it up, such as a disruption budget.
     ``continues``: Kubernetes keeps trying, although the change is ``degraded``.
@@ -99,7 +99,7 @@ class Progress:
 
     state: Literal[
         "done", "unverified", "underway", "degraded", "reverted", "superseded", "stopped",
-        "overtaken", "test-failed", "untested",
+        "overtaken", "deleted", "test-failed", "untested",
     ]  # fmt: skip
     message: str
     output: str = ""

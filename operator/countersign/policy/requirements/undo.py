@@ -153,11 +153,13 @@ def _covered(request: ApprovalRequest, step: Step, undo: Operation) -> set[int]:
 def undone_status(other: ApprovalRequest, undo: ApprovalRequest) -> ApprovalRequestStatus:
     """The status of a request after ``undo`` has undone some or all of its steps."""
     name = undo.metadata.name
-    by = {each.step: each.by for each in other.status.undone_steps}
-    by |= dict.fromkeys(_steps_undone(other, undo), name)
+    finished = undo.status.condition(ConditionType.FINISHED)
+    at = finished.last_transition_time if finished else None
+    by = {each.step: each for each in other.status.undone_steps}
+    by |= {step: UndoneStep(step=step, by=name, at=at) for step in _steps_undone(other, undo)}
     is_whole = other.status.undone_by is not None or len(by) == len(other.changed_steps)
     update = {
-        "undone_steps": tuple(UndoneStep(step=step, by=by[step]) for step in sorted(by)),
+        "undone_steps": tuple(by[step] for step in sorted(by)),
         "undone_by": name if is_whole else None,
     }
     return other.status.model_copy(update=update)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import re
+from itertools import pairwise
 from math import inf
 from pathlib import Path
 
@@ -53,7 +54,16 @@ def test_the_manual_has_the_table_of_the_code():
     answers = "(Roll back|Observe|Keep)"
     rows = re.findall(rf"^\| .+ \| {answers} \| {answers} \|$", manual, re.MULTILINE)
     kinds = Safeguards(rollback=True), Safeguards(rollback=True, rollback_required=True)
-    assert rows == [tuple(response_to(c, kind).capitalize() for kind in kinds) for c in Cause]
+    causes = list(Cause)
+    first_of_each_row = [
+        *(Cause.ACTION_FAILED, Cause.COMMAND_UNKNOWN, Cause.OVERTAKEN, Cause.UNTESTED),
+        *(Cause.INTERNAL_ERROR, Cause.CANCELED_BY_REQUESTER, Cause.STOPPED),
+        Cause.ROLLBACK_REQUESTED,
+    ]
+    starts = [*map(causes.index, first_of_each_row), len(causes)]
+    for row, (start, end) in zip(rows, pairwise(starts), strict=True):
+        for cause in causes[start:end]:
+            assert tuple(response_to(cause, kind).capitalize() for kind in kinds) == row, cause
     assert {response_to(cause, Safeguards()) for cause in Cause} == {"keep"}
 
 

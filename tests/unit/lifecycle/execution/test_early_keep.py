@@ -19,7 +19,7 @@ from countersign.timing.stopping import Stop
 from countersign.view.headline import headline
 from countersign.view.offers import Permissions, offers
 from countersign.view.request import view_of
-from countersign.view.state import state_of
+from countersign.view.state import label_of, state_of
 from tests.support.cluster.steps import smoke
 from tests.support.fakes.api_server import unavailable
 from tests.support.fakes.incident_pods import Behavior
@@ -183,12 +183,12 @@ async def test_the_field_counts_only_if_admission_is_known_to_have_checked_it(ad
 @in_virtual_time
 async def test_the_requester_cannot_avoid_a_required_rollback_with_it(user):
     harness = await kept(RELEASE.having(rollback="required"), cancelled_by=user)
-    assert harness.request.outcome == "Failed, rolled back"
+    assert label_of(harness.request) == "Failed, rolled back"
 
 
 @in_virtual_time
 async def test_a_plain_cancellation_still_fails_and_is_all_that_other_users_are_offered():
     harness = await kept(RELEASE, keep=None)
-    assert (harness.phase, harness.request.outcome) == ("Failed", "Failed, change kept")
+    assert (harness.phase, label_of(harness.request)) == ("Failed", "Failed, change kept")
     assert state_of(harness.request)[1] == ""
     assert offers(harness.before, Permissions("bob", keep=False))[0].command == "cancel {}"

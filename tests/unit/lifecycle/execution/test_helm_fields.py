@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 
+from countersign.api.progress import RollbackOutcome
 from countersign.errors import ApiError
 from countersign.evidence.effect import effect_of
 from countersign.operations.bases.stamp import STAMP
@@ -66,7 +67,7 @@ async def test_other_objects_are_left_alone(others):
 async def test_a_failure_only_warns():
     harness, fields = await rolled_back(HELM, error=forbidden())
     assert fields == OURS
-    assert harness.request.rollback_outcome == "rolled back"
+    assert harness.request.rollback_outcome == RollbackOutcome.COMPLETE
     assert harness.message.endswith("changes Deployment shop/web may need --force-conflicts.")
 
 

@@ -7,6 +7,7 @@ import asyncio
 import pytest
 
 from countersign.api.phase import Phase
+from countersign.api.progress import RollbackOutcome
 from countersign.cluster.interface import CommandResult
 from countersign.timing.stopping import Stop
 from countersign.view.offers import UNDO, offers
@@ -143,7 +144,7 @@ async def test_a_revert_of_one_target_rolls_back_the_others():
     harness.later(20, roll_out, harness.db)
     await harness.reconcile()
     assert harness.cluster.objects[harness.db]["spec"]["replicas"] == 3
-    assert harness.request.rollback_outcome == "rolled back"
+    assert harness.request.rollback_outcome == RollbackOutcome.COMPLETE
 
 
 @in_virtual_time

@@ -7,6 +7,7 @@ from datetime import timedelta
 
 import pytest
 
+from countersign.api.progress import RollbackOutcome
 from tests.support.fakes.api_server import unavailable
 from tests.support.fakes.pod_controller import PodController
 from tests.support.harnesses.reconciler import OperatorHarness, ReconcilerHarness
@@ -51,7 +52,7 @@ async def test_a_rollback_does_not_wait_for_a_state_that_still_has_the_harmful_s
     pods.fault_of = crashes_with_the_new_image(harness)
     await executed(harness)
     assert harness.request.progress.failure.step is None
-    assert harness.request.rollback_outcome == "rolled back"
+    assert harness.request.rollback_outcome == RollbackOutcome.COMPLETE
     assert harness.clock.now() < after(70)
 
 
@@ -63,12 +64,16 @@ async def test_the_old_version_starts_only_after_the_new_one_has_stopped():
     await executed(harness)
     scaled_down, _, scaled_up = harness.request.progress.rollback
     assert scaled_up.started_at - scaled_down.started_at >= timedelta(seconds=29)
-    assert harness.request.rollback_outcome == "rolled back"
+    assert harness.request.rollback_outcome == RollbackOutcome.COMPLETE
 
 
 @pytest.mark.parametrize(
     ("limit", "errors", "outcome"),
-    [("15s", 29, "rolled back"), ("15s", 32, "rollback failed"), ("10m", 55, "rolled back")],
+    [
+        ("15s", 29, RollbackOutcome.COMPLETE),
+        ("15s", 32, RollbackOutcome.FAILED),
+        ("10m", 55, RollbackOutcome.COMPLETE),
+    ],
 )
 @in_virtual_time
 async def test_a_rollback_is_retried_for_minutes_whatever_the_request_says(limit, errors, outcome):
@@ -79,7 +84,7 @@ async def test_a_rollback_is_retried_for_minutes_whatever_the_request_says(limit
     while (again := (await harness.reconcile()).requeue_at) and not harness.phase.terminal:
         await harness.until(again)
     assert harness.request.rollback_outcome == outcome
-    assert (pods.container["image"] == "web:1") == (outcome == "rolled back")
+    assert (pods.container["image"] == "web:1") == (outcome == RollbackOutcome.COMPLETE)
 
 
 @pytest.mark.parametrize(("fault", "seconds"), [("crashes", 120), ("unready", 450)])
@@ -90,7 +95,7 @@ async def test_the_first_sentence_reports_that_a_workload_has_not_recovered(faul
     await executed(harness)
     assert harness.message.startswith("Deployment shop/web has not recovered: "), harness.message
     assert harness.request.progress.rolled_back == (0,)
-    assert harness.request.rollback_outcome == "rollback failed"
+    assert harness.request.rollback_outcome == RollbackOutcome.FAILED
     assert harness.clock.now() < after(seconds)
 
 
@@ -137,7 +142,7 @@ async def test_a_cancellation_runs_the_rollback_only_if_it_asks_for_it(seconds, 
     await asyncio.sleep(30)
     assert harness.phase == "Failed"
     assert pods.container["image"] == ("web:1" if roll_back else "web:2")
-    assert (harness.request.rollback_outcome == "rolled back") == bool(roll_back)
+    assert (harness.request.rollback_outcome == RollbackOutcome.COMPLETE) == bool(roll_back)
 
 
 @pytest.mark.parametrize(("restarts", "verified"), [(True, "True/Done"), (False, None)])

@@ -134,7 +134,12 @@ async def test_a_mistyped_url_rolls_nothing_back_and_proves_nothing():
     counts = "cart: 0 of 20 requests succeeded before, 0 of 20 now; error: HTTP status 404."
     assert f"A URL is failing. {counts}" in harness.message
     assert harness.request.status.result.note.needs_attention
-    assert state_of(harness.request) == ("Succeeded, URL failing", "bad")
+    assert state_of(harness.request) == ("Succeeded, URL failing", "warn")
+    assert (harness.request.status.outcome.health, harness.request.counts_as_success) == (
+        "Unknown",
+        True,
+    )
+    assert "correct its URL" in harness.message
     assert payload.headline(
         message_of(harness.request, "executed", "", harness.clock.now())
     ).startswith("⚠️")

@@ -8,6 +8,7 @@ from countersign.api.phase import Phase
 from countersign.i18n.language import ENGLISH, Language, Locale
 from countersign.incidents.playbooks import _steps
 from countersign.view.sections import verification_section
+from countersign.view.state import label_of
 from countersign.view.waits import notes_section, waits_section
 from tests.support.fakes.api_server import forbidden, unavailable
 from tests.support.harnesses.reconciler import OperatorHarness
@@ -258,7 +259,7 @@ async def test_a_wait_that_times_out_triggers_the_rollback():
     runbook = await started(LABEL, WAIT, rollback_on_failure=True)
     assert runbook.label == "a"
     await runbook.pass_time(90)
-    assert (runbook.request.outcome, runbook.label) == ("Failed, rolled back", None)
+    assert (label_of(runbook.request), runbook.label) == ("Failed, rolled back", None)
 
 
 @in_virtual_time
@@ -333,7 +334,7 @@ async def test_nothing_changes_until_the_first_wait_has_passed(is_met):
     runbook.report(status=str(is_met))
     await runbook.pass_time(61)
     expected = ("Succeeded", "a") if is_met else ("Failed", None)
-    assert (runbook.request.outcome, runbook.label) == expected
+    assert (label_of(runbook.request), runbook.label) == expected
     assert ("The wait timed out" in runbook.message) != is_met
     assert "timed out" not in Language(Locale.ZH_TW).translate(runbook.message)
 

@@ -7,9 +7,11 @@ import json
 
 import pytest
 
+from countersign.api.progress import RollbackOutcome
 from countersign.notifications.text.payload import headline
 from countersign.timing.stopping import Stop
 from countersign.view.offers import UNDO, offers
+from countersign.view.state import label_of
 from tests.support.fakes.incident_cluster import IncidentCluster
 from tests.support.harnesses.incidents import IncidentHarness, incident
 from tests.support.objects.builders import policy, under, workload
@@ -53,7 +55,7 @@ def reasons(harness):
 @in_virtual_time
 async def test_a_repair_that_helps_in_part_fails_and_stays():
     harness = await harness_of().repaired()
-    assert (harness.request.outcome, harness.workload.serving[-1]) == ("Failed, change kept", 2)
+    assert (label_of(harness.request), harness.workload.serving[-1]) == ("Failed, change kept", 2)
     assert harness.message.startswith(
         "The change to Deployment shop/web was kept: it has 2 of 3 pods ready, and had 0 before "
         "the request."
@@ -83,7 +85,7 @@ async def test_a_plan_of_an_older_format_keeps_the_rollback_that_was_approved():
     older = status.model_copy(update={"plan": plan.model_copy(update={"steps": steps})})
     harness.request = harness.request.with_status(older)
     await harness.reconcile()
-    assert (harness.request.outcome, harness.workload.serving[-1]) == ("Failed, rolled back", 0)
+    assert (label_of(harness.request), harness.workload.serving[-1]) == ("Failed, rolled back", 0)
 
 
 @in_virtual_time
@@ -182,7 +184,7 @@ async def test_pods_gained_through_more_replicas_do_not_override_a_required_roll
     scale = "kubectl scale deployment/web --replicas=6"
     harness = await harness_of(broken, FIX, scale, required=True).repaired()
     assert max(harness.workload.serving) == 3
-    assert harness.request.outcome == "Failed, rolled back"
+    assert label_of(harness.request) == "Failed, rolled back"
 
 
 @in_virtual_time
@@ -195,7 +197,7 @@ async def test_pods_that_are_restarted_just_before_the_approval_make_no_baseline
     await harness.repaired()
     baseline = harness.request.status.workloads[0].baseline
     assert (baseline.ready, baseline.starting) == (0, 3)
-    assert harness.request.outcome == "Failed, rolled back"
+    assert label_of(harness.request) == "Failed, rolled back"
 
 
 @in_virtual_time
@@ -206,7 +208,10 @@ async def test_old_pods_that_recover_by_themselves_are_no_gain():
     await asyncio.sleep(60)
     await harness.repaired()
     assert harness.request.status.workloads[0].baseline.ready == 0
-    assert (harness.request.rollback_outcome, harness.workload.serving[-1]) == ("rolled back", 4)
+    assert (harness.request.rollback_outcome, harness.workload.serving[-1]) == (
+        RollbackOutcome.COMPLETE,
+        4,
+    )
 
 
 @pytest.mark.parametrize("limit", ["3s", "6s", "10s"])
@@ -216,7 +221,7 @@ async def test_pods_that_are_ready_only_for_a_moment_are_no_gain(limit):
     harness = harness_of(PARTLY_RIGHT, FIX, crashes, required=True, verify={"timeout": limit})
     await harness.repaired()
     assert max(harness.workload.serving) == 2
-    assert harness.request.outcome == "Failed, rolled back"
+    assert label_of(harness.request) == "Failed, rolled back"
 
 
 @pytest.mark.parametrize(("errors", "outcome"), [(0, "change kept"), (1, "rolled back")])
@@ -228,7 +233,7 @@ async def test_an_early_failure_does_not_avoid_the_metric_checks(errors, outcome
     harness.reconciler = harness.started()
     await harness.repaired()
     assert metrics.answered
-    assert harness.request.outcome == f"Failed, {outcome}"
+    assert label_of(harness.request) == f"Failed, {outcome}"
 
 
 @pytest.mark.parametrize("seconds", [5, 15], ids=["before the failure", "while it is weighed"])
@@ -240,7 +245,7 @@ async def test_a_cancellation_with_a_rollback_spares_nothing(seconds):
     loop = asyncio.get_running_loop()
     loop.call_later(seconds, lambda: stop.because("canceled", roll_back=True))
     await harness.reconciler.execute(harness.request, stop)
-    assert harness.request.rollback_outcome == "rolled back"
+    assert harness.request.rollback_outcome == RollbackOutcome.COMPLETE
     assert harness.container["image"] == "localhost/web:typo"
 
 
@@ -268,7 +273,7 @@ async def test_a_failed_metric_check_rolls_back_a_repair_with_all_pods_ready():
     harness.reconciler = harness.started()
     await harness.repaired()
     assert harness.condition("Verified") == "False/CheckFailed"
-    assert harness.request.outcome == "Failed, rolled back"
+    assert label_of(harness.request) == "Failed, rolled back"
 
 
 @in_virtual_time
@@ -292,4 +297,4 @@ async def test_the_largest_probe_values_do_not_avoid_a_required_rollback(period)
         incident(), patch({"livenessProbe": probe, "env": [crashes]}), required=True
     )
     await harness.repaired()
-    assert harness.request.outcome == "Failed, rolled back", harness.message
+    assert label_of(harness.request) == "Failed, rolled back", harness.message

@@ -16,6 +16,7 @@ from countersign.notifications.text.content import result_lines
 from countersign.notifications.text.payload import headline
 from countersign.schema.models import format_time
 from countersign.view.request import view_of
+from countersign.view.state import label_of
 from tests.support.fakes.api_server import forbidden
 from tests.support.fakes.api_server.clients import body_of
 from tests.support.fakes.reconciler_parts import FakeNotifier
@@ -154,7 +155,7 @@ async def test_a_crash_loop_withdraws_the_success_everywhere() -> None:
     await repair.succeed()
     repair.restart_pod()
     assert await repair.answer() == "No/Unhealthy"
-    assert repair.request.outcome == "Succeeded, did not help"
+    assert label_of(repair.request) == "Succeeded, did not help"
     assert (await repair.trust(), repair.counts) == (0, (0, 1))
     status = repair.incident_repository.incidents[INCIDENT].status
     assert (status.phase, status.dispositions) == ("Open", ())
@@ -170,7 +171,8 @@ async def test_a_crash_loop_withdraws_the_success_everywhere() -> None:
     assert headline(message).startswith("❌ Did not help")
     assert message.error == evidence
     assert [each.text for each in result_lines(message, message.view_in(ENGLISH), ENGLISH, "")] == [
-        offer
+        "Health: Failing, Change: Applied (at 2026-03-01T12:00:40Z)",
+        offer,
     ]
 
 

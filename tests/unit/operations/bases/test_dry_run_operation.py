@@ -166,4 +166,4 @@ async def test_a_deleted_target_is_not_found() -> None:
     with pytest.raises(ApiError) as error:
         await harness.execute(step)
     assert error.value.not_found
-    assert step.operation.gone(step.planned).state == "degraded"
+    assert step.operation.gone(step.planned).state == "deleted"

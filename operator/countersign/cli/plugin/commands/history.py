@@ -21,9 +21,17 @@ from countersign.cli.plugin.options import (
     command,
     period,
 )
-from countersign.cli.plugin.output.lines import Line, Row, headed_columns, indented, phase
+from countersign.cli.plugin.output.lines import (
+    Line,
+    Row,
+    headed_columns,
+    indented,
+    outcome_cells,
+    phase,
+)
 from countersign.cli.plugin.output.screen import Screen
 from countersign.cli.plugin.output.tables import (
+    OUTCOME_COLUMNS,
     chosen_phases,
     described,
     fitted,
@@ -147,7 +155,8 @@ async def history(
 
     Without a cluster-wide role, -A lists the namespaces that you can read.
 
-    Besides the phase, the PHASE column can show:
+    HEALTH shows whether the request's workloads and checks worked, and CHANGE whether its change
+    was in place, when the operator last looked. Besides the phase, the PHASE column can show:
 
     \b
       rolled back          the request failed and rolled back all its changes
@@ -156,6 +165,7 @@ async def history(
       change kept          the request failed, but its change helped, or a user stopped it
       kept early           an approver ended the observation with --keep
       reverted             the change was later reverted without a request
+      overwritten          a later approved request changed the same values
       undone               another request undid the change
       URL failing          the request succeeded, but a URL of its policy did not answer
       did not help         a later check found that the change did not help
@@ -308,21 +318,27 @@ def history_table(
 ) -> list[Line]:
     """Format past requests, each with what it was to change, and why it did not succeed."""
     from countersign.client.api import read
+    from countersign.view.outcome import outcome_sentence
 
     requests = [read(each) for each in items]
     times = [_when(ended_at(each), now) for each in items]
     rows = [{"WHEN": when, **_row(each)} for when, each in zip(times, requests, strict=True)]
-    names = ["NAMESPACE", *_COLUMNS] if namespaces else [*_COLUMNS]
-    fitting, note = fitted(names, rows, width, (*_PEOPLE, "TOOK"))
+    names = [*(["NAMESPACE"] if namespaces else []), *_COLUMNS, *OUTCOME_COLUMNS]
+    fitting, note = fitted(names, rows, width, (*OUTCOME_COLUMNS, *_PEOPLE, "TOOK"))
     is_narrow = any(each not in fitting for each in _PEOPLE)
-    if is_narrow:
-        names = [each for each in names if each not in _PEOPLE]
-        fitting, note = fitted(names, rows, 0, ("TOOK",))
+    lacks_outcome = any(each not in fitting for each in OUTCOME_COLUMNS)
+    if is_narrow or lacks_outcome:  # These facts then get lines of their own.
+        own_lines = (*_PEOPLE, *(OUTCOME_COLUMNS if lacks_outcome else ()))
+        fitting, note = fitted(
+            [each for each in names if each not in own_lines], rows, 0, ("TOOK",)
+        )
     heading, *lines = headed_columns(fitting, rows)
     table = [heading]
     for cells, row, request in zip(lines, rows, requests, strict=True):
         table += [cells, summary(described(request))]
-        if is_narrow:
+        if lacks_outcome and (outcome := outcome_sentence(request)):
+            table.append(indented("  ", outcome))
+        if is_narrow or lacks_outcome:
             table.append(indented("  ", _people(request, row)))
         table += (indented("  ", text) for text in _aftermath(request))
     return [*table, *note]
@@ -369,6 +385,7 @@ def _row(request: ApprovalRequest) -> Row:
         "NAMESPACE": request.metadata.namespace,
         "NAME": request.metadata.name,
         "PHASE": phase(request),
+        **outcome_cells(request),
         "REQUESTED-BY": request.spec.requested_by or "",
         "SIGNED-BY": ", ".join(signers) or nobody,
         "TOOK": _duration(result.duration_milliseconds) if result else "-",

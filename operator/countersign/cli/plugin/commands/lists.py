@@ -22,6 +22,7 @@ from countersign.cli.plugin.options import (
 from countersign.cli.plugin.output.screen import Screen
 from countersign.cli.plugin.output.tables import (
     COLUMNS,
+    OUTCOME_COLUMNS,
     WIDE_COLUMNS,
     Table,
     chosen_phases,
@@ -250,6 +251,7 @@ class _View:
                 *(["NAMESPACE"] if scope.all_namespaces else []),
                 *columns,
                 *(WIDE_COLUMNS if wide else []),
+                *([] if choice.to_sign else OUTCOME_COLUMNS),
             ],
             None if wide else self._screen.width,
             is_inbox=self.is_inbox,

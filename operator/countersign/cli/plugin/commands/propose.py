@@ -21,6 +21,7 @@ from countersign.cli.plugin.inputs.action_source import ActionSource, Proposed
 from countersign.cli.plugin.inputs.request_options import PlanWaitOptions, RequestFields
 from countersign.cli.plugin.options import ClusterOptions, OutputOptions, command
 from countersign.cli.plugin.output.screen import Screen
+from countersign.client.errors import ClientError
 from countersign.client.goal import Goal
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
@@ -85,6 +86,8 @@ async def propose(
     from countersign.client import playbooks
 
     screen, seconds = Screen(), until.seconds
+    if until.goal is Goal.HEALTHY and not until.wait:  # A pipeline would take 0 for an answer.
+        raise ClientError("--for healthy requires --wait. Nothing was proposed.")
     source.check(action, terms.incident)
     await repairs.reject_ssh(action or [], terms.incident, where)
     spec = terms.spec()

@@ -58,11 +58,16 @@ async def wait(
       approved   the request is approved
       executed   the change has been made
       end        the request has finished (the default)
+      healthy    it has succeeded, its change is in place, and it works
 
     If the request has steps, their results are written to standard error as they come in.
 
     Exits with status 1 if the request ends without reaching the stage or, with --for end, in a
     phase other than Succeeded. Exits with status 3 on timeout.
+
+    A request can succeed although pods or URLs are failing, for example if it did not repair them.
+    In a pipeline, use --for healthy. It exits with 0 only if the request has succeeded, its change
+    is Applied or None, and its health is Healthy, or there is nothing to measure.
     """
     screen, seconds = Screen(), until.seconds
     async with where.connect() as client:
@@ -73,8 +78,11 @@ async def wait(
         )
         if output.for_programs:
             return
+        from countersign.cli.plugin.output.headline import outcome_lines
+
         message = f" {request.status.message}" if request.status.message else ""
         screen.print((request.key, "bold"), " is ", phase(request), f".{message}")
+        screen.print_lines(outcome_lines(request))
         await _show_draft(client, request, screen)
 
 
@@ -119,8 +127,10 @@ async def wait_for(
 
     Raises ``UnsuccessfulError`` if the request ends without reaching the goal.
     """
+    from countersign.api.outcome import Health
     from countersign.cli.plugin.output.progress import ProgressLog
     from countersign.client import api, waiting
+    from countersign.evidence.outcome import outcome_of
 
     log = ProgressLog(screen)
 
@@ -145,6 +155,12 @@ async def wait_for(
             state = "being rolled back" if request.is_rolling_back else f"still {request.phase}"
             raise UnsuccessfulError(f"{request.key} is {state}: {trouble}.{stop}")
         raise UnsuccessfulError(await _report_failure(client, request))
+    if request.phase == "Succeeded" and outcome_of(request).health == Health.FAILING:
+        screen.info(
+            ("warning: ", "bold yellow"),
+            f"{request.key} has succeeded, but its health is Failing. To exit with an error in "
+            "this case, use --for healthy.",
+        )
     return request
 
 
@@ -153,7 +169,7 @@ async def _report_failure(client: Client, request: ApprovalRequest) -> str:
 
     A terminal also gets what happened and why. In a log, the message has that in one line.
     """
-    from countersign.cli.plugin.output.headline import headline_lines, offer_lines
+    from countersign.cli.plugin.output.headline import headline_lines, offer_lines, outcome_lines
     from countersign.client.approvers import permissions_on
     from countersign.view.headline import failure_note
     from countersign.view.offers import ANYONE
@@ -164,8 +180,20 @@ async def _report_failure(client: Client, request: ApprovalRequest) -> str:
         may = await permissions_on(client, request)
     note = failure_note(request) if sys.stderr.isatty() else None
     parts = headline_lines(request, note) if note else ()
-    Screen(sys.stderr).print_lines((*parts, *offer_lines(request, may)))
+    Screen(sys.stderr).print_lines((*outcome_lines(request), *parts, *offer_lines(request, may)))
     if request.phase == "Failed" and request.status.plan is None:
         state = "could not be planned"
+    elif request.phase == "Succeeded":
+        state = f"{state}, but {_why_not_healthy(request)}"
     reason = request.status.message or "no reason was reported."
     return f"{request.key} {state}." if note else f"{request.key} {state}: {reason}"
+
+
+def _why_not_healthy(request: ApprovalRequest) -> str:
+    from countersign.api.outcome import Health
+    from countersign.evidence.outcome import outcome_of
+
+    outcome = outcome_of(request)
+    if outcome.health in (Health.HEALTHY, None):
+        return f"its change is {outcome.change}"
+    return f"its health is {outcome.health}"

@@ -15,7 +15,7 @@ from countersign.api.incident import Incident, IncidentPhase
 from countersign.api.phase import Phase
 from countersign.api.playbook import Playbook, PlaybookState
 from countersign.api.status import TimelineEvent
-from countersign.cli.plugin.output.headline import headline_lines, offer_lines
+from countersign.cli.plugin.output.headline import headline_lines, offer_lines, outcome_lines
 from countersign.cli.plugin.output.lines import (
     Line,
     Span,
@@ -144,6 +144,7 @@ def _top(request: ApprovalRequest, view: RequestView) -> Iterator[Line]:
     first = headline(request, view)
     level, color = risk(request) if is_only_planned(request) else ("", "")
     yield line((request.key, "bold"), "  ", phase(request), (level and f"  {level} risk", color))
+    yield from outcome_lines(request)
     if view.steps:
         yield line((view.title, "bold"), hang=2)
     yield from (sentences((text, "yellow")) for text in block_sentences(request))

@@ -6,10 +6,18 @@ from collections.abc import Iterator
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import Phase
-from countersign.cli.plugin.output.lines import Line, line, sentences
+from countersign.cli.plugin.output.lines import TONES, Line, line, sentences
 from countersign.client.api import command_name
+from countersign.evidence.outcome import outcome_of
 from countersign.view.model import Headline
 from countersign.view.offers import Permissions, offers
+from countersign.view.outcome import outcome_sentence, tone_of
+
+
+def outcome_lines(request: ApprovalRequest) -> Iterator[Line]:
+    """Yield the line with the health and the state of the change, once the request has started."""
+    if text := outcome_sentence(request):
+        yield line((text, TONES[tone_of(outcome_of(request).health)]), hang=2)
 
 
 def headline_lines(request: ApprovalRequest, headline: Headline) -> Iterator[Line]:

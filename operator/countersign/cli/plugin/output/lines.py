@@ -114,6 +114,16 @@ def phase(request: ApprovalRequest) -> Span:
     return label, TONES[tone] or "magenta"
 
 
+def outcome_cells(request: ApprovalRequest) -> Row:
+    """The cells of the columns HEALTH and CHANGE."""
+    from countersign.evidence.outcome import outcome_of
+    from countersign.view.outcome import tone_of
+
+    outcome = outcome_of(request)
+    health = (outcome.health or "-", TONES[tone_of(outcome.health)])
+    return {"HEALTH": health, "CHANGE": outcome.change}
+
+
 def risk(request: ApprovalRequest) -> Span:
     """The risk of a request, colored; empty before there is a plan."""
     level = request.status.risk_level

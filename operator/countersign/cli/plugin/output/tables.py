@@ -17,6 +17,8 @@ from countersign.cli.plugin.output.lines import (
     headed_columns,
     indented,
     line,
+    outcome_cells,
+    phase,
 )
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
@@ -31,6 +33,8 @@ if TYPE_CHECKING:
 
 COLUMNS = ("NAME", "PHASE", "RISK", "SIGNED", "APPROVERS", "REQUESTED-BY", "AGE")
 WIDE_COLUMNS = ("EXPIRES",)
+OUTCOME_COLUMNS = ("HEALTH", "CHANGE")
+"""They follow all others, so that scripts find those in their places."""
 _OPTIONAL = ("SIGNED", "AGE", "REQUESTED-BY", "PHASE")
 """Columns that are left out if the terminal is too narrow, the most important ones first."""
 _APPROVERS_SHOWN = 2
@@ -128,7 +132,10 @@ class Table:
             return []
         note: list[Line] = []
         if not self._first_rows:
-            self._columns, note = fitted(self._columns, rows, self._width, _OPTIONAL)
+            # While all requests wait for approval, these columns are the same in every row.
+            has_run = any(phase_of(item) != "Pending" for item in items)
+            optional = (*OUTCOME_COLUMNS, *_OPTIONAL) if has_run else (*_OPTIONAL, *OUTCOME_COLUMNS)
+            self._columns, note = fitted(self._columns, rows, self._width, optional)
         heading, *lines = headed_columns(self._columns, [*self._first_rows, *rows])
         table = [] if self._first_rows else [heading]
         for row, item in zip(lines[-len(rows) :], items, strict=True):
@@ -187,20 +194,20 @@ def _condition(item: JsonObject, kind: str) -> JsonObject:
     return next((each for each in conditions if each.get("type") == kind), {})
 
 
+def _state_cells(item: JsonObject) -> Row:
+    """The label and the outcome. A pending request has run nothing, so it needs no models."""
+    name = phase_of(item)
+    if name == "Pending":
+        return {"PHASE": (name, PHASES[name]), "HEALTH": "-", "CHANGE": "None"}
+    from countersign.client.api import read_or_none
+
+    if (request := read_or_none(item)) is None:
+        return {"PHASE": (name, PHASES.get(name, "")), "HEALTH": "Unknown", "CHANGE": "Unknown"}
+    return {"PHASE": phase(request), **outcome_cells(request)}
+
+
 def _row(item: JsonObject, now: datetime) -> Row:
-    metadata, status, phase = item["metadata"], part(item, "status"), phase_of(item)
-    urls = part(status, "progress").get("urlChecks") or ()
-    if _condition(item, "Reverted"):
-        phase = f"{phase}, reverted"
-    elif part(status, "helped").get("answer") == "No":
-        phase = f"{phase}, did not help"
-    elif phase == "Succeeded" and any(url.get("result") == "StillFailing" for url in urls):
-        phase = f"{phase}, URL failing"
-    elif phase == "Executing" and any(w.get("trouble") for w in status.get("workloads") or ()):
-        phase = f"{phase}, failing"
-    colour = PHASES.get(phase, "red")
-    if phase == "Failed" and "plan" not in status:
-        phase, colour = "Failed to plan", "magenta"
+    metadata, status = item["metadata"], part(item, "status")
     risk, expires = status.get("riskLevel") or "", "-"
     if ends := status.get("expiresAt"):
         end = datetime.fromisoformat(ends)
@@ -208,7 +215,7 @@ def _row(item: JsonObject, now: datetime) -> Row:
     return {
         "NAMESPACE": str(metadata.get("namespace")),
         "NAME": metadata["name"],
-        "PHASE": (phase, colour),
+        **_state_cells(item),
         "RISK": (risk, RISKS.get(risk, "")),
         "SIGNED": status.get("signed") or "",
         "APPROVERS": _approvers(status),

@@ -1,0 +1,101 @@
+"""Decides whether a step was overwritten, and whether a later approved request has done it.
+
+Any writer can forge a stamp or the name of a field manager, so neither is proof. The proof is the
+later request itself: only the operator writes its approval, its plan and its progress.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from datetime import datetime
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.outcome import WRITER_LIMIT, OverwrittenStep
+from countersign.api.phase import MOVING
+from countersign.api.step_states import Step
+from countersign.cluster.interface import FIELD_MANAGER, JsonObject
+from countersign.evidence.drift import confirmed_fields
+from countersign.evidence.effect import Effect, State
+from countersign.operations.bases.stamp import stamped_requests
+from countersign.operations.model.change import keys_of
+from countersign.operations.model.plan import PlanStep
+from countersign.text.untrusted import clip, one_line
+
+_STILL_APPLIED: tuple[State, ...] = ("in-effect", "scaled-further", "ended", "consumed")
+"""The change is in place, or it has run its course as intended."""
+
+
+def is_overwritten(effect: Effect) -> bool:
+    return effect.state not in _STILL_APPLIED
+
+
+def overwritten_step(
+    index: int, effect: Effect, later: ApprovalRequest | None, now: datetime
+) -> OverwrittenStep:
+    """Return the record of a step that ``later`` has overwritten, or else an unknown writer."""
+    is_named = later is None and effect.manager not in ("", FIELD_MANAGER)
+    return OverwrittenStep(
+        step=index,
+        at=now,
+        request=later.metadata.name if later else None,
+        manager=clip(one_line(effect.manager), WRITER_LIMIT) if is_named else None,
+        partly=effect.is_partial or None,
+    )
+
+
+def overwriting_request(
+    own: ApprovalRequest,
+    step: PlanStep,
+    effect: Effect,
+    live: JsonObject | None,
+    others: Iterable[ApprovalRequest],
+) -> ApprovalRequest | None:
+    """Return the later request that has overwritten a step of ``own``; None for any other writer.
+
+    Later requests must account for every field that the step has lost. Otherwise, one approved
+    change would hide a revert by someone else. ``live`` is the target, or None if it is deleted.
+    """
+    unexplained, found = set(effect.lost_fields), None
+    for other in (other for other in others if _is_later(other, own)):
+        for later in other.steps:
+            if later.planned.target.uid != step.target.uid or not _has_run(other, later, live):
+                continue
+            if live is None and later.planned.is_deletion:
+                return other
+            set_by_it = confirmed_fields(later.planned, live) if live else set()
+            if explained := {name for name in unexplained if _is_within(name, set_by_it)}:
+                unexplained, found = unexplained - explained, other
+    return None if unexplained else found
+
+
+def changes_only(later: ApprovalRequest, step: PlanStep, fields: Iterable[str]) -> bool:
+    """Whether a later request changes nothing but these fields on the target of a step."""
+    same = (other.planned for other in later.steps if other.planned.target.uid == step.target.uid)
+    return {change.field for other in same for change in other.in_full} <= set(fields)
+
+
+def _is_later(other: ApprovalRequest, own: ApprovalRequest) -> bool:
+    """Whether a request was approved after ``own``. An undo of ``own`` has rules of its own."""
+    approved_at, own_time = other.status.approved_at, own.status.approved_at
+    if approved_at is None or own_time is None or other.metadata.uid == own.metadata.uid:
+        return False
+    return approved_at >= own_time and other.spec.undoes != own.metadata.name
+
+
+def _has_run(request: ApprovalRequest, step: Step, live: JsonObject | None) -> bool:
+    """Whether a step has made its change.
+
+    A request records that only afterward. Until then, it is enough that the step may be running,
+    and that the target has its stamp or is gone.
+    """
+    if step.applied:
+        return True
+    may_be_running = request.phase in MOVING and step.state in (None, "Running")
+    is_unrecorded = may_be_running or (request.phase in MOVING and request.is_single_action)
+    return is_unrecorded and (live is None or request.metadata.uid in stamped_requests(live))
+
+
+def _is_within(name: str, fields: Iterable[str]) -> bool:
+    """Whether a field is one of these fields, or a part of one."""
+    keys = keys_of(name)
+    return any(keys[: len(parent)] == parent for parent in map(keys_of, fields))

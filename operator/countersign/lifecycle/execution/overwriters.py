@@ -1,0 +1,94 @@
+"""Finds out who has overwritten the steps of a request, while it runs and in the later check."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from datetime import datetime
+
+import structlog
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.outcome import OverwrittenStep
+from countersign.cluster.interface import JsonObject
+from countersign.errors import ApiError
+from countersign.evidence.effect import Effect
+from countersign.evidence.overwrites import is_overwritten, overwriting_request, overwritten_step
+from countersign.lifecycle.ports import RequestReader
+from countersign.operations.bases.stamp import stamped_requests
+from countersign.operations.model.plan import PlanStep
+
+log = structlog.get_logger()
+
+
+@dataclass
+class Overwriters:
+    """Looks for the later requests of one request's namespace, and remembers those it has read."""
+
+    requests: RequestReader
+    _others: dict[str, ApprovalRequest] = field(default_factory=dict)
+    """By UID."""
+    _searched: set[str] = field(default_factory=set)
+    """The stamps and the deleted targets for which the requests have been listed."""
+
+    def named(self, name: str | None) -> ApprovalRequest | None:
+        return next((r for r in self._others.values() if r.metadata.name == name), None)
+
+    async def updated(
+        self,
+        request: ApprovalRequest,
+        earlier: Iterable[OverwrittenStep],
+        *,
+        steps: Mapping[int, PlanStep],
+        effects: Mapping[int, Effect],
+        targets: Mapping[int, JsonObject | None],
+        now: datetime,
+    ) -> tuple[OverwrittenStep, ...]:
+        """Return the overwritten steps after a look at some ``steps`` and their ``targets``."""
+        records = {record.step: record for record in earlier}
+        for index, effect in effects.items():
+            before = records.pop(index, None)
+            if is_overwritten(effect):
+                later = await self._find(request, steps[index], effect, targets[index], now)
+                records[index] = overwritten_step(
+                    index, effect, later, before.at if before else now
+                )
+        return tuple(records[index] for index in sorted(records))
+
+    async def _find(
+        self,
+        request: ApprovalRequest,
+        step: PlanStep,
+        effect: Effect,
+        live: JsonObject | None,
+        now: datetime,
+    ) -> ApprovalRequest | None:
+        def match() -> ApprovalRequest | None:
+            return overwriting_request(request, step, effect, live, self._others.values())
+
+        clues = _clues(request, step, live) - self._searched
+        if match() is None and clues:
+            namespace, days = request.metadata.namespace, {now.date()}
+            days.add((request.status.approved_at or now).date())
+            try:
+                self._add(await self.requests.incomplete_requests(namespace))
+                for day in sorted(days, reverse=True):
+                    if match() is None and not clues <= self._others.keys():
+                        self._add(await self.requests.completed_requests(namespace, day))
+            except ApiError as error:  # The writer counts as foreign, which keeps all safeguards.
+                log.warning("failed to look for a later request", error=str(error))
+                return None
+            self._searched |= clues
+        return match()
+
+    def _add(self, requests: Iterable[ApprovalRequest]) -> None:
+        approved = (other for other in requests if other.status.approved_at is not None)
+        self._others |= {r.metadata.uid: r for r in approved if not r.is_listed_command}
+
+
+def _clues(request: ApprovalRequest, step: PlanStep, live: JsonObject | None) -> set[str]:
+    """Return the signs that a request may be the writer. Without any, no request has to be read."""
+    if live is None:
+        return {f"deleted {step.target.uid}"}
+    stamps, own = stamped_requests(live), request.metadata.uid
+    return set(stamps[: stamps.index(own)] if own in stamps else stamps)

@@ -1,0 +1,192 @@
+"""Every interface and record gives the same answer, and that answer is true.
+
+Each timeline runs as the repair of an incident. The simulated pods, objects and pages are the
+oracle, for each status that the operator writes.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+import pytest
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.notifications.news import news
+from countersign.view.offers import KEEP, offers
+from countersign.view.state import state_of
+from tests.support.fakes.api_server.clients import body_of
+from tests.support.fakes.pages import served_by_pods
+from tests.support.harnesses.interfaces import in_text, shown_outcomes
+from tests.support.harnesses.timelines import NEW_IMAGE, proposed
+from tests.support.objects.builders import incident
+from tests.support.virtual_time import in_virtual_time
+from tests.unit.evidence.timelines import TIMELINES
+
+PAGES = {
+    "a page that its pods serve": served_by_pods,
+    "a page that stays down": lambda _: 503,
+    "a page that always redirects": lambda _: 302,
+}
+WITH_PAGES = [
+    timeline.having(name=f"{timeline.name}, with {name}", url=page)
+    for offset, (name, page) in enumerate(PAGES.items())
+    for timeline in TIMELINES[offset :: 4 * len(PAGES)]
+]
+"""Every fourth timeline also runs with a URL check."""
+POLL = 7
+"""Seconds for which the operator's knowledge of pods can be outdated."""
+ROUND = 11
+"""The same for a page."""
+DOUBT = 600
+"""The most seconds for which a pod that has crashed or flapped does not count as serving."""
+
+
+@dataclass(frozen=True)
+class Moment:
+    """A status that the operator has written, and what was true then."""
+
+    request: ApprovalRequest
+    seconds: int
+    """How many seconds the simulation had measured."""
+    has_values: list[bool]
+    """For each object whose change the oracle knows: whether it has the new value."""
+
+    @property
+    def outcome(self):
+        stored = self.request.status.outcome
+        return stored.health, stored.change
+
+
+def has_values(timeline, harness):
+    for of, cluster in zip(timeline.workloads, harness.workloads, strict=True):
+        if of.change == "release":
+            yield cluster.live["spec"]["template"]["spec"]["containers"][0]["image"] == NEW_IMAGE
+        elif of.change == "scale" and not of.autoscaled:
+            yield cluster.live["spec"]["replicas"] == of.to
+        elif of.change.startswith(("ConfigMap", "mounted")):
+            yield cluster.settings["VERSION"] == "2"
+        elif of.change == "Service selector":
+            [service] = (v for k, v in harness.cluster.objects.items() if k.plural == "services")
+            yield service["spec"]["selector"] != {"app": "web"}
+
+
+async def run(timeline):
+    harness, moments = await proposed(timeline), []
+    repair = harness.request.spec.model_copy(update={"incident": "inc-2031"})
+    harness.request = harness.request.model_copy(update={"spec": repair})
+    harness.incident_repository.put(incident())
+
+    def watch(kind, body):
+        if kind != "DELETED":
+            values = list(has_values(timeline, harness))
+            request = ApprovalRequest.model_validate(body)
+            moments.append(Moment(request, len(harness.workload.serving), values))
+
+    harness.status_writer.watchers.append(watch)
+    await harness.approve()
+    await harness.execute(down=timeline.operator_down, canceled_at=timeline.canceled_at)
+    harness.status_writer.watchers.clear()
+    watch("MODIFIED", body_of(harness.request))
+    return harness, moments
+
+
+def counts(cluster, moment, seconds):
+    """Return the serving and the desired pods in each of the last seconds."""
+    recent = slice(max(0, moment.seconds - seconds), moment.seconds)
+    return list(zip(cluster.serving[recent], cluster.desired[recent], strict=True))
+
+
+def check_health(timeline, harness, moment):
+    health, request = moment.outcome[0], moment.request
+    judged = {record.name.rpartition("/")[2] for record in request.status.workloads}
+    clusters = [cluster for cluster in harness.workloads if cluster.name in judged]
+    if health == "Healthy":
+        assert timeline.url is not PAGES["a page that stays down"]
+        for cluster in clusters:
+            # The judge tolerates a tenth or one of three, and pods that an autoscaler is adding.
+            had = cluster.desired[0]
+            assert any(
+                serving >= min(desired, had or desired) - max(desired // 10, desired >= 3)
+                for serving, desired in counts(cluster, moment, POLL)
+            ), f"{cluster.name} lacks pods"
+    if health == "Failing":
+        has_failed_check = bool(timeline.metric and any(timeline.metric))
+        is_page_down = timeline.url is PAGES["a page that stays down"]
+        recent = (pair for cluster in harness.workloads for pair in counts(cluster, moment, DOUBT))
+        lacks_pods = any(serving < max(desired, 1) for serving, desired in recent)
+        # A wrong selector is rolled back before the simulation's next second.
+        lacks_pods |= timeline.workloads[0].change == "Service selector" and any(moment.has_values)
+        assert has_failed_check or is_page_down or lacks_pods, "nothing is failing"
+    if request.phase.terminal and health is not None:
+        is_down = any(
+            all(desired and not serving for serving, desired in counts(cluster, moment, ROUND))
+            for cluster in clusters
+        )
+        is_page_down = timeline.url is PAGES["a page that stays down"]
+        was_measured = any(url.was_requested_again for url in request.progress.url_checks)
+        assert health == "Failing" or not (is_down or (is_page_down and was_measured))
+    assert health != "Progressing" or not request.phase.terminal
+
+
+def check_change(moment):
+    change, values = moment.outcome[1], moment.has_values
+    if change == "Applied":
+        assert all(values)
+    elif change in ("None", "RolledBack", "Overwritten"):
+        assert not any(values)
+    elif change == "Partial" and moment.request.phase.terminal and len(values) > 1:
+        assert len(set(values)) == 2
+
+
+async def check_interfaces(harness, request):
+    stored = request.status.outcome
+    shown = await shown_outcomes(request, harness.clock.now())
+    assert shown == dict.fromkeys(shown, (stored.health, stored.change))
+    if stored.health == "Failing":
+        assert state_of(request)[1] == "bad"
+        assert KEEP not in offers(request)
+
+
+async def check_records(harness):
+    """Return whether the request counts as a success, if all records agree on that."""
+    request, entry = harness.request, await harness.entry()
+    stored, helped = request.status.outcome, request.status.helped
+    is_success = request.phase == "Succeeded" and request.status.result.health != "Failing"
+    is_success = is_success and not (helped and helped.answer == "No")
+    [linked] = harness.incident_repository.incidents.values()
+    assert (linked.phase == "Resolved") == is_success
+    assert ("success" in entry.tags, "failure" in entry.tags) == (is_success, not is_success)
+    assert any(item.reply for item in news(request)) == (not is_success)
+    assert stored.health != "Failing" or not is_success
+    return is_success
+
+
+@pytest.mark.parametrize("timeline", [*TIMELINES, *WITH_PAGES], ids=lambda timeline: timeline.name)
+@in_virtual_time
+async def test_all_interfaces_and_records_agree_with_the_pods_and_pages(timeline):
+    harness, moments = await run(timeline)
+    earlier = None
+    for moment in moments:
+        request = moment.request
+        try:
+            check_health(timeline, harness, moment)
+            # Another writer's change is noticed at the next poll.
+            if request.phase.terminal or not any(of.writer for of in timeline.workloads):
+                check_change(moment)
+            if (request.phase, moment.outcome) != earlier:
+                await check_interfaces(harness, request)
+        except AssertionError as error:
+            error.add_note(f"{moment.outcome} at second {moment.seconds}: {request.status.message}")
+            raise
+        earlier = request.phase, moment.outcome
+
+    await harness.reconcile()  # The tasks that follow the execution.
+    is_success = await check_records(harness)
+    assert in_text((await harness.entry()).content) == moments[-1].outcome
+    assert bool(harness.incident_repository.playbooks) == is_success
+
+    await harness.follow_up()
+    await check_records(harness)
+    await check_interfaces(harness, harness.request)
+    health_at_the_end, health = moments[-1].outcome[0], harness.request.status.outcome.health
+    assert health != "Healthy" or health_at_the_end == "Healthy"
