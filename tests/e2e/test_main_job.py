@@ -36,7 +36,9 @@ def test_a_signed_restart_runs_once_and_can_be_read_with_kubectl(team: Team) -> 
     table = team.kubectl("get", "approvals").stdout
     assert table.split("\n")[0].split() == [
         "NAME", "PHASE", "OPERATION", "TARGET", "RISK", "SIGNED", "REQUESTED-BY", "AGE",
+        "HEALTH", "CHANGE",
     ]  # fmt: skip
+    assert table.split("\n")[1].split()[8:] == ["Healthy", "Applied"]
     assert table.split("\n")[1].split()[:7] == [
         "restart", "Succeeded", "RestartRollout", "Deployment/web", "medium", "1/1", "agent",
     ]  # fmt: skip

@@ -184,6 +184,7 @@ async def test_all_interfaces_and_records_agree_with_the_pods_and_pages(timeline
     is_success = await check_records(harness)
     assert in_text((await harness.entry()).content) == moments[-1].outcome
     assert bool(harness.incident_repository.playbooks) == is_success
+    assert harness.meter.outcomes == [(harness.phase, moments[-1].outcome[0])]
 
     await harness.follow_up()
     await check_records(harness)

@@ -16,7 +16,7 @@ from countersign.api.step_states import Step
 from countersign.cluster.interface import FIELD_MANAGER, JsonObject
 from countersign.evidence.drift import confirmed_fields
 from countersign.evidence.effect import Effect, State
-from countersign.operations.bases.stamp import stamped_requests
+from countersign.operations.bases.stamp import request_of, stamps_on
 from countersign.operations.model.change import keys_of
 from countersign.operations.model.plan import PlanStep
 from countersign.text.untrusted import clip, one_line
@@ -90,9 +90,13 @@ def _has_run(request: ApprovalRequest, step: Step, live: JsonObject | None) -> b
     """
     if step.applied:
         return True
-    may_be_running = request.phase in MOVING and step.state in (None, "Running")
-    is_unrecorded = may_be_running or (request.phase in MOVING and request.is_single_action)
-    return is_unrecorded and (live is None or request.metadata.uid in stamped_requests(live))
+    # A request with steps records each start. A single action can run without any record.
+    is_unrecorded = request.phase in MOVING and (
+        request.is_single_action or step.state == "Running"
+    )
+    return is_unrecorded and (
+        live is None or request.metadata.uid in map(request_of, stamps_on(live))
+    )
 
 
 def _is_within(name: str, fields: Iterable[str]) -> bool:

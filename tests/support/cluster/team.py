@@ -341,7 +341,7 @@ class Team:
     def wide_row(self, request: str) -> dict[str, str]:
         """The cells of a request in ``kubectl get -o wide``, by heading."""
         headings, row = self.kubectl("get", "approval", request, "-o", "wide").stdout.splitlines()
-        columns = re.finditer(r"(\S+) *", headings)
+        columns = re.finditer(r"(\S+) *", headings.ljust(len(row)))
         return {column[1]: row[column.start() : column.end()].strip() for column in columns}
 
     def knowledge(self, uid: str) -> JsonObject:

@@ -32,6 +32,8 @@ def test_everything_that_is_counted_is_on_the_metrics_page() -> None:
     meter.failed_task("event")
     meter.notified("sre", "dead")
     meter.finished("Scale", "Succeeded", 0.7)
+    meter.ended_with("Succeeded", "Failing")
+    meter.ended_with("Failed", None)
     meter.leads(True)
     meter.measure(
         pending=lambda: 3, oldest_pending=lambda: 90, suspending=lambda: 1, invalid=lambda: 0
@@ -44,6 +46,8 @@ def test_everything_that_is_counted_is_on_the_metrics_page() -> None:
     assert page["countersign_execution_seconds_sum{operation=Scale,phase=Succeeded}"] == 0.7
     assert page["countersign_execution_seconds_bucket{le=0.5,operation=Scale,phase=Succeeded}"] == 0
     assert page["countersign_execution_seconds_bucket{le=1.0,operation=Scale,phase=Succeeded}"] == 1
+    assert page["countersign_outcomes_total{health=Failing,phase=Succeeded}"] == 1
+    assert page["countersign_outcomes_total{health=None,phase=Failed}"] == 1
     assert page["countersign_leading"] == 1
     assert page["countersign_pending_requests"] == 3
     assert page["countersign_oldest_pending_seconds"] == 90

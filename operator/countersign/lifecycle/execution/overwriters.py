@@ -15,7 +15,7 @@ from countersign.errors import ApiError
 from countersign.evidence.effect import Effect
 from countersign.evidence.overwrites import is_overwritten, overwriting_request, overwritten_step
 from countersign.lifecycle.ports import RequestReader
-from countersign.operations.bases.stamp import stamped_requests
+from countersign.operations.bases.stamp import request_of, stamps_on
 from countersign.operations.model.plan import PlanStep
 
 log = structlog.get_logger()
@@ -73,7 +73,7 @@ class Overwriters:
             try:
                 self._add(await self.requests.incomplete_requests(namespace))
                 for day in sorted(days, reverse=True):
-                    if match() is None and not clues <= self._others.keys():
+                    if match() is None and not all(request_of(c) in self._others for c in clues):
                         self._add(await self.requests.completed_requests(namespace, day))
             except ApiError as error:  # The writer counts as foreign, which keeps all safeguards.
                 log.warning("failed to look for a later request", error=str(error))
@@ -90,5 +90,5 @@ def _clues(request: ApprovalRequest, step: PlanStep, live: JsonObject | None) ->
     """Return the signs that a request may be the writer. Without any, no request has to be read."""
     if live is None:
         return {f"deleted {step.target.uid}"}
-    stamps, own = stamped_requests(live), request.metadata.uid
-    return set(stamps[: stamps.index(own)] if own in stamps else stamps)
+    earlier, own = (step.target.executed or "").split(","), request.metadata.uid
+    return {s for s in stamps_on(live) if s and s not in earlier and request_of(s) != own}

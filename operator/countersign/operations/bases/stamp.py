@@ -27,9 +27,9 @@ def stamps_on(live: JsonObject) -> list[str]:
     return strings(live, "metadata", "annotations").get(STAMP, "").split(",")
 
 
-def stamped_requests(live: JsonObject) -> list[str]:
-    """Return the UIDs of the requests in an object's stamps, latest first."""
-    return [stamp.partition(".")[0] for stamp in stamps_on(live) if stamp]
+def request_of(stamp: str) -> str:
+    """Return the UID of the request that a stamp names."""
+    return stamp.partition(".")[0]
 
 
 def is_stamped(live: JsonObject, context: StepContext) -> bool:
@@ -51,7 +51,7 @@ def stamp_after(mark: str, before: str | None) -> str:
     It keeps several requests: an interrupted one has to find itself even if others have changed the
     object since.
     """
-    own = f"{mark.partition('.')[0]}."
+    own = f"{request_of(mark)}."
     stamps = [mark, *(each for each in (before or "").split(",") if not each.startswith(own))]
     return ",".join(list(filter(None, stamps))[:_MAX_REQUESTS])
 

@@ -125,6 +125,7 @@ async def test_a_workload_that_still_has_no_ready_pod_cannot_be_kept_as_a_succes
     outage = Workload(2, CRASHING, CRASHING, change="mounted file")
     harness = await kept(RELEASE.having(workloads=(outage,)))
     assert not any(record.trouble for record in harness.request.status.workloads)
+    assert [offer.action for offer in offers(harness.before)] == ["stop", "roll-back"]
     assert (harness.phase, harness.request.progress.kept_by) == ("Failed", None)
     assert "It is not known to be healthy." in harness.message
 

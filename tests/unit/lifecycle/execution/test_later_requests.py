@@ -151,6 +151,16 @@ async def test_a_second_request_does_not_shield_the_other_changes(commands, roll
     assert "execution_failed" in (await first.entry()).tags
 
 
+@in_virtual_time
+async def test_a_later_request_can_replace_the_values_step_by_step():
+    first = await first_request(
+        "kubectl set env deployment/web LOG_LEVEL=debug TRACE=1", observe=300
+    )
+    steps = (DEBUG_OFF, "sleep 20", "kubectl set env deployment/web TRACE-")
+    await with_writer(first, by_request(first, *steps), OBSERVED)
+    assert (*outcome(first), first.request.needs_alarm) == ("Overwritten", "second", False)
+
+
 def by_hand(first, stamp=None, image=None):
     """Return a writer that restores the image, or else removes the variable."""
 

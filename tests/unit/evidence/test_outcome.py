@@ -1,0 +1,149 @@
+"""The rules of docs/reference/outcome.md that the timelines of `test_one_outcome.py` do not reach."""
+
+from __future__ import annotations
+
+import asyncio
+from dataclasses import replace
+
+import pytest
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.client.goal import Goal
+from countersign.client.waiting import has_reached
+from countersign.evidence.outcome import outcome_of
+from countersign.incidents.knowledge import execution_record
+from countersign.notifications.message import message_of
+from countersign.notifications.text import payload
+from countersign.view.headline import headline
+from countersign.view.request import view_of
+from countersign.view.state import state_of
+from tests.support.cluster.steps import smoke
+from tests.support.fakes.commands import TOOLBOX
+from tests.support.fakes.pages import served_by_pods
+from tests.support.harnesses.timelines import NEW_IMAGE, OK, Timeline, Workload, proposed, result_of
+from tests.support.virtual_time import in_virtual_time
+from tests.unit.compat.test_stored import STORED, names
+from tests.unit.evidence.timelines import CRASHING, NO_IMAGE
+
+RELEASE, STOP = Workload(2), Workload(2, change="scale", to=0)
+START = "kubectl scale deployment/web --replicas=2"
+HANGS = f"kubectl exec {TOOLBOX} -- migrate"
+
+
+def page(before, after):
+    return lambda harness: after if harness.container["image"] == NEW_IMAGE else before
+
+
+def case(name, expected, *workloads, **fields):
+    return pytest.param(Timeline(name, (), *(workloads or [RELEASE]), **fields), expected, id=name)
+
+
+ENDINGS = [
+    case("a repair that is not observed", "Succeeded Healthy Applied",
+         Workload(2, NO_IMAGE, OK), rollback=None),
+    case("a test passes", "Succeeded Healthy Applied", then=smoke("example/passes")),
+    case("a test fails, and the change stays", "Failed Failing Applied",
+         then=smoke("example/fails"), rollback=None),
+    case("a test fails, and the change is rolled back", "Failed Healthy RolledBack",
+         then=smoke("example/fails")),
+    case("a test has no result", "Failed Unknown Applied", then=smoke("example/missing")),
+    case("a metric check fails, and is rolled back", "Failed Healthy RolledBack", metric=[1]),
+    case("a metric check has no data", "Failed Unknown Applied", metric=[]),
+    case("a command hangs", "Failed Healthy Unknown", then=HANGS, timeout=30),
+    case("a failure leaves a workload stopped", "Failed Failing Unknown", STOP,
+         then=f"{HANGS}\n{START}", timeout=30),
+    case("a planned stop takes the page down", "Succeeded None Applied", STOP, url=served_by_pods),
+    case("a workload is stopped and started", "Succeeded Healthy Applied", STOP, then=START),
+    case("a restart does not make a rollback partial", "Failed Healthy RolledBack",
+         Workload(2, OK, CRASHING, change="ConfigMap and restart")),
+    case("a page stays down", "Succeeded Failing Applied", url=page(503, 503)),
+    case("a page always redirects", "Succeeded Unknown Applied", url=page(302, 302)),
+    case("a page fails in another way than before", "Succeeded Failing Applied", url=page(503, 404)),
+    case("a page that redirected now fails", "Succeeded Failing Applied", url=page(302, 500)),
+    case("a page that worked is not found", "Failed Healthy RolledBack", url=page(200, 404)),
+]  # fmt: skip
+
+
+@pytest.mark.parametrize(("timeline", "expected"), ENDINGS)
+@in_virtual_time
+async def test_the_outcome_at_the_end(timeline, expected):
+    _, harness = await result_of(timeline)
+    request, outcome = harness.request, harness.request.status.outcome
+    assert f"{request.phase} {outcome.health} {outcome.change}" == expected, harness.message
+    passes = expected in ("Succeeded Healthy Applied", "Succeeded None Applied")
+    assert has_reached(request, Goal.HEALTHY) == passes
+    assert outcome.observed_at == harness.clock.now()
+
+
+@in_virtual_time
+async def test_a_success_that_is_failing_notifies_and_neither_earns_nor_costs_trust():
+    _, harness = await result_of(Timeline("", (), RELEASE, url=page(503, 503)))
+    await harness.follow_up()
+    request, now = harness.request, harness.clock.now()
+    assert harness.events()[-1] == ("end", "Warning", "Succeeded")
+    heading = payload.headline(message_of(request, "executed", "", now))
+    assert heading.startswith("❌ Executed: SUCCESS · Health: Failing")
+    assert execution_record(request, now).inconclusive
+    tags = (await harness.entry()).tags
+    assert ("failure" in tags, "execution_failed" in tags) == (True, False)
+
+
+@in_virtual_time
+async def test_pods_that_recover_after_the_end_do_not_make_it_healthy():
+    neighbor = Workload(1, replace(OK, unready=((-100, 250),)), change="mounted file")
+    neighbor = replace(neighbor, new=neighbor.old)
+    timeline = Timeline("", (), Workload(2, change="ConfigMap and restart"), neighbor, timeout=30)
+    _, harness = await result_of(timeline)
+    ended = harness.request.status.outcome
+    await harness.follow_up()
+    status = harness.request.status
+    assert all(record.ready == record.desired for record in status.workloads)
+    assert (harness.phase, ended.health, status.outcome) == ("Succeeded", "Failing", ended)
+    assert status.helped.answer == "Unknown"
+
+
+@in_virtual_time
+async def test_a_planned_stop_is_not_shown_as_failing_and_no_rollback_is_promised():
+    harness = await proposed(Timeline("", (), STOP, url=served_by_pods))
+    await harness.approve()
+    running = asyncio.create_task(harness.execute())
+    await asyncio.sleep(15)
+    request = harness.request
+    assert request.progress.url_checks[0].latest == 20
+    assert (state_of(request), headline(request, view_of(request)).caution) == (
+        ("Executing", "busy"),
+        "",
+    )
+    await running
+
+
+RECORDED = {
+    "done/scaled": "Healthy Applied",
+    "done/undone": "Unknown Undone",
+    "shop/reverted": "Unknown Overwritten",
+    "shop/failed": "Unknown Applied",
+    "shop/labelled": "None Applied",
+    "kb/errors-gateway": "Unknown Applied",
+    "commands/listed": "None Applied",
+    "held/hold": "Healthy Applied",
+    "steps/after-2": "Progressing Unknown",
+    "steps/back": "Healthy RolledBack",
+    "waits/suspended": "Progressing Partial",
+}
+
+
+@pytest.mark.parametrize("name", names("ApprovalRequest"))
+def test_a_request_of_an_earlier_release_has_a_true_outcome_or_an_unknown_one(name):
+    request = ApprovalRequest.model_validate(STORED[name])
+    outcome, result = outcome_of(request), request.status.result
+    verified = {each.type: each.status for each in request.status.conditions}.get("Verified")
+    if request.status.approved_at is None:
+        assert (outcome.health, outcome.change) == (None, "None")
+    if result is not None:
+        assert outcome.change == "Unknown" or (outcome.change != "None") == result.changed
+        is_recovered = request.progress.recovery is not None
+        assert outcome.health != "Healthy" or verified == "True" or is_recovered
+    # Release 0.3.0 did not wait for the workloads after a rollback.
+    is_unmeasured = name.endswith("steps/back of 0.3.0")
+    if expected := "Unknown RolledBack" if is_unmeasured else RECORDED.get(request.key):
+        assert f"{outcome.health} {outcome.change}" == expected
