@@ -6699,6 +6699,9 @@ spec:
                       type: string
                       description: The later approved request that has set the present values.
                       maxLength: 253
+                    isUndo:
+                      type: boolean
+                      description: True if that request is an undo of this one.
                     manager:
                       type: string
                       description: 'Otherwise: the field manager that has set them, if it is known.'

@@ -11,6 +11,7 @@ from typing import Any
 import pytest
 import yaml
 
+from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.notifications.config import parse_config
 from tests.support.cluster.caller import Caller
 from tests.support.cluster.team import Team
@@ -99,6 +100,10 @@ def team(cluster) -> Team:
 
 @pytest.mark.parametrize("where", BLOCKS)
 def test_the_api_server_knows_every_field_of_a_documented_object(team: Team, where: str) -> None:
+    if BLOCKS[where].keys() == {"status"}:  # Only the operator can write it.
+        status = BLOCKS[where]["status"]
+        assert ApprovalRequestStatus.model_validate(status).to_json(only=set(status)) == status
+        return
     found = whole(deepcopy(BLOCKS[where]))
     if found is None:
         return

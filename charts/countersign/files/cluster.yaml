@@ -4070,6 +4070,9 @@ spec:
                       description: When the operator noticed it.
                       format: date-time
                       type: string
+                    isUndo:
+                      description: True if that request is an undo of this one.
+                      type: boolean
                     manager:
                       description: 'Otherwise: the field manager that has set them,
                         if it is known.'

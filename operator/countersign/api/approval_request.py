@@ -353,7 +353,8 @@ class ApprovalRequest(Model):
             return None
         if self.why_no_help is not None or (failure is not None and failure.harm):
             return None
-        return next(filter(None, (step.request for step in self.status.overwritten_steps)), None)
+        steps = self.status.overwritten_steps
+        return next((step.request for step in steps if step.request and not step.is_undo), None)
 
     @property
     def counts_as_success(self) -> bool:

@@ -74,6 +74,9 @@ class OverwrittenStep(Model):
         description="The later approved request that has set the present values.",
         max_length=WRITER_LIMIT,
     )
+    is_undo: bool | None = Field(
+        default=None, description="True if that request is an undo of this one."
+    )
     manager: str | None = Field(
         default=None,
         description="Otherwise: the field manager that has set them, if it is known.",

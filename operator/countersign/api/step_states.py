@@ -63,6 +63,13 @@ class Step:
         return self.planned.undo is not None and self.planned.undo.values_from is not None
 
     @property
+    def is_restored_by_others(self) -> bool:
+        """Whether its rollback had nothing to do, because another writer had reverted the step."""
+        is_reverted = self.forward is not None and bool(self.forward.overwritten)
+        has_written = self.rollback is not None and bool(self.rollback.changed)
+        return self.state == "RolledBack" and is_reverted and not has_written
+
+    @property
     def number(self) -> int:
         """The step's number as users see it in the plan and in the result, from 1."""
         return self.index + 1

@@ -35,7 +35,7 @@ def _counted_states(request: ApprovalRequest) -> list[ChangeState]:
     net = net_steps(plan, progress.in_effect)
     lasting, passing = list[ChangeState](), list[ChangeState]()
     for step in request.steps:
-        state = step_state_of(request, step)
+        state = _step_state(request, step, progress)
         is_replaced_by_own_step = step.index in net and not net[step.index].changes
         is_applied = state is ChangeState.APPLIED
         if is_applied and (is_replaced_by_own_step or not step.planned.operation.leaves_a_change):
@@ -58,8 +58,12 @@ def _was_to_change_something(step: Step) -> bool:
 
 def step_state_of(request: ApprovalRequest, step: Step) -> ChangeState:
     """Return whether the change of one step is in place."""
-    entry, progress = step.forward, request.progress
-    if entry is None or progress is None or step.planned.is_test:
+    progress = request.progress
+    return _step_state(request, step, progress) if progress else ChangeState.NONE
+
+
+def _step_state(request: ApprovalRequest, step: Step, progress: ExecutionProgress) -> ChangeState:
+    if (entry := step.forward) is None or step.planned.is_test:
         return ChangeState.NONE
     if step.state == "Undone":
         return ChangeState.UNDONE
@@ -68,7 +72,7 @@ def step_state_of(request: ApprovalRequest, step: Step) -> ChangeState:
     if reversal := _reversal_of(request, step, entry, progress):
         return reversal
     is_in_doubt = step.applied is None or _may_be_stale_by_own_change(request, progress)
-    may_be_lost = _has_lost_hold(request, step) or _may_have_been_overwritten(request, entry)
+    may_be_lost = _has_lost_hold(request, step) or _may_have_been_overwritten(request, step)
     if is_in_doubt or (step.applied and may_be_lost):
         return ChangeState.UNKNOWN
     return ChangeState.APPLIED if step.applied else ChangeState.NONE
@@ -83,7 +87,7 @@ def _reversal_of(
     if step.overwritten is not None and not step.overwritten.partly:
         return ChangeState.OVERWRITTEN
     if step.index in progress.rolled_back:  # The rollback has found nothing left to restore.
-        return ChangeState.OVERWRITTEN if entry.overwritten else ChangeState.ROLLED_BACK
+        return ChangeState.OVERWRITTEN if step.is_restored_by_others else ChangeState.ROLLED_BACK
     if step.overwritten is not None:
         return ChangeState.PARTIAL
     if entry.overwritten or (entry.changed and _is_reverted_somewhere(request)):
@@ -111,7 +115,7 @@ def _state_without_details(
     request: ApprovalRequest, step: Step, entry: StepProgress
 ) -> ChangeState:
     """Judge a step that has lost a value, or may have, if the status does not say which one."""
-    is_this_step = entry.overwritten or len(request.steps) == 1
+    is_this_step = entry.overwritten or _has_one_step(request)
     has_one_field = len(compared_fields(step.planned)) <= 1
     return ChangeState.OVERWRITTEN if is_this_step and has_one_field else ChangeState.UNKNOWN
 
@@ -119,18 +123,19 @@ def _state_without_details(
 def _may_be_stale_by_own_change(request: ApprovalRequest, progress: ExecutionProgress) -> bool:
     """Whether an interrupted attempt can have made the change that has made the only step stale."""
     failure = progress.failure
-    return failure is not None and failure.may_be(Cause.STALE) and len(request.steps) == 1
+    return failure is not None and failure.may_be(Cause.STALE) and _has_one_step(request)
 
 
-def _may_have_been_overwritten(request: ApprovalRequest, entry: StepProgress) -> bool:
+def _may_have_been_overwritten(request: ApprovalRequest, step: Step) -> bool:
     """Whether a release up to 0.7.0 has observed a step, and did not verify it.
 
     Those releases did not record whether the reason was that another writer had changed its values.
     """
-    was_observed = request.progress is not None and request.progress.observation is not None
+    progress, entry = request.status.progress, step.forward
+    if request.status.outcome is not None or progress is None or entry is None:
+        return False
     is_unverified = request.verification.enabled and not entry.verified
-    is_command = request.steps[entry.step].planned.runs_program
-    return request.status.outcome is None and was_observed and is_unverified and not is_command
+    return progress.observation is not None and is_unverified and not step.planned.runs_program
 
 
 def _has_lost_hold(request: ApprovalRequest, step: Step) -> bool:
@@ -143,3 +148,7 @@ def _has_lost_hold(request: ApprovalRequest, step: Step) -> bool:
     if not hold.objects:
         return hold.state not in ("Held", "Persisted")
     return any(held.is_lost or held.state not in ("Held", "Persisted") for held in own)
+
+
+def _has_one_step(request: ApprovalRequest) -> bool:
+    return request.status.plan is not None and len(request.status.plan.steps) == 1

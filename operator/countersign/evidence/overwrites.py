@@ -21,23 +21,29 @@ from countersign.operations.model.change import keys_of
 from countersign.operations.model.plan import PlanStep
 from countersign.text.untrusted import clip, one_line
 
-_STILL_APPLIED: tuple[State, ...] = ("in-effect", "scaled-further", "ended", "consumed")
+_STILL_APPLIED: tuple[State, ...] = ("in-effect", "ended", "consumed")
 """The change is in place, or it has run its course as intended."""
 
 
-def is_overwritten(effect: Effect) -> bool:
+def has_lost_values(effect: Effect) -> bool:
     return effect.state not in _STILL_APPLIED
 
 
 def overwritten_step(
-    index: int, effect: Effect, later: ApprovalRequest | None, now: datetime
-) -> OverwrittenStep:
-    """Return the record of a step that ``later`` has overwritten, or else an unknown writer."""
+    own: ApprovalRequest, index: int, effect: Effect, later: ApprovalRequest | None, now: datetime
+) -> OverwrittenStep | None:
+    """Return the record of a step that has lost values to ``later``, or else to another writer.
+
+    Autoscalers often continue in the direction of a scale, which then still counts as applied.
+    """
+    if later is None and effect.state == "scaled-further":
+        return None
     is_named = later is None and effect.manager not in ("", FIELD_MANAGER)
     return OverwrittenStep(
         step=index,
         at=now,
         request=later.metadata.name if later else None,
+        is_undo=(later is not None and later.spec.undoes == own.metadata.name) or None,
         manager=clip(one_line(effect.manager), WRITER_LIMIT) if is_named else None,
         partly=effect.is_partial or None,
     )
@@ -75,11 +81,11 @@ def changes_only(later: ApprovalRequest, step: PlanStep, fields: Iterable[str]) 
 
 
 def _is_later(other: ApprovalRequest, own: ApprovalRequest) -> bool:
-    """Whether a request was approved after ``own``. An undo of ``own`` has rules of its own."""
+    """Whether a request was approved after ``own``."""
     approved_at, own_time = other.status.approved_at, own.status.approved_at
     if approved_at is None or own_time is None or other.metadata.uid == own.metadata.uid:
         return False
-    return approved_at >= own_time and other.spec.undoes != own.metadata.name
+    return approved_at >= own_time
 
 
 def _has_run(request: ApprovalRequest, step: Step, live: JsonObject | None) -> bool:

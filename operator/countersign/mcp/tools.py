@@ -19,7 +19,8 @@ You can propose changes to a Kubernetes cluster; humans approve them. You cannot
 
 1. propose_action: the answer contains the plan, or what to write instead.
 2. Give the human the text in tellTheHuman.
-3. wait_for_request until it is finished. Only the phase Succeeded means that the change was made.
+3. wait_for_request until it is finished. Then read health and changeState: a request can succeed
+   while its health is Failing, and the problem is then not solved.
 
 Pass brief=true wherever you can, for shorter answers.
 

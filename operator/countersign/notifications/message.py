@@ -15,7 +15,7 @@ from pydantic import Field, GetPydanticSchema, computed_field
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import BlastRadius, Link
 from countersign.api.conditions import ConditionType
-from countersign.api.outcome import CHANGE_DESCRIPTION, HEALTH_DESCRIPTION
+from countersign.api.outcome import CHANGE_DESCRIPTION, HEALTH_DESCRIPTION, Health
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode
 from countersign.evidence.outcome import outcome_of
@@ -28,7 +28,7 @@ from countersign.operations.objects.secrets import HIDDEN, without_secrets
 from countersign.parsing.request_secrets import public_request
 from countersign.schema.models import Model, Time
 from countersign.text.untrusted import clip, one_line
-from countersign.view.model import NetChange, RequestView
+from countersign.view.model import NetChange, RequestView, Tone
 from countersign.view.request import view_of
 from countersign.view.title import as_undo
 
@@ -156,6 +156,15 @@ class Notification(Model):
     def withdraws_success(self) -> bool:
         """Whether it reports that a request which succeeded did not help."""
         return self.phase is Phase.SUCCEEDED and self.status is NotificationStatus.FAILED
+
+    @property
+    def tone(self) -> Tone:
+        """Whether it reports a good or a bad result; empty if it reports neither."""
+        request = self.approval_request
+        if self.status is None or (request.later_request and not request.needs_alarm):
+            return ""
+        is_good = self.status is NotificationStatus.SUCCESS and self.health != Health.FAILING
+        return "good" if is_good else "bad"
 
     @property
     def key(self) -> str:

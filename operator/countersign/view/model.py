@@ -190,9 +190,13 @@ class StepStatus:
     label: str
     applied: bool | None
     errors: tuple[str, ...] = ()
+    is_blameless: bool = False
+    """Whether it has failed only because a later approved request has replaced its values."""
 
     @property
     def tone(self) -> Tone:
+        if self.is_blameless:
+            return ""
         if self.state in ("Failed", "RollbackFailed"):
             return "bad"
         if self.state in ("Running", "Verifying", "RollingBack"):

@@ -225,6 +225,8 @@ def _limits(plan: Plan, indexes: set[int]) -> Iterator[tuple[int, Phrase]]:
 def _after(request: ApprovalRequest, failure: Failure, progress: ExecutionProgress) -> Phrase:
     """Describe the state of the rollback after a failure, without the reasons for it."""
     if outcome := request.phase.terminal and progress.rollback_outcome:
+        if all(step.is_restored_by_others for step in request.steps if step.rollback):
+            return Phrase("Nothing was rolled back.")
         return _OUTCOMES[outcome]
     if not progress.possibly_applied:
         return Phrase("Not needed: nothing was changed.")

@@ -103,9 +103,12 @@ def step_status(
         label = Phrase("Applied, waiting")
     if step.state == "RolledBack" and step.forward is not None and step.forward.state == "Failed":
         label = Phrase("Failed, rolled back")
+    if step.is_restored_by_others:
+        label = _BOTH.of(state=_LABELS["Failed"], note=Phrase("overwritten"))
     errors = tuple(map(language.translate, step.errors))
     if step.state == "Failed" and step.overwritten is not None and step.overwritten.request:
-        label, errors = _BOTH.of(state=Phrase("Applied"), note=note), ()  # It did nothing wrong.
+        replaced = _BOTH.of(state=Phrase("Applied"), note=note)
+        return StepStatus(step.state, language.word(replaced), step.applied, is_blameless=True)
     return StepStatus(step.state, language.word(label), step.applied, errors)
 
 

@@ -51,6 +51,8 @@ FINAL: dict[str, tuple[Any, Any]] = {
 }
 """Each final field with its value, and a merge patch that changes it."""
 LEARNED_LATER = {
+    "outcome": {"health": "Unknown", "change": "Overwritten"},
+    "overwrittenSteps": [{"step": 0, "at": LATER}],
     "timeline": [],
     "knowledge": {"store": "configmap", "entry": "a", "location": "b"},
     "effects": {"knowledge": {"state": "Done", "since": LATER}},

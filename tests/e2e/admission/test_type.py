@@ -139,13 +139,16 @@ class TestType:
         get = ("get", "approvals", "--namespace", planned.namespace)
         header, row = planned.cluster.kubectl(*get, user="eve").stdout.splitlines()
         assert header.split() == [
-            *("NAME", "PHASE", "OPERATION", "TARGET", "RISK", "SIGNED", "REQUESTED-BY", "AGE")
+            *("NAME", "PHASE", "OPERATION", "TARGET", "RISK", "SIGNED", "REQUESTED-BY", "AGE"),
+            *("HEALTH", "CHANGE"),
         ]
         assert row.split()[:-1] == [
             *("fix", "Pending", "RestartRollout", "Deployment/web", "low", "0/1", "agent")
         ]
         wide = planned.cluster.kubectl(*get, "--output=wide").stdout
-        assert wide.split("\n", 1)[0].split()[-4:] == ["EXPIRES", "HELPED", "HOLD", "MESSAGE"]
+        assert wide.split("\n", 1)[0].split()[8:] == [
+            *("APPROVERS", "EXPIRES", "HELPED", "HOLD", "MESSAGE", "HEALTH", "CHANGE")
+        ]
 
     def test_explain_is_the_reference_manual(self, cluster: Cluster) -> None:
         said = cluster.kubectl("explain", "approvalrequests.spec.action").stdout

@@ -73,6 +73,8 @@ def test_an_auditor_gets_a_table_of_who_approved_what_and_when(people: People) -
         f"spec.template.metadata.annotations[kubectl.kubernetes.io/restartedAt]: {APPROVAL_TIME}",
         "Net change": f"Deployment {team.namespace}/web: restart",
         "Cancellation": "",
+        "Health": "Healthy",
+        "Change state": "Applied",
     }
     assert restarted["Began at"] <= restarted["Ended at"] <= denied["Signed at"]
     assert denied["Signed by"] == "bob (denied)"

@@ -12,6 +12,7 @@ import pytest
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.events import EventDraft
+from countersign.api.outcome import RequestOutcome
 from countersign.api.phase import Phase
 from countersign.api.tasks import TaskState, TaskStatus
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
@@ -113,7 +114,9 @@ async def test_a_status_is_kept_word_for_word_and_is_of_its_object(
     of = requests.made()
     status = planned(of, plan()).status
     written = await requests.status_writer.save_status(of, status)
-    assert written.status == with_(status, uid=of.metadata.uid)
+    assert written.status == with_(
+        status, uid=of.metadata.uid, outcome=RequestOutcome(change="None")
+    )
     assert written.metadata.version > of.metadata.version
     assert written.spec == of.spec
     assert requests.now() == written
@@ -177,7 +180,9 @@ async def test_a_claim_succeeds_only_on_the_version_that_was_read(
     of = requests.made()
     status = planned(of, plan()).status
     claimed = await requests.status_writer.save_if_unchanged(of, status)
-    assert claimed.status == with_(status, uid=of.metadata.uid)
+    assert claimed.status == with_(
+        status, uid=of.metadata.uid, outcome=RequestOutcome(change="None")
+    )
     assert await said(requests.status_writer.save_if_unchanged(of, status)) == (
         409,
         "Conflict",

@@ -83,6 +83,7 @@ async def test_a_success_that_is_failing_notifies_and_neither_earns_nor_costs_tr
     assert harness.events()[-1] == ("end", "Warning", "Succeeded")
     heading = payload.headline(message_of(request, "executed", "", now))
     assert heading.startswith("❌ Executed: SUCCESS · Health: Failing")
+    assert message_of(request, "executed", "", now).tone == "bad"
     assert execution_record(request, now).inconclusive
     tags = (await harness.entry()).tags
     assert ("failure" in tags, "execution_failed" in tags) == (True, False)

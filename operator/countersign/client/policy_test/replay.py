@@ -60,7 +60,9 @@ class ReplayedRequest(Model):
     ended_at: Time
     phase: Phase
     reverted: bool = Field(description="Whether the change was reverted.")
-    ended_badly: bool = Field(description="Whether it was denied, has failed or was reverted.")
+    ended_badly: bool = Field(
+        description="Whether it was denied, has failed, ended as Failing or was reverted."
+    )
     message: str = Field(description="How it ended, in a sentence.")
     missing: tuple[MissingSignatures, ...] = Field(
         default=(), description="The signatures that it would have needed in addition."
@@ -285,11 +287,11 @@ class _Ending:
     ended_at: datetime
     phase: Phase
     reverted: bool
+    ended_badly: bool
     message: str
 
     def replayed(self) -> ReplayedRequest:
-        ended_badly = self.reverted or self.phase in (Phase.DENIED, Phase.FAILED)
-        return ReplayedRequest(**asdict(self), ended_badly=ended_badly)
+        return ReplayedRequest(**asdict(self))
 
     def with_difference(self, difference: ReplayDifference) -> ReplayedRequest:
         fields = {
@@ -310,5 +312,6 @@ def _ending(request: ApprovalRequest, plan: Plan, ended_at: datetime) -> _Ending
         ended_at=ended_at,
         phase=request.phase,
         reverted=reverted is not None,
+        ended_badly=reverted is not None or request.needs_alarm or request.phase is Phase.DENIED,
         message=message or "",
     )

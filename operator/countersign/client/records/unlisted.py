@@ -59,8 +59,10 @@ async def _unlisted(client: Client, latest: Latest[Any]) -> list[Execution]:
 
 
 def _is_selected(execution: Execution, selection: Selection) -> bool:
-    phase = Phase.SUCCEEDED if execution.success else Phase.FAILED
+    phases = {Phase.SUCCEEDED if execution.success else Phase.FAILED}
+    if execution.inconclusive and not execution.success:  # It may have ended as Failing.
+        phases.add(Phase.SUCCEEDED)
     targets = (each.split("/", 2) for each in execution.targets)
-    return phase in selection.phases and selection.is_about(
+    return not phases.isdisjoint(selection.phases) and selection.is_about(
         (kind, name) for _, kind, name in targets
     )

@@ -79,7 +79,7 @@ class Journal(ABC):
         plan = request.status.plan.with_uids(self.progress.created)
         self.plan = with_arrivals(plan, (record.name for record in self.workloads))
         self._reporting = asyncio.Lock()
-        self._reported: tuple[str, tuple[WorkloadRecord, ...]] | None = None
+        self._reported: tuple[str, object] | None = None
 
     def _is_current(self, record: WorkloadRecord) -> bool:
         """Whether a baseline is from this approval, and not from one before a return to Pending."""
@@ -232,9 +232,9 @@ class Journal(ABC):
     async def report(self, message: str) -> bool:
         """Write a status message with the workloads' pod counts. Returns whether that succeeded."""
         async with self._reporting:
-            workloads = self.workloads
-            is_written = await self._report(with_health(message, workloads))
-            self._reported = message, workloads
+            news = self._news
+            is_written = await self._report(with_health(message, self.workloads))
+            self._reported = message, news
             return is_written
 
     async def announce(self, message: str, *, waiting_for_request: str | None = None) -> None:
@@ -250,9 +250,14 @@ class Journal(ABC):
             log.warning("failed to write the progress", error=str(error))
         return None
 
+    @property
+    def _news(self) -> object:
+        """What is worth a write of the status whenever it changes."""
+        return _counts(self.workloads), self.overwritten_steps
+
     async def report_health(self) -> None:
-        """Write the last status message again if a workload's pod counts have changed since."""
-        if self._reported is not None and _counts(self._reported[1]) != _counts(self.workloads):
+        """Write the last status message again if pod counts or overwritten steps have changed."""
+        if self._reported is not None and self._reported[1] != self._news:
             await self.report(self._reported[0])
 
     def end_reports(self) -> None:

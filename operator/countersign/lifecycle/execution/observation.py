@@ -30,6 +30,7 @@ from countersign.text.untrusted import clip
 from countersign.timing.stopping import StoppedError, unless_stopped
 
 _REVERT_INTERVAL = timedelta(seconds=2)
+_STILL_CURRENT = timedelta(seconds=1)
 
 
 class Observation:
@@ -47,6 +48,7 @@ class Observation:
         self._urls = url_watches(execution)
         self._is_prolonged = False
         self._quiet = QuietWorkloads()
+        self._last_read: datetime | None = None
 
     async def run(self) -> None:
         """Observe, and note the result or the failure in the journal. Raises ``TakenOverError``."""
@@ -59,6 +61,8 @@ class Observation:
         try:
             watches = _first_harm(self._poll_targets, measuring.run, *urls)
             failure = await unless_stopped(watches, stop)
+            if self._plan.safeguards.has_checks and not (failure and failure.is_harm):
+                await self._look_after_checks()
         except StoppedError:
             failure = await self._stopped(f"it was {stop.reason}")
         finally:
@@ -66,6 +70,29 @@ class Observation:
         if failure is not None:
             journal.fail(failure)
         journal.end_observation()
+
+    async def _look_after_checks(self) -> None:
+        """Read the targets once more if URL or metric checks have outlasted their observation.
+
+        The outcome must be true when the request ends. What this finds is only reported, because
+        the approved observation period is over. Pods are read only if their workload has changed.
+        """
+        now, progress = self._clock.now(), self._journal.progress
+        if self._last_read is not None and now - self._last_read < _STILL_CURRENT:
+            return
+        if not self._journal.request.verification.enabled:
+            return
+        quiet = {name: known._replace(until=now + INTERVAL) for name, known in self._quiet.items()}
+        workloads = [c for c in changed_workloads(self._plan, progress.in_effect) if c.is_observed]
+        await look(self._execution, "observation", workloads, self._since, quiet=quiet)
+
+    @property
+    def _is_over(self) -> bool:
+        """Whether the targets and all checks have their results."""
+        progress = self._journal.progress
+        are_metrics_over = all(check.state != "Running" for check in progress.checks)
+        are_urls_over = all(url.result is not None for url in progress.url_checks)
+        return progress.observation is not None and are_metrics_over and are_urls_over
 
     async def _stopped(self, why: str) -> Problem | None:
         """Return the failure if a stop cuts an approved observation or check short.
@@ -92,6 +119,8 @@ class Observation:
         if self._journal.progress.failure is not None:
             applied = "The request has failed, and is rolled back if it does harm"
         self._journal.update(**fields)
+        if self._is_over:  # The engine writes the journal next.
+            return
         state = f"Observing until {end}"
         if self._is_prolonged and not self._journal.progress.observation:
             state = "Observing for longer, until the pods show whether they stay ready"
@@ -166,7 +195,7 @@ class Observation:
         return self._clock.now() < self._since + self._action.revert_watch
 
     async def _read(self) -> Look:
-        is_watch = self._is_watch or not self._workloads
+        self._last_read, is_watch = self._clock.now(), self._is_watch or not self._workloads
         stage: Stage = "watch" if is_watch else "observation"
         return await look(self._execution, stage, self._workloads, self._since, quiet=self._quiet)
 

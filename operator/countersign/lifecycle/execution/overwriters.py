@@ -13,7 +13,7 @@ from countersign.api.outcome import OverwrittenStep
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
 from countersign.evidence.effect import Effect
-from countersign.evidence.overwrites import is_overwritten, overwriting_request, overwritten_step
+from countersign.evidence.overwrites import has_lost_values, overwriting_request, overwritten_step
 from countersign.lifecycle.ports import RequestReader
 from countersign.operations.bases.stamp import request_of, stamps_on
 from countersign.operations.model.plan import PlanStep
@@ -48,11 +48,12 @@ class Overwriters:
         records = {record.step: record for record in earlier}
         for index, effect in effects.items():
             before = records.pop(index, None)
-            if is_overwritten(effect):
-                later = await self._find(request, steps[index], effect, targets[index], now)
-                records[index] = overwritten_step(
-                    index, effect, later, before.at if before else now
-                )
+            if not has_lost_values(effect):
+                continue
+            later = await self._find(request, steps[index], effect, targets[index], now)
+            since = before.at if before else now
+            if record := overwritten_step(request, index, effect, later, since):
+                records[index] = record
         return tuple(records[index] for index in sorted(records))
 
     async def _find(

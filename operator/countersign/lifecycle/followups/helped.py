@@ -79,7 +79,8 @@ async def preview_helped(executed: ExecutedRequest, earlier: EarlierLooks) -> Ta
     look = await _look(executed, earlier)
     worse = {change: c for change, c in look.evidence.comparisons.items() if c.result == "worse"}
     reverts = [finding for finding in look.findings if finding.reason == "Reverted"]
-    replaced = {step.step for step in look.overwritten_steps if step.request and not step.partly}
+    by_requests = (step for step in look.overwritten_steps if step.request and not step.is_undo)
+    replaced = {step.step for step in by_requests if not step.partly}
     result = TaskResult(TaskState.PENDING)
     if replaced and replaced >= {step.index for step in executed.request.changed_steps}:
         result = task_result(conclusion(look.findings), executed.now, TaskState.DONE)

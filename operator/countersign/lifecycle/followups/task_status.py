@@ -65,10 +65,9 @@ def _add_overwritten_steps(
 ) -> dict[str, TaskStatus]:
     """Add the steps to a status. Returns the tasks that have to run because of them."""
     draft.fields["overwritten_steps"] = steps
-    before = {step.request for step in draft.request.status.overwritten_steps} - {None}
-    if before == {step.request for step in steps} - {None}:
+    if steps == draft.request.status.overwritten_steps:
         return {}
-    # A request that a later one has replaced is no success, so its entry has to be written again.
+    # The knowledge entry states the outcome, so it has to be written again.
     return {KNOWLEDGE: TaskStatus(state=TaskState.PENDING, since=draft.now)}
 
 

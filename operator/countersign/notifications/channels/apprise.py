@@ -24,7 +24,6 @@ from countersign.errors import ConfigError, to_install
 from countersign.i18n.language import ENGLISH, Language
 from countersign.notifications.channels.queue import DeliveryResult
 from countersign.notifications.config import SecretReference
-from countersign.notifications.message import NotificationStatus
 from countersign.notifications.protection import Message, ProtectionNotification
 from countersign.notifications.text.layout import ChatFormat, lay_out
 from countersign.notifications.text.payload import headline
@@ -181,9 +180,9 @@ def _send(service: Apprise, message: Message, language: Language) -> bool:
 
     if isinstance(message, ProtectionNotification):
         kind = NotifyType.WARNING
-    elif message.status is None:
+    elif not message.tone:
         kind = NotifyType.WARNING if message.break_glass else NotifyType.INFO
-    elif message.status is NotificationStatus.SUCCESS:
+    elif message.tone == "good":
         kind = NotifyType.SUCCESS
     else:
         kind = NotifyType.FAILURE

@@ -11,7 +11,7 @@ from urllib.parse import urlsplit
 
 from countersign.i18n.language import ENGLISH, Language
 from countersign.notifications.channels.http import HttpChannel
-from countersign.notifications.message import NotificationStatus, NotificationStep
+from countersign.notifications.message import NotificationStep
 from countersign.notifications.protection import Message, ProtectionNotification
 from countersign.notifications.text.layout import ChatFormat, lay_out
 from countersign.notifications.text.markdown import code_block, literal
@@ -73,6 +73,6 @@ def discord_body(message: Message, language: Language = ENGLISH) -> dict[str, An
 def _colour(message: Message) -> int:
     if isinstance(message, ProtectionNotification):
         return _AMBER
-    if message.status is not None:
-        return _GREEN if message.status is NotificationStatus.SUCCESS else _RED
+    if message.tone:
+        return _GREEN if message.tone == "good" else _RED
     return _BLUE if message.step is NotificationStep.SIGNATURE_WANTED else _AMBER

@@ -17,7 +17,6 @@ from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.notifications.message import (
     Notification,
-    NotificationStatus,
     NotificationStep,
 )
 from countersign.notifications.protection import Message, ProtectionNotification, ProtectionStep
@@ -73,7 +72,6 @@ def headline(message: Message, language: Language = ENGLISH) -> str:
     if request.skips_required_rollback and is_result:
         said.insert(1, language.word(Phrase("Required rollback skipped")))
     if is_result and message.health == Health.FAILING:
-        symbol = "❌"
         said.insert(1, health_label(Health.FAILING, language))
     return f"{symbol} {' · '.join(said)}"
 
@@ -87,10 +85,10 @@ def _reversal(request: ApprovalRequest) -> tuple[str, str] | None:
 def _symbol(message: Notification) -> str:
     if message.phase is Phase.FAILED and message.approval_request.status.plan is None:
         return "•"  # Nothing was attempted.
-    is_success = message.status is NotificationStatus.SUCCESS
+    is_success = message.tone == "good"
     if is_success and aftermath_of(message.approval_request) is Aftermath.URL_FAILING:
         return "⚠️"
-    if message.status is not None:
+    if message.tone:
         return "✅" if is_success else "❌"
     match message.step:
         case NotificationStep.SIGNATURE_WANTED:

@@ -16,6 +16,7 @@ from countersign.notifications.text import payload
 from countersign.operations.bases.stamp import STAMP
 from countersign.timing.stopping import Stop
 from countersign.view.headline import ending
+from countersign.view.request import view_of
 from countersign.view.state import label_of, state_of
 from tests.support.fakes.api_server import unavailable
 from tests.support.fakes.incident_pods import Behavior
@@ -97,6 +98,8 @@ async def test_the_first_request_is_overwritten_and_counts_for_nothing(command, 
     assert state_of(request)[1] == ""
     heading = payload.headline(message_of(request, "executed", "", first.clock.now()))
     assert heading.startswith("↪️ Overwritten")
+    assert message_of(request, "executed", "", first.clock.now()).tone == ""
+    assert "bad" not in {step.status.tone for step in view_of(request).steps}
     shown = ending(request, Language(Locale.ZH_TW))
     assert (shown.alarm, "申請 second" in shown.text) == ("", True)
 
@@ -159,6 +162,52 @@ async def test_a_later_request_can_replace_the_values_step_by_step():
     steps = (DEBUG_OFF, "sleep 20", "kubectl set env deployment/web TRACE-")
     await with_writer(first, by_request(first, *steps), OBSERVED)
     assert (*outcome(first), first.request.needs_alarm) == ("Overwritten", "second", False)
+
+
+@in_virtual_time
+async def test_a_later_request_overwrites_a_scale_even_in_the_same_direction():
+    first = await first_request("kubectl scale deployment/web --replicas=3")
+    await with_writer(first, by_request(first, "kubectl scale deployment/web --replicas=5"), None)
+    assert outcome(first) == ("Overwritten", "second")
+
+
+@in_virtual_time
+async def test_a_running_request_shows_at_the_next_poll_that_it_is_overwritten():
+    first = await first_request(RELEASE)
+    running = asyncio.create_task(first.execute())
+    await asyncio.sleep(OBSERVED)
+    first.workload.pull_fails_until = 9999  # The pod counts stay as they are.
+    first.workload.patch_container(image="localhost/web:3")
+    await asyncio.sleep(6)
+    assert (first.phase, outcome(first)[0]) == ("Executing", "Overwritten")
+    await running
+    assert in_text((await first.entry()).content)[1] == "Overwritten"
+
+
+@in_virtual_time
+async def test_a_write_during_a_check_that_outlasts_the_observation_is_in_the_outcome():
+    first = await first_request(RELEASE, metric=[0], observe=20)
+    running = asyncio.create_task(first.execute())
+    await asyncio.sleep(45)
+    assert (first.phase, bool(first.request.progress.observation)) == ("Executing", True)
+    first.workload.patch_container(image="localhost/web:3")
+    await running
+    assert (first.phase, outcome(first)[0]) == ("Succeeded", "Overwritten")
+
+
+@in_virtual_time
+async def test_an_undo_that_is_still_running_is_neither_a_revert_nor_a_later_request():
+    first = await first_request(DEBUG_ON)
+    await first.execute()
+    other = first.another_request("second", DEBUG_OFF)
+    await other.approve()
+    await other.execute()
+    second = other.request
+    undo = second.spec.model_copy(update={"undoes": first.request.metadata.name})
+    first.status_writer.put(second.model_copy(update={"spec": undo}))
+    await first.follow_up()
+    assert (outcome(first), first.request.later_request) == (("Overwritten", "second"), None)
+    assert (first.condition("Reverted"), first.request.status.helped.answer) == (None, "Unknown")
 
 
 def by_hand(first, stamp=None, image=None):

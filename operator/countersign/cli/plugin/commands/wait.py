@@ -184,16 +184,17 @@ async def _report_failure(client: Client, request: ApprovalRequest) -> str:
     if request.phase == "Failed" and request.status.plan is None:
         state = "could not be planned"
     elif request.phase == "Succeeded":
-        state = f"{state}, but {_why_not_healthy(request)}"
-    reason = request.status.message or "no reason was reported."
+        state = f"has succeeded, but {_why_not_healthy(request)}"
+    reason = request.why_no_help or request.status.message or "no reason was reported."
     return f"{request.key} {state}." if note else f"{request.key} {state}: {reason}"
 
 
 def _why_not_healthy(request: ApprovalRequest) -> str:
-    from countersign.api.outcome import Health
+    from countersign.api.outcome import ChangeState, Health
     from countersign.evidence.outcome import outcome_of
 
     outcome = outcome_of(request)
-    if outcome.health in (Health.HEALTHY, None):
-        return f"its change is {outcome.change}"
-    return f"its health is {outcome.health}"
+    is_in_place = outcome.change in (ChangeState.APPLIED, ChangeState.NONE)
+    if is_in_place or outcome.health == Health.FAILING:
+        return f"its health is {outcome.health}"
+    return f"its change is {outcome.change}"
