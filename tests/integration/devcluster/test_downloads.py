@@ -14,8 +14,10 @@ from threading import Event, Thread
 
 import pytest
 
+from devcluster.programs import downloads
 from devcluster.programs.binaries import Binaries
 from devcluster.programs.builder import build
+from devcluster.programs.downloads import _FIRST_ANSWER as FIRST_ANSWER
 from devcluster.programs.go import Go
 from devcluster.programs.pins import CONTROL_PLANE
 
@@ -61,6 +63,8 @@ class Releases:
 def releases(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Releases]:
     """Releases on this machine, in the place of the official ones."""
     releases = Releases()
+    # On a busy machine, even this server can need more than a second for its first answer.
+    monkeypatch.setattr(downloads, "_FIRST_ANSWER", 60.0)
 
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
@@ -122,8 +126,13 @@ def test_a_release_with_another_checksum_is_not_used(
 
 
 def test_a_server_that_does_not_answer_does_not_delay_the_build(
-    releases: Releases, tmp_path: Path, find_fake_go: FindGo, fake_go_folder: Path
+    releases: Releases,
+    tmp_path: Path,
+    find_fake_go: FindGo,
+    fake_go_folder: Path,
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
+    monkeypatch.setattr(downloads, "_FIRST_ANSWER", FIRST_ANSWER)
     releases.answers.clear()
     started = time.monotonic()
     build(root=tmp_path, find=find_fake_go)
