@@ -111,7 +111,8 @@ def test_an_undo_of_two_operations_is_one_request(web: Team) -> None:
     assert web.ended("back")["phase"] == "Succeeded"
     assert (replicas(web), web.get("Deployment", "db")["spec"]["replicas"]) == (1, 2)
     status = web.request("both")["status"]
-    assert status["undoneSteps"] == [{"step": 0, "by": "back"}, {"step": 1, "by": "back"}]
+    assert [(s["step"], s["by"]) for s in status["undoneSteps"]] == [(0, "back"), (1, "back")]
+    assert (status["outcome"]["change"], status["outcome"]["health"]) == ("Undone", "Unknown")
     assert status["undoneBy"] == "back"
 
 
