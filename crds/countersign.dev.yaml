@@ -5480,13 +5480,13 @@ spec:
                       maxLength: 1024
                     starting:
                       type: integer
-                      description: How many of the pods that it lacks still have time to start. Absent
-                        if the counts are from before the end of the last step, or from a rollback.
+                      description: 'While the request runs: how many of the pods that it lacks still have
+                        time to start. Absent if the counts are from before the end of its last step.'
                       minimum: 0
                     untried:
                       type: boolean
-                      description: True if its pods show nothing about the change, for example because
-                        none has been restarted to read a changed ConfigMap.
+                      description: 'While the request runs: true if its pods show nothing about the change,
+                        for example because none has been restarted to read a changed ConfigMap.'
                     baseline:
                       type: object
                       description: Its health before the first step. Absent if that is unknown, or if

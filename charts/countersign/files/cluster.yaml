@@ -8239,9 +8239,9 @@ spec:
                       format: date-time
                       type: string
                     starting:
-                      description: How many of the pods that it lacks still have time
-                        to start. Absent if the counts are from before the end of
-                        the last step, or from a rollback.
+                      description: 'While the request runs: how many of the pods that
+                        it lacks still have time to start. Absent if the counts are
+                        from before the end of its last step.'
                       minimum: 0
                       type: integer
                     trouble:
@@ -8250,9 +8250,9 @@ spec:
                       maxLength: 1024
                       type: string
                     untried:
-                      description: True if its pods show nothing about the change,
-                        for example because none has been restarted to read a changed
-                        ConfigMap.
+                      description: 'While the request runs: true if its pods show
+                        nothing about the change, for example because none has been
+                        restarted to read a changed ConfigMap.'
                       type: boolean
                   required:
                   - name

@@ -127,14 +127,14 @@ class WorkloadRecord(WorkloadState):
     )
     starting: int | None = Field(
         default=None,
-        description="How many of the pods that it lacks still have time to start. Absent if the "
-        "counts are from before the end of the last step, or from a rollback.",
+        description="While the request runs: how many of the pods that it lacks still have time to "
+        "start. Absent if the counts are from before the end of its last step.",
         ge=0,
     )
     untried: bool | None = Field(
         default=None,
-        description="True if its pods show nothing about the change, for example because none "
-        "has been restarted to read a changed ConfigMap.",
+        description="While the request runs: true if its pods show nothing about the change, for "
+        "example because none has been restarted to read a changed ConfigMap.",
     )
     baseline: Baseline | None = Field(
         default=None,

@@ -213,9 +213,8 @@ def with_snapshot(
     ``is_settled`` means that the steps are complete.
     """
     state, now, half = snapshot.state, snapshot.now, STEADY / 2
-    record = record or WorkloadRecord(**dict(state))
+    record = without_starting_pods(record) if record else WorkloadRecord(**dict(state))
     update = dict(state) | {"short_since": (record.short_since or now) if is_short else None}
-    update |= {"starting": None, "untried": None}  # Only a comparison can tell.
     if state.ready != record.ready:
         update["ready_changes"] = (*record.ready_changes, ReadyChange(at=now, ready=state.ready))
     if record.short_since and not is_short:
@@ -227,7 +226,7 @@ def with_snapshot(
 def with_starting_pods(
     record: WorkloadRecord, available: int | None = None, *, is_tried: bool = True
 ) -> WorkloadRecord:
-    """Return the record of a poll after the last step, with the pods that may still become ready.
+    """Return the record of a poll after a workload's steps, with the pods that are starting.
 
     ``available`` is how many pods are serving or have time to start. If that was not counted, the
     missing pods are taken to be starting, unless one shows a fault.
@@ -236,6 +235,11 @@ def with_starting_pods(
         available = record.ready if record.fault else record.desired
     starting = max(0, min(available, record.desired) - record.ready)
     return record.model_copy(update={"starting": starting, "untried": not is_tried or None})
+
+
+def without_starting_pods(record: WorkloadRecord) -> WorkloadRecord:
+    """Return the record without what is true only until the next poll or step."""
+    return record.model_copy(update={"starting": None, "untried": None})
 
 
 def without_trouble(record: WorkloadRecord) -> WorkloadRecord:

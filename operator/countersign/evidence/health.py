@@ -193,7 +193,7 @@ class _Measurements:
         return failure is not None and failure.may_be(Cause.UNHEALTHY, Cause.TIMEOUT)
 
     def _of_counted_pods(self, record: WorkloadRecord, starting: int) -> Health:
-        """Judge a workload by a poll after the last step."""
+        """Judge a workload by a poll after its last step."""
         needed = self._needed(record)
         if record.ready + starting < needed:
             return Health.FAILING

@@ -7,7 +7,9 @@ from dataclasses import replace
 from typing import TypeAlias
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.outcome import ChangeState
 from countersign.api.step_states import Step, StepState
+from countersign.evidence.change_state import step_state_of
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.view.changes.rows import step_view
@@ -47,6 +49,9 @@ def step_views(
     for step in steps:
         values = known.get(step.planned.target.uid or "", {})
         view = step_view(step.planned, language, values)
+        # A command that has failed may have done only a part of its work.
+        is_unknown = step.state == "Failed" and step_state_of(request, step) is ChangeState.UNKNOWN
+        shown = replace(step, applied=None) if is_unknown else step
         if len(steps) == 1 and step.planned.is_deletion and view.target in step.planned.deletes:
             view = replace(view, summary=view.target)  # The title and the net change have the rest.
         yield replace(
@@ -56,7 +61,9 @@ def step_views(
             label=language.word(_LABEL.of(number=step.number)) if len(steps) > 1 else "",
             title=step_title(step.planned, language),
             has_rollback=bool(step.planned.rollback),
-            status=step_status(step, language, has_failed=has_failed, has_own_verdict=own_verdicts),
+            status=step_status(
+                shown, language, has_failed=has_failed, has_own_verdict=own_verdicts
+            ),
             rollback=language.word(rollbacks[step.index]) if step.index in rollbacks else "",
             waits_before=waits_before(step.planned, language),
             waits=step_waits(step.planned, language),

@@ -41,6 +41,12 @@ def case(name, expected, *workloads, **fields):
 ENDINGS = [
     case("a repair that is not observed", "Succeeded Healthy Applied",
          Workload(2, NO_IMAGE, OK), rollback=None),
+    case("a repair fails again during a final sleep", "Succeeded Failing Applied",
+         Workload(2, NO_IMAGE, replace(OK, unready=((30, 9999),))), rollback=None, then="sleep 90"),
+    case("a repair lasts through a final sleep", "Succeeded Healthy Applied",
+         Workload(2, NO_IMAGE, OK), rollback=None, then="sleep 90"),
+    case("the pods were last seen before a long command", "Failed Unknown Unknown",
+         then=HANGS, timeout=90, rollback=None),
     case("a test passes", "Succeeded Healthy Applied", then=smoke("example/passes")),
     case("a test fails, and the change stays", "Failed Failing Applied",
          then=smoke("example/fails"), rollback=None),

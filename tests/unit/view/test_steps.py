@@ -178,7 +178,7 @@ RAN = [entry(0), entry(1, "Failed")]
         (
             failed(RAN, [entry(0)], steps=(setting(), EXEC)),
             "Failed, partly rolled back",
-            ["Rolled back", "Failed, still applied"],
+            ["Rolled back", "Failed, unknown whether applied"],
             False,
         ),
         (

@@ -10,7 +10,7 @@ from typing import Any, TypeVar
 
 from countersign.cluster.interface import Cluster
 from countersign.errors import CountersignError
-from countersign.evidence.baseline import stay_up_time, without_trouble
+from countersign.evidence.baseline import stay_up_time, with_starting_pods, without_trouble
 from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads, due_after
 from countersign.evidence.comparison import Comparison, Period
 from countersign.evidence.reading import Evidence, QuietWorkloads
@@ -117,12 +117,29 @@ async def _watch(cluster: Cluster, journal: Journal, index: int) -> None:
         journal.note_workloads(
             without_trouble(r) if r.name in excused else r for r in journal.workloads
         )
+        _note_completed(journal, evidence)
         for change, comparison in evidence.comparisons.items():
             if comparison.result == "worse" and change.workload.described not in excused:
                 raise HarmError(change, comparison)
         if (entry := journal.progress.of_step(index)) and entry.waiting_since:
             await journal.report_health()  # A verification does that with its own progress.
         await asyncio.sleep(INTERVAL.total_seconds())
+
+
+def _note_completed(journal: Journal, evidence: Evidence) -> None:
+    """Mark the counts of workloads whose steps are complete as a measurement for the outcome."""
+    complete = {entry.step for entry in journal.progress.steps if entry.state == "Succeeded"}
+    is_tried = {
+        change.workload.described: comparison.is_tried
+        for change, comparison in evidence.comparisons.items()
+        if complete.issuperset(change.indexes)
+    }
+    journal.note_workloads(
+        with_starting_pods(record, is_tried=is_tried[record.name])
+        if record.name in is_tried
+        else record
+        for record in journal.workloads
+    )
 
 
 def _is_due(journal: Journal, change: ChangedWorkload, index: int) -> bool:

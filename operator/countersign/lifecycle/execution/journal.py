@@ -27,7 +27,7 @@ from countersign.api.step_states import step_results
 from countersign.api.workloads import WorkloadRecord
 from countersign.cluster.interface import OUTPUT_LIMIT, ServiceAccount
 from countersign.errors import ApiError, CountersignError, is_transient
-from countersign.evidence.baseline import bounded
+from countersign.evidence.baseline import bounded, without_starting_pods
 from countersign.evidence.changed_workloads import (
     changed_workloads,
     pod_spec_digest,
@@ -73,7 +73,9 @@ class Journal(ABC):
         writer = secrets.token_hex(8)
         earlier = request.progress or ExecutionProgress(writer=writer)
         self.progress = earlier.model_copy(update={"writer": writer})
-        self.workloads = _counts(filter(self._is_current, request.status.workloads))
+        # The pods have to be polled again before their counts pass for current ones.
+        records = filter(self._is_current, request.status.workloads)
+        self.workloads = tuple(map(without_starting_pods, records))
         """The health of the workloads, which every write of the status includes."""
         self.overwritten_steps = request.status.overwritten_steps
         plan = request.status.plan.with_uids(self.progress.created)
@@ -253,7 +255,7 @@ class Journal(ABC):
     @property
     def _news(self) -> object:
         """What is worth a write of the status whenever it changes."""
-        return _counts(self.workloads), self.overwritten_steps
+        return tuple(map(without_starting_pods, self.workloads)), self.overwritten_steps
 
     async def report_health(self) -> None:
         """Write the last status message again if pod counts or overwritten steps have changed."""
@@ -380,16 +382,6 @@ class MemoryJournal(Journal):
             log.warning("failed to write the progress", error=str(error))
             return False
         return True
-
-
-def _counts(records: Iterable[WorkloadRecord]) -> tuple[WorkloadRecord, ...]:
-    """Return the records without what only a fresh poll shows, such as the starting pods.
-
-    That is not worth a write of its own, and a new attempt must not report it as current.
-    """
-    return tuple(
-        record.model_copy(update={"starting": None, "untried": None}) for record in records
-    )
 
 
 def journal_of(

@@ -9,10 +9,11 @@ from datetime import datetime
 
 from countersign.api.causes import Cause, Problem
 from countersign.errors import ApiError
-from countersign.evidence.baseline import with_snapshot, with_starting_pods
+from countersign.evidence.baseline import with_snapshot, with_starting_pods, without_trouble
 from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads
 from countersign.evidence.neighbors import lost_neighbors
 from countersign.evidence.net_change import watched_steps
+from countersign.evidence.pod_state import STEADY
 from countersign.evidence.reading import Evidence, QuietWorkloads
 from countersign.evidence.verdicts import (
     Finding,
@@ -235,13 +236,14 @@ def note_verified_workloads(execution: Execution) -> None:
     if journal.progress.rollback or journal.progress.recovery:
         return
     records = {record.name: record for record in journal.workloads}
-    known = {
-        change.workload for change in changed_workloads(journal.plan, journal.progress.in_effect)
-    }
-    for workload, snapshot in execution.verified_workloads.items():
-        record = records.get(workload.described)
-        if workload in known and (
-            record is None or (record.starting is None and not record.trouble)
-        ):
-            records[workload.described] = with_starting_pods(with_snapshot(record, snapshot))
+    changes = changed_workloads(journal.plan, journal.progress.in_effect)
+    for workload in (change.workload for change in changes):
+        snapshot, record = (
+            execution.verified_workloads.get(workload),
+            records.get(workload.described),
+        )
+        is_recent = snapshot is not None and execution.clock.now() - snapshot.now < STEADY
+        if snapshot and is_recent and (record is None or record.starting is None):
+            seen = without_trouble(with_snapshot(record, snapshot))
+            records[workload.described] = with_starting_pods(seen)
     journal.note_workloads(records.values())

@@ -115,10 +115,15 @@ def _overwritten_note(
         state = f"Request {later} has replaced part of this change."
     not_run = [index for index in range(len(plan.steps)) if progress.of_step(index) is None]
     stopped = [f"{name} was left with 0 replicas." for name in stopped_workloads(plan, progress)]
+    failing = (
+        f"{r.described}." for r in request.status.workloads if r.fault and r.ready < r.desired
+    )
     return ResultNote(
         state=_joined(
             *(stopped if not_run else ()),
             state,
+            next(failing, ""),
+            outage_message(progress.outages) if progress.outages else "",
             *listed_steps({"Not run": not_run}),
             counts_of(checked_urls(plan, progress)),
         ),

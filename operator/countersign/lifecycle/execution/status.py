@@ -19,6 +19,7 @@ from countersign.api.progress import ExecutionProgress
 from countersign.api.status import Attempt, OldValuesStatus, Result, ResultNote, StepResult
 from countersign.api.status_draft import StatusDraft
 from countersign.errors import is_transient
+from countersign.evidence.baseline import without_starting_pods
 from countersign.evidence.health import health_of
 from countersign.operations.model.plan import VALUE_LIMIT, Plan
 from countersign.text.untrusted import clip, clip_before
@@ -215,7 +216,8 @@ def _with_health(ended: ApprovalRequest) -> ApprovalRequestStatus:
     if note is not None and health is Health.FAILING:
         note = note.model_copy(update={"needs_attention": True})
     result = result.model_copy(update={"health": health, "note": note})
-    return ended.status.model_copy(update={"result": result})
+    workloads = tuple(map(without_starting_pods, ended.status.workloads))
+    return ended.status.model_copy(update={"result": result, "workloads": workloads})
 
 
 def _retention_of_old_values(request: ApprovalRequest, now: datetime) -> OldValuesStatus | None:

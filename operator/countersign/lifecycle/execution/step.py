@@ -29,7 +29,7 @@ from countersign.errors import (
     StaleError,
     is_transient,
 )
-from countersign.evidence.baseline import Snapshot
+from countersign.evidence.baseline import Snapshot, without_starting_pods
 from countersign.evidence.changed_workloads import affected_by, has_outgrown, with_arrivals
 from countersign.evidence.effect import Effect
 from countersign.evidence.position import Position, position_of
@@ -234,8 +234,12 @@ class StepRunner:
         if self._ref.is_rollback:
             return
         execution, index = self._execution, self._ref.index
-        for entry in affected_by(self._journal.plan, index):
+        for entry in affected_by(self._journal.plan, index):  # Earlier counts are outdated now.
             execution.verified_workloads.pop(entry.workload, None)
+            self._journal.note_workloads(
+                without_starting_pods(record) if record.name == entry.name else record
+                for record in self._journal.workloads
+            )
         if progress.state == "done":
             execution.verified_workloads |= verifier.snapshots
         is_deleted = progress.state == "deleted"

@@ -11,7 +11,7 @@ from countersign.api.helped import Helped, Proof
 from countersign.api.outcome import OverwrittenStep
 from countersign.api.tasks import TaskResult, TaskState
 from countersign.errors import ApiError, is_transient
-from countersign.evidence.baseline import bounded
+from countersign.evidence.baseline import bounded, without_starting_pods
 from countersign.evidence.changed_workloads import all_affected, changed_workloads, with_arrivals
 from countersign.evidence.comparison import Period
 from countersign.evidence.neighbors import lost_neighbors, outage_message
@@ -56,7 +56,8 @@ class _Look:
     overwritten_steps: tuple[OverwrittenStep, ...] = ()
 
     def recorded_in(self, result: TaskResult) -> TaskResult:
-        workloads = bounded(self.evidence.records.values())
+        # The health at the end is stored, so a change of the starting pods is worth no write.
+        workloads = bounded(map(without_starting_pods, self.evidence.records.values()))
         return replace(result, workloads=workloads, overwritten_steps=self.overwritten_steps)
 
 
