@@ -72,7 +72,9 @@ def _step_state(request: ApprovalRequest, step: Step, progress: ExecutionProgres
     if reversal := _reversal_of(request, step, entry, progress):
         return reversal
     is_in_doubt = step.applied is None or _may_be_stale_by_own_change(request, progress)
-    may_be_lost = _has_lost_hold(request, step) or _may_have_been_overwritten(request, step)
+    may_be_lost = _has_lost_hold(request, step) or _may_have_been_overwritten(
+        request, step, progress
+    )
     if is_in_doubt or (step.applied and may_be_lost):
         return ChangeState.UNKNOWN
     return ChangeState.APPLIED if step.applied else ChangeState.NONE
@@ -126,13 +128,14 @@ def _may_be_stale_by_own_change(request: ApprovalRequest, progress: ExecutionPro
     return failure is not None and failure.may_be(Cause.STALE) and _has_one_step(request)
 
 
-def _may_have_been_overwritten(request: ApprovalRequest, step: Step) -> bool:
+def _may_have_been_overwritten(
+    request: ApprovalRequest, step: Step, progress: ExecutionProgress
+) -> bool:
     """Whether a release up to 0.7.0 has observed a step, and did not verify it.
 
     Those releases did not record whether the reason was that another writer had changed its values.
     """
-    progress, entry = request.status.progress, step.forward
-    if request.status.outcome is not None or progress is None or entry is None:
+    if request.status.outcome is not None or (entry := step.forward) is None:
         return False
     is_unverified = request.verification.enabled and not entry.verified
     return progress.observation is not None and is_unverified and not step.planned.runs_program
