@@ -4786,6 +4786,11 @@ spec:
                     type: string
                     description: When the last step succeeded and the observation started.
                     format: date-time
+                  observedUntil:
+                    type: string
+                    description: When the observation and the checks are due to end. Absent once they
+                      go on for longer.
+                    format: date-time
                   observation:
                     type: string
                     description: The result of the observation period, once it has ended without a failure.
@@ -4980,6 +4985,25 @@ spec:
                         type: string
                         description: The harm that was observed.
                         maxLength: 1024
+                      symptom:
+                        type: object
+                        description: The workload or URL that failed.
+                        properties:
+                          workload:
+                            type: string
+                            description: For example, Deployment shop/web.
+                            maxLength: 400
+                          urlCheck:
+                            type: string
+                            description: 'Otherwise: the name of the URL check.'
+                            maxLength: 63
+                          fault:
+                            type: string
+                            description: Why its pods or its requests were failing, if that is known.
+                            maxLength: 128
+                          inNewPods:
+                            type: boolean
+                            description: True if the request had started the pods with that fault.
                       wait:
                         type: integer
                         description: 'If a wait after that step has failed: its index.'
@@ -5390,6 +5414,10 @@ spec:
                           type: string
                           description: Why it is not known to have recovered.
                           maxLength: 1024
+                        command:
+                          type: string
+                          description: The command that deletes the pods that keep it from recovering.
+                          maxLength: 1024
                         deletedPods:
                           type: array
                           description: The stuck pods that the rollback has deleted.
@@ -5441,6 +5469,10 @@ spec:
                 description: 'For a request without status.progress: when its latest verification or observation
                   started.'
                 format: date-time
+              observedUntil:
+                type: string
+                description: 'For a request without status.progress: when its observation is due to end.'
+                format: date-time
               waitingForRequest:
                 type: string
                 description: 'Before the first step: another request, as namespace/name, whose rollback
@@ -5473,11 +5505,19 @@ spec:
                       description: The most common reason why its pods are failing, for example ImagePullBackOff.
                         Absent if no pod is failing.
                       maxLength: 128
+                    crashedRecently:
+                      type: integer
+                      description: The number of its ready pods that are between two crashes.
+                      minimum: 0
                     trouble:
                       type: string
                       description: What is wrong with the pods that run the change, even if it may still
                         pass.
                       maxLength: 1024
+                    faultOfNewPods:
+                      type: string
+                      description: Why a pod that the request has started is failing.
+                      maxLength: 128
                     starting:
                       type: integer
                       description: 'While the request runs: how many of the pods that it lacks still have
@@ -5509,6 +5549,10 @@ spec:
                           description: The number of pods that were starting without a fault. For a required
                             rollback, it includes those that were ready between two crashes.
                           default: 0
+                          minimum: 0
+                        crashedRecently:
+                          type: integer
+                          description: The number of ready pods that were between two crashes.
                           minimum: 0
                         fault:
                           type: string
@@ -5665,22 +5709,22 @@ spec:
                     properties:
                       state:
                         type: string
-                        description: The state that the request has left.
+                        description: The state of production, and whatever the request has left unfinished.
                         maxLength: 1024
                       needsAttention:
                         type: boolean
-                        description: True if the request has failed, and a change that did not help is
-                          still applied, a workload has not recovered from the rollback, or either is
-                          unknown. Also true if the health is Failing, if a URL is failing, or if another
-                          workload has lost all its ready pods during a success.
+                        description: 'True if users have to act: the health is Failing, a URL is failing,
+                          another workload has lost all its ready pods, a failed request has left something
+                          behind, or it is unknown what it has left.'
                         default: false
                       happened:
                         type: string
-                        description: 'After a failure: what happened.'
+                        description: 'After a failure: its cause, and what has become of the change.'
                         maxLength: 1024
                       cause:
                         type: string
-                        description: The cause, as seen at that time.
+                        description: 'After a failure: the evidence from that time, such as the names
+                          of pods.'
                         maxLength: 1024
                       advice:
                         type: array
@@ -5722,6 +5766,99 @@ spec:
                     description: The value of outcome.health when the request ended. Incidents, playbooks
                       and trust depend on it.
                     maxLength: 63
+                  change:
+                    type: string
+                    description: 'The value of outcome.change when the request ended. Absent in results
+                      that were stored only as text: after an internal error, and before 0.8.0.'
+                    maxLength: 63
+                  workloads:
+                    type: array
+                    description: The workloads whose pods were counted at the end. Unlike status.workloads,
+                      these counts never change.
+                    maxItems: 32
+                    items:
+                      type: object
+                      description: The pods of a workload when its request ended.
+                      properties:
+                        name:
+                          type: string
+                          description: For example, Deployment shop/web.
+                          maxLength: 400
+                        ready:
+                          type: integer
+                          description: The number of its ready pods, without those that are between two
+                            crashes.
+                          minimum: 0
+                        desired:
+                          type: integer
+                          description: The number of pods that it should have.
+                          minimum: 0
+                        fault:
+                          type: string
+                          description: The most common reason why its pods are failing, for example ImagePullBackOff.
+                            Absent if no pod is failing.
+                          maxLength: 128
+                        crashedRecently:
+                          type: integer
+                          description: The number of its ready pods that are between two crashes.
+                          minimum: 0
+                        missingPods:
+                          type: object
+                          description: Its shortages of ready pods during the request.
+                          properties:
+                            seconds:
+                              type: integer
+                              description: The total of ended shortages.
+                              default: 0
+                              minimum: 0
+                            since:
+                              type: string
+                              description: The start of the present one.
+                              format: date-time
+                            fewestReady:
+                              type: integer
+                              description: The fewest ready pods.
+                              minimum: 0
+                          required:
+                          - fewestReady
+                        untried:
+                          type: boolean
+                          description: True if its pods showed nothing about the change.
+                      required:
+                      - name
+                      - ready
+                      - desired
+                  symptom:
+                    type: object
+                    description: 'For a request without status.progress: the workload that failed.'
+                    properties:
+                      workload:
+                        type: string
+                        description: For example, Deployment shop/web.
+                        maxLength: 400
+                      urlCheck:
+                        type: string
+                        description: 'Otherwise: the name of the URL check.'
+                        maxLength: 63
+                      fault:
+                        type: string
+                        description: Why its pods or its requests were failing, if that is known.
+                        maxLength: 128
+                      inNewPods:
+                        type: boolean
+                        description: True if the request had started the pods with that fault.
+                  observation:
+                    type: string
+                    description: 'For a request without status.progress: the result of its observation.'
+                    maxLength: 1024
+                  outages:
+                    type: array
+                    description: 'For a request without status.progress: the other workloads of the namespace
+                      that have lost all their ready pods.'
+                    maxItems: 32
+                    items:
+                      type: string
+                      maxLength: 253
                   changed:
                     type: boolean
                     description: Whether the cluster was changed.
@@ -5758,7 +5895,7 @@ spec:
                         default: false
                   steps:
                     type: array
-                    description: The result of each step, if the plan has several.
+                    description: 'For a request without status.progress: the result of each step.'
                     maxItems: 32
                     items:
                       type: object

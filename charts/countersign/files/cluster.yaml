@@ -4003,6 +4003,11 @@ spec:
                 description: When the operator retries after a transient error.
                 format: date-time
                 type: string
+              observedUntil:
+                description: 'For a request without status.progress: when its observation
+                  is due to end.'
+                format: date-time
+                type: string
               oldValues:
                 description: When the saved values of ConfigMaps expire. Absent until
                   the request has ended, and if they do not expire.
@@ -6407,6 +6412,27 @@ spec:
                           all steps had succeeded.
                         minimum: 0
                         type: integer
+                      symptom:
+                        description: The workload or URL that failed.
+                        properties:
+                          fault:
+                            description: Why its pods or its requests were failing,
+                              if that is known.
+                            maxLength: 128
+                            type: string
+                          inNewPods:
+                            description: True if the request had started the pods
+                              with that fault.
+                            type: boolean
+                          urlCheck:
+                            description: 'Otherwise: the name of the URL check.'
+                            maxLength: 63
+                            type: string
+                          workload:
+                            description: For example, Deployment shop/web.
+                            maxLength: 400
+                            type: string
+                        type: object
                       wait:
                         description: 'If a wait after that step has failed: its index.'
                         minimum: 0
@@ -6480,6 +6506,11 @@ spec:
                       started.
                     format: date-time
                     type: string
+                  observedUntil:
+                    description: When the observation and the checks are due to end.
+                      Absent once they go on for longer.
+                    format: date-time
+                    type: string
                   outages:
                     description: The other workloads of the namespace that have lost
                       all their ready pods.
@@ -6517,6 +6548,11 @@ spec:
                           description: True if it has not recovered, but is no worse
                             than before the request.
                           type: boolean
+                        command:
+                          description: The command that deletes the pods that keep
+                            it from recovering.
+                          maxLength: 1024
+                          type: string
                         deletedPods:
                           description: The stuck pods that the rollback has deleted.
                           items:
@@ -7154,6 +7190,12 @@ spec:
                       Absent in requests of releases before 0.8.0.
                     maxLength: 63
                     type: string
+                  change:
+                    description: 'The value of outcome.change when the request ended.
+                      Absent in results that were stored only as text: after an internal
+                      error, and before 0.8.0.'
+                    maxLength: 63
+                    type: string
                   changed:
                     description: Whether the cluster was changed.
                     type: boolean
@@ -7231,28 +7273,43 @@ spec:
                         maxItems: 4
                         type: array
                       cause:
-                        description: The cause, as seen at that time.
+                        description: 'After a failure: the evidence from that time,
+                          such as the names of pods.'
                         maxLength: 1024
                         type: string
                       happened:
-                        description: 'After a failure: what happened.'
+                        description: 'After a failure: its cause, and what has become
+                          of the change.'
                         maxLength: 1024
                         type: string
                       needsAttention:
                         default: false
-                        description: True if the request has failed, and a change
-                          that did not help is still applied, a workload has not recovered
-                          from the rollback, or either is unknown. Also true if the
-                          health is Failing, if a URL is failing, or if another workload
-                          has lost all its ready pods during a success.
+                        description: 'True if users have to act: the health is Failing,
+                          a URL is failing, another workload has lost all its ready
+                          pods, a failed request has left something behind, or it
+                          is unknown what it has left.'
                         type: boolean
                       state:
-                        description: The state that the request has left.
+                        description: The state of production, and whatever the request
+                          has left unfinished.
                         maxLength: 1024
                         type: string
                     required:
                     - state
                     type: object
+                  observation:
+                    description: 'For a request without status.progress: the result
+                      of its observation.'
+                    maxLength: 1024
+                    type: string
+                  outages:
+                    description: 'For a request without status.progress: the other
+                      workloads of the namespace that have lost all their ready pods.'
+                    items:
+                      maxLength: 253
+                      type: string
+                    maxItems: 32
+                    type: array
                   output:
                     description: The last part of the output of a command or Job.
                     maxLength: 8192
@@ -7271,7 +7328,8 @@ spec:
                     maxProperties: 64
                     type: object
                   steps:
-                    description: The result of each step, if the plan has several.
+                    description: 'For a request without status.progress: the result
+                      of each step.'
                     items:
                       description: The result of a step.
                       properties:
@@ -7305,6 +7363,86 @@ spec:
                       required:
                       - target
                       - outcome
+                      type: object
+                    maxItems: 32
+                    type: array
+                  symptom:
+                    description: 'For a request without status.progress: the workload
+                      that failed.'
+                    properties:
+                      fault:
+                        description: Why its pods or its requests were failing, if
+                          that is known.
+                        maxLength: 128
+                        type: string
+                      inNewPods:
+                        description: True if the request had started the pods with
+                          that fault.
+                        type: boolean
+                      urlCheck:
+                        description: 'Otherwise: the name of the URL check.'
+                        maxLength: 63
+                        type: string
+                      workload:
+                        description: For example, Deployment shop/web.
+                        maxLength: 400
+                        type: string
+                    type: object
+                  workloads:
+                    description: The workloads whose pods were counted at the end.
+                      Unlike status.workloads, these counts never change.
+                    items:
+                      description: The pods of a workload when its request ended.
+                      properties:
+                        crashedRecently:
+                          description: The number of its ready pods that are between
+                            two crashes.
+                          minimum: 0
+                          type: integer
+                        desired:
+                          description: The number of pods that it should have.
+                          minimum: 0
+                          type: integer
+                        fault:
+                          description: The most common reason why its pods are failing,
+                            for example ImagePullBackOff. Absent if no pod is failing.
+                          maxLength: 128
+                          type: string
+                        missingPods:
+                          description: Its shortages of ready pods during the request.
+                          properties:
+                            fewestReady:
+                              description: The fewest ready pods.
+                              minimum: 0
+                              type: integer
+                            seconds:
+                              default: 0
+                              description: The total of ended shortages.
+                              minimum: 0
+                              type: integer
+                            since:
+                              description: The start of the present one.
+                              format: date-time
+                              type: string
+                          required:
+                          - fewestReady
+                          type: object
+                        name:
+                          description: For example, Deployment shop/web.
+                          maxLength: 400
+                          type: string
+                        ready:
+                          description: The number of its ready pods, without those
+                            that are between two crashes.
+                          minimum: 0
+                          type: integer
+                        untried:
+                          description: True if its pods showed nothing about the change.
+                          type: boolean
+                      required:
+                      - name
+                      - ready
+                      - desired
                       type: object
                     maxItems: 32
                     type: array
@@ -8068,6 +8206,11 @@ spec:
                           description: When it was recorded.
                           format: date-time
                           type: string
+                        crashedRecently:
+                          description: The number of ready pods that were between
+                            two crashes.
+                          minimum: 0
+                          type: integer
                         desired:
                           description: The number of pods that the workload should
                             have had.
@@ -8123,6 +8266,11 @@ spec:
                       - ready
                       - desired
                       type: object
+                    crashedRecently:
+                      description: The number of its ready pods that are between two
+                        crashes.
+                      minimum: 0
+                      type: integer
                     desired:
                       description: The number of pods that it should have.
                       minimum: 0
@@ -8130,6 +8278,10 @@ spec:
                     fault:
                       description: The most common reason why its pods are failing,
                         for example ImagePullBackOff. Absent if no pod is failing.
+                      maxLength: 128
+                      type: string
+                    faultOfNewPods:
+                      description: Why a pod that the request has started is failing.
                       maxLength: 128
                       type: string
                     gain:

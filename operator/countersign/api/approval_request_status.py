@@ -226,6 +226,10 @@ class ApprovalRequestStatus(Model):
         description="For a request without status.progress: when its latest verification or "
         "observation started.",
     )
+    observed_until: Time | None = Field(
+        default=None,
+        description="For a request without status.progress: when its observation is due to end.",
+    )
     waiting_for_request: str | None = Field(
         default=None,
         description="Before the first step: another request, as namespace/name, whose rollback "

@@ -15,6 +15,7 @@ from countersign.api.conditions import STOPPED
 from countersign.errors import OUTCOME_UNKNOWN
 from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.operations.model.safeguards import Safeguards
+from countersign.operations.model.workloads import FAULT_LIMIT
 from countersign.schema.models import Model
 from countersign.schema.notices import Diagnosis, Notice
 from countersign.text.untrusted import clip
@@ -118,6 +119,25 @@ CAUSE_DESCRIPTION = (
 )
 
 
+class Symptom(Model):
+    """What was failing when the request failed. A rollback removes the evidence of it."""
+
+    workload: str | None = Field(
+        default=None, description="For example, Deployment shop/web.", max_length=400
+    )
+    url_check: str | None = Field(
+        default=None, description="Otherwise: the name of the URL check.", max_length=63
+    )
+    fault: str | None = Field(
+        default=None,
+        description="Why its pods or its requests were failing, if that is known.",
+        max_length=FAULT_LIMIT,
+    )
+    in_new_pods: bool | None = Field(
+        default=None, description="True if the request had started the pods with that fault."
+    )
+
+
 class Failure(Model):
     """Why the request fails."""
 
@@ -140,6 +160,7 @@ class Failure(Model):
     harm: str | None = Field(
         default=None, description="The harm that was observed.", max_length=VALUE_LIMIT
     )
+    symptom: Symptom | None = Field(default=None, description="The workload or URL that failed.")
     wait: int | None = Field(
         default=None, description="If a wait after that step has failed: its index.", ge=0
     )

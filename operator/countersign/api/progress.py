@@ -170,6 +170,11 @@ class Recovery(Model):
     message: str | None = Field(
         default=None, description="Why it is not known to have recovered.", max_length=VALUE_LIMIT
     )
+    command: str | None = Field(
+        default=None,
+        description="The command that deletes the pods that keep it from recovering.",
+        max_length=VALUE_LIMIT,
+    )
     deleted_pods: tuple[str, ...] | None = Field(
         default=None,
         description="The stuck pods that the rollback has deleted.",
@@ -188,6 +193,11 @@ class ExecutionProgress(Model):
     pod_specs: PodSpecs = Field(default={})
     observed_since: Time | None = Field(
         default=None, description="When the last step succeeded and the observation started."
+    )
+    observed_until: Time | None = Field(
+        default=None,
+        description="When the observation and the checks are due to end. Absent once they go on "
+        "for longer.",
     )
     observation: str | None = Field(
         default=None,

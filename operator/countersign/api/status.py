@@ -9,15 +9,16 @@ from typing import Literal
 from pydantic import Field
 from pydantic.config import JsonDict
 
-from countersign.api.causes import CAUSE_DESCRIPTION
+from countersign.api.causes import CAUSE_DESCRIPTION, Symptom
 from countersign.api.command_output import CommandOutput
 from countersign.api.progress import PodSpecs
 from countersign.api.signature import MAX_SIGNATURES, USER_NAME_LIMIT
+from countersign.api.workloads import FinalPodCounts
 from countersign.cluster.interface import OUTPUT_LIMIT
-from countersign.operations.model.plan import MAX_STEPS, VALUE_LIMIT
+from countersign.operations.model.plan import MAX_NAMES, MAX_STEPS, VALUE_LIMIT
+from countersign.operations.model.workloads import Names
 from countersign.schema.models import LeanModel, Model, Time
 from countersign.schema.notices import MAX_ADVICE, Notice
-from countersign.text.untrusted import clip, clip_before
 
 MAX_APPROVERS = 8
 """The most groups, and the most users, that the status names as approvers."""
@@ -206,30 +207,29 @@ class OldValuesStatus(Model):
 class ResultNote(LeanModel):
     """The result in parts, like a short incident note."""
 
-    state: str = Field(description="The state that the request has left.", max_length=VALUE_LIMIT)
+    state: str = Field(
+        description="The state of production, and whatever the request has left unfinished.",
+        max_length=VALUE_LIMIT,
+    )
     needs_attention: bool = Field(
         default=False,
-        description="True if the request has failed, and a change that did not help is still "
-        "applied, a workload has not recovered from the rollback, or either is unknown. Also true "
-        "if the health is Failing, if a URL is failing, or if another workload has lost all its "
-        "ready pods during a success.",
+        description="True if users have to act: the health is Failing, a URL is failing, another "
+        "workload has lost all its ready pods, a failed request has left something behind, or it "
+        "is unknown what it has left.",
     )
     happened: str = Field(
-        default="", description="After a failure: what happened.", max_length=VALUE_LIMIT
+        default="",
+        description="After a failure: its cause, and what has become of the change.",
+        max_length=VALUE_LIMIT,
     )
     cause: str = Field(
-        default="", description="The cause, as seen at that time.", max_length=VALUE_LIMIT
+        default="",
+        description="After a failure: the evidence from that time, such as the names of pods.",
+        max_length=VALUE_LIMIT,
     )
     advice: tuple[Notice, ...] = Field(
         default=(), description="What to do, the most urgent first.", max_length=MAX_ADVICE
     )
-
-    @property
-    def written(self) -> str:
-        """The parts in one line. If that is too long, the cause is shortened before the advice."""
-        parts = (self.state, self.happened, self.cause and f"Cause: {self.cause}")
-        advice = clip(" ".join(notice.written for notice in self.advice), VALUE_LIMIT // 2)
-        return clip_before(" ".join(filter(None, parts)), advice and f" {advice}")
 
 
 class Result(Model):
@@ -250,6 +250,31 @@ class Result(Model):
         "trust depend on it.",
         max_length=63,
     )
+    change: str | None = Field(
+        default=None,
+        description="The value of outcome.change when the request ended. Absent in results that "
+        "were stored only as text: after an internal error, and before 0.8.0.",
+        max_length=63,
+    )
+    workloads: tuple[FinalPodCounts, ...] = Field(
+        default=(),
+        description="The workloads whose pods were counted at the end. Unlike status.workloads, "
+        "these counts never change.",
+        max_length=MAX_NAMES,
+    )
+    symptom: Symptom | None = Field(
+        default=None, description="For a request without status.progress: the workload that failed."
+    )
+    observation: str | None = Field(
+        default=None,
+        description="For a request without status.progress: the result of its observation.",
+        max_length=VALUE_LIMIT,
+    )
+    outages: Names | None = Field(
+        default=None,
+        description="For a request without status.progress: the other workloads of the namespace "
+        "that have lost all their ready pods.",
+    )
     changed: bool = Field(description="Whether the cluster was changed.")
     overwritten: bool | None = Field(
         default=None,
@@ -265,7 +290,7 @@ class Result(Model):
     )
     steps: tuple[StepResult, ...] = Field(
         default=(),
-        description="The result of each step, if the plan has several.",
+        description="For a request without status.progress: the result of each step.",
         max_length=MAX_STEPS,
     )
     pod_specs: PodSpecs = Field(default={})

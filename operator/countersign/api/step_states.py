@@ -170,7 +170,12 @@ def _from_conditions(
         steps.append(
             StepProgress(step=len(steps), state="Started", started_at=since, changed=changed)
         )
-    return ExecutionProgress(writer="", steps=tuple(steps), observed_since=observed_since)
+    return ExecutionProgress(
+        writer="",
+        steps=tuple(steps),
+        observed_since=observed_since,
+        observed_until=observed_since and status.observed_until,
+    )
 
 
 def _from_result(status: ApprovalRequestStatus, plan: Plan, result: Result) -> ExecutionProgress:
@@ -191,10 +196,22 @@ def _from_result(status: ApprovalRequestStatus, plan: Plan, result: Result) -> E
     failure = None
     if status.phase is Phase.FAILED:
         failed = next((at for at, step in enumerate(results) if step.outcome == "Failed"), None)
+        evidence = result.note.cause if result.note and result.change else ""
         failure = Failure(
-            reason=reason, cause=result.cause, message=result.message, step=failed, roll_back=False
+            reason=reason,
+            cause=result.cause,
+            message=evidence or result.message,
+            symptom=result.symptom,
+            step=failed,
+            roll_back=False,
         )
-    return ExecutionProgress(writer="", steps=tuple(filter(None, steps)), failure=failure)
+    return ExecutionProgress(
+        writer="",
+        steps=tuple(filter(None, steps)),
+        failure=failure,
+        observation=result.observation,
+        outages=result.outages,
+    )
 
 
 def _entry(index: int, step: StepResult, since: datetime, *, verified: bool) -> StepProgress | None:
@@ -212,7 +229,7 @@ def _entry(index: int, step: StepResult, since: datetime, *, verified: bool) -> 
 
 
 def step_results(plan: Plan, progress: ExecutionProgress) -> tuple[StepResult, ...]:
-    """``status.result.steps`` of an action on several objects. ``progress_of`` reads it back."""
+    """``status.result.steps`` of a single action. ``progress_of`` reads it back."""
     return tuple(_result(step, progress.of_step(index)) for index, step in enumerate(plan.steps))
 
 

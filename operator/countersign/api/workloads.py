@@ -30,6 +30,9 @@ class Baseline(Model):
         "rollback, it includes those that were ready between two crashes.",
         ge=0,
     )
+    crashed_recently: int | None = Field(
+        default=None, description="The number of ready pods that were between two crashes.", ge=0
+    )
     fault: str | None = Field(
         default=None,
         description="The most common reason why pods were failing.",
@@ -62,6 +65,11 @@ class Baseline(Model):
         "workload of a namespace has this field, and none if they could not be listed.",
         max_length=IDLE_NEIGHBORS_LIMIT,
     )
+
+    @property
+    def ready_pods(self) -> int:
+        """The number of pods that kubectl showed as ready."""
+        return self.ready + (self.crashed_recently or 0)
 
     @property
     def was_stopped(self) -> bool:
@@ -117,13 +125,53 @@ class Interruption(Model):
     repeated: bool | None = Field(default=None, description="True if it did so repeatedly.")
 
 
-class WorkloadRecord(WorkloadState):
+class PodCounts(WorkloadState):
+    """The pods of a workload at one time.
+
+    Verdicts use ``ready``, which distrusts pods after a crash. Users are shown ``ready_pods``.
+    """
+
+    crashed_recently: int | None = Field(
+        default=None, description="The number of its ready pods that are between two crashes.", ge=0
+    )
+
+    @property
+    def ready_pods(self) -> int:
+        """The number of pods that kubectl shows as ready."""
+        return self.ready + (self.crashed_recently or 0)
+
+    @property
+    def counts(self) -> str:
+        if not self.crashed_recently:
+            return super().counts
+        counts = f"{self.ready_pods} of {self.desired} pods ready"
+        fault = f" ({self.fault})" if self.fault else ""
+        return f"{counts}, but {self.crashed_recently} crashed recently{fault}"
+
+
+class FinalPodCounts(PodCounts):
+    """The pods of a workload when its request ended."""
+
+    missing_pods: MissingPods | None = Field(
+        default=None, description="Its shortages of ready pods during the request."
+    )
+    untried: bool | None = Field(
+        default=None, description="True if its pods showed nothing about the change."
+    )
+
+
+class WorkloadRecord(PodCounts):
     """The latest health of a workload, and what the operator has seen since the request started."""
 
     trouble: str | None = Field(
         default=None,
         description="What is wrong with the pods that run the change, even if it may still pass.",
         max_length=VALUE_LIMIT,
+    )
+    fault_of_new_pods: str | None = Field(
+        default=None,
+        description="Why a pod that the request has started is failing.",
+        max_length=FAULT_LIMIT,
     )
     starting: int | None = Field(
         default=None,
@@ -180,5 +228,6 @@ class WorkloadRecord(WorkloadState):
     def compared(self) -> str:
         """Its ready pods now and before the request, in a sentence without a full stop."""
         state = self if self.ready < self.desired else self.model_copy(update={"fault": None})
-        before = f", and had {self.baseline.ready} before the request" if self.baseline else ""
+        baseline = self.baseline
+        before = f", and had {baseline.ready_pods} before the request" if baseline else ""
         return f"{state.described}{before}"

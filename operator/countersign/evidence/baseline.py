@@ -17,6 +17,7 @@ from countersign.api.workloads import (
     MAX_PODS,
     MAX_READY_CHANGES,
     Baseline,
+    PodCounts,
     ReadyChange,
     WorkloadRecord,
 )
@@ -26,10 +27,9 @@ from countersign.cluster.objects import has_condition, listed, part
 from countersign.cluster.pods import Pod
 from countersign.evidence import pod_state
 from countersign.evidence.missing_pods import with_missing_pods
-from countersign.evidence.pod_state import STEADY, Crash
+from countersign.evidence.pod_state import CANNOT_CREATE, STEADY, Crash
 from countersign.operations.model.change import digest_of_changes
 from countersign.operations.model.plan import MAX_NAMES
-from countersign.operations.model.workloads import WorkloadState
 from countersign.operations.objects.differences import differences
 from countersign.operations.objects.rollout_status import available_pods, wanted_pods
 
@@ -115,12 +115,14 @@ class Snapshot:
         return has_condition(self.live, "ReplicaFailure")
 
     @property
-    def state(self) -> WorkloadState:
+    def state(self) -> PodCounts:
         common = [fault for fault, _ in Counter(self.faults.values()).most_common(1)]
-        fault = next(iter(common), "ReplicaFailure" if self.cannot_create_pods else None)
-        return WorkloadState(
+        fault = next(iter(common), CANNOT_CREATE if self.cannot_create_pods else None)
+        crashed = sum(pod.is_ready and pod.name in self.faults for pod in self.pods)
+        return PodCounts(
             name=self.workload.described,
             ready=self.ready,
+            crashed_recently=crashed or None,
             desired=self.desired,
             fault=fault,
         )
@@ -175,9 +177,11 @@ def baseline_of(snapshot: Snapshot, longest_start: timedelta, *, is_required: bo
     oldest = snapshot.now - longest_start
     starting = sum(not pod.is_ready and pod_state.is_created_since(pod, oldest) for pod in healthy)
     unsteady = sum(pod.is_ready and pod.name in snapshot.faults for pod in snapshot.pods)
+    ready = snapshot.ready - sum(pod.name in snapshot.faults for pod in snapshot.serving)
     return Baseline(
         at=snapshot.now,
-        ready=snapshot.ready - sum(pod.name in snapshot.faults for pod in snapshot.serving),
+        ready=ready,
+        crashed_recently=snapshot.state.ready_pods - ready or None,
         desired=snapshot.desired,
         starting=starting + unsteady if is_required else starting,
         fault=snapshot.state.fault,
@@ -215,8 +219,9 @@ def with_snapshot(
     state, now, half = snapshot.state, snapshot.now, STEADY / 2
     record = without_starting_pods(record) if record else WorkloadRecord(**dict(state))
     update = dict(state) | {"short_since": (record.short_since or now) if is_short else None}
-    if state.ready != record.ready:
-        update["ready_changes"] = (*record.ready_changes, ReadyChange(at=now, ready=state.ready))
+    if state.ready_pods != record.ready_pods:
+        change = ReadyChange(at=now, ready=state.ready_pods)
+        update["ready_changes"] = (*record.ready_changes, change)
     if record.short_since and not is_short:
         length = min(now - record.short_since, half) if record.ready else half
         update["short_seconds"] = (record.short_seconds or 0) + length.seconds
@@ -244,7 +249,9 @@ def without_starting_pods(record: WorkloadRecord) -> WorkloadRecord:
 
 def without_trouble(record: WorkloadRecord) -> WorkloadRecord:
     """Return the record of a workload whose present state does not count against the request."""
-    return record.model_copy(update={"trouble": None, "short_since": None})
+    return record.model_copy(
+        update={"trouble": None, "fault_of_new_pods": None, "short_since": None}
+    )
 
 
 def bounded(records: Iterable[WorkloadRecord]) -> tuple[WorkloadRecord, ...]:

@@ -121,7 +121,10 @@ def compare(
     present = count.gain
     is_earned_before = period.is_required and record.gain is not None and record.gain.earned
     gain = present if present and (present.earned or not is_earned_before) else record.gain
-    record = record.model_copy(update={"gain": gain, "trouble": count.trouble})
+    _, new_fault = count.failing_new_pod or (None, None)
+    record = record.model_copy(
+        update={"gain": gain, "trouble": count.trouble, "fault_of_new_pods": new_fault}
+    )
     may_improve = present is None and count.may_improve
     had_shortage = bool(record.short_seconds)
     steady = snapshot.ready_for(max(count.stay_up, STEADY) if had_shortage else count.stay_up)
@@ -372,13 +375,21 @@ class _Count:
     def looping_pod(self) -> Pod | None:
         return next((p for p in self.new_pods if pod_state.crashes(p) >= CRASH_LOOP_RESTARTS), None)
 
-    @property
-    def trouble(self) -> str | None:
-        """A sentence with an early sign that the request may fail, such as a failing new pod."""
+    @cached_property
+    def failing_new_pod(self) -> tuple[str, str] | None:
+        """The name and the fault of a pod that the request has started, if one is failing."""
         for pod in self.new_pods:
             fault = self.snapshot.faults.get(pod.name)
             if fault and (fault != NOT_READY or pod.name in self.failing):
-                return f"Pod {pod.name} is failing ({fault})."
+                return pod.name, fault
+        return None
+
+    @property
+    def trouble(self) -> str | None:
+        """A sentence with an early sign that the request may fail, such as a failing new pod."""
+        if self.failing_new_pod is not None:
+            name, fault = self.failing_new_pod
+            return f"Pod {name} is failing ({fault})."
         return f"{self.snapshot.state.described}." if self.is_short else None
 
     # --- Better -----------------------------------------------------------------------------------

@@ -16,7 +16,7 @@ from countersign.api.causes import Cause
 from countersign.api.outcome import ChangeState, Health
 from countersign.api.phase import Phase
 from countersign.api.progress import ExecutionProgress, Recovery
-from countersign.api.workloads import WorkloadRecord
+from countersign.api.workloads import FinalPodCounts, WorkloadRecord
 from countersign.evidence.change_state import change_state_of
 from countersign.evidence.changed_workloads import (
     ChangedWorkload,
@@ -26,8 +26,8 @@ from countersign.evidence.changed_workloads import (
     with_arrivals,
 )
 from countersign.evidence.comparison import needed_pods
+from countersign.evidence.leftovers import stopped_workloads
 from countersign.evidence.pod_state import NOT_READY
-from countersign.evidence.recovery import stopped_workloads
 from countersign.evidence.urls import CheckedUrl, checked_urls
 from countersign.operations.impact.stops import only_stops_workloads
 from countersign.operations.model.plan import Plan
@@ -83,6 +83,27 @@ def objections_to_keeping(request: ApprovalRequest) -> Iterator[str]:
     for check, measured in zip(plan.safeguards.checks, progress.checks, strict=False):
         if measured.state == "Failed":
             yield f"Check {check.label} has failed."
+
+
+def final_pod_counts(request: ApprovalRequest) -> tuple[FinalPodCounts, ...]:
+    """Return the counts of a request that has just ended, except for those that are outdated."""
+    if (progress := request.progress) is None:
+        return ()
+    recoveries = {recovery.workload: recovery for recovery in progress.recovery or ()}
+    symptom = progress.failure.symptom if progress.failure else None
+
+    def is_current(record: WorkloadRecord) -> bool:
+        if record.name in recoveries:
+            return recoveries[record.name].recovered is not None
+        is_cause = symptom is not None and symptom.workload == record.name
+        is_failing = (is_cause or record.trouble is not None) and not progress.rollback
+        return record.starting is not None or is_failing
+
+    current = filter(is_current, request.status.workloads)
+    return tuple(
+        FinalPodCounts(**{name: getattr(record, name) for name in FinalPodCounts.model_fields})
+        for record in current
+    )
 
 
 def _has_run(progress: ExecutionProgress) -> bool:

@@ -14,8 +14,12 @@ CRASH_LOOP = "CrashLoopBackOff"
 CRASH_LOOP_RESTARTS = 3
 """A container may fail once or twice while it waits for something else to start."""
 NOT_READY = "running, but not ready"
+UNSCHEDULABLE = "Unschedulable"
+CANNOT_PULL = "ImagePullBackOff"
+CANNOT_CREATE = "ReplicaFailure"
+CRASHING = "crashing: "
+"""The start of the fault of a pod that crashes. The reason of its exit follows."""
 
-_UNSCHEDULABLE = "Unschedulable"
 _STABLE_RUN = timedelta(minutes=10)
 """A container that runs for longer is not in a crash loop. The kubelet resets its back-off too."""
 _LATE_TERMINATION = timedelta(seconds=10)
@@ -37,7 +41,7 @@ class Crash(NamedTuple):
 
 def is_failing(pod: Pod, now: datetime, allowance: timedelta) -> bool:
     """Whether an unready pod shows an error, or has used up its ``allowance`` for the start."""
-    has_error = has_lost_readiness(pod) or _obstacle(pod) not in (None, _UNSCHEDULABLE)
+    has_error = has_lost_readiness(pod) or _obstacle(pod) not in (None, UNSCHEDULABLE)
     is_in_time = is_after(_running_since(pod) or pod.created, now - allowance)
     return has_error or not is_in_time
 
@@ -186,7 +190,7 @@ def fault_of(pod: Pod, crash: Crash | None, now: datetime) -> str | None:
     change while the kubelet alternates between an attempt and its back-off.
     """
     if crash is not None:
-        return f"crashing: {crash.reason}"
+        return f"{CRASHING}{crash.reason}"
     if pod.is_ready or is_starting(pod, now):
         return None
     return _obstacle(pod) or NOT_READY
@@ -202,7 +206,7 @@ def _obstacle(pod: Pod) -> str | None:
     for container in pod.containers:
         if container.is_blocked:
             reason = container.waiting.reason
-            return "ImagePullBackOff" if reason == "ErrImagePull" else clip(reason, _REASON_LIMIT)
+            return CANNOT_PULL if reason == "ErrImagePull" else clip(reason, _REASON_LIMIT)
         if container.has_failed:
             return CRASH_LOOP
-    return _UNSCHEDULABLE if pod.unscheduled and pod.unscheduled.reason == _UNSCHEDULABLE else None
+    return UNSCHEDULABLE if pod.unscheduled and pod.unscheduled.reason == UNSCHEDULABLE else None

@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from countersign.api.progress import ExecutionProgress, Improvement, Recovery, StepProgress
-from countersign.api.workloads import Baseline, WorkloadRecord
+from countersign.api.progress import ExecutionProgress
+from countersign.api.workloads import Baseline
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.pods import Pod
 from countersign.evidence.baseline import Snapshot, usual_startup
@@ -27,9 +27,6 @@ from countersign.operations.objects.rollout_status import (
     keeps_pods,
     rollout_progress,
 )
-
-_NAMED = 2
-"""How many improved workloads a message names."""
 
 
 def recovery_of(snapshot: Snapshot, wanted: int, began: datetime, stay_up: timedelta) -> Progress:
@@ -138,85 +135,3 @@ def outdated_pods(
             message = f"pods that started with the new values of {step.described} still run"
             return Progress("unverified", f"{message}; restart them")
     return None
-
-
-def recovery_sentences(
-    plan: Plan,
-    progress: ExecutionProgress,
-    workloads: Sequence[Recovery],
-    records: Sequence[WorkloadRecord],
-) -> tuple[str, ...]:
-    """The state of the workloads after a failure. The first sentence has the worst."""
-    improved = progress.improved or ()
-    if any(state.url_check for state in improved):
-        improved = (min(improved, key=lambda state: state.ready - state.desired),)
-    return (
-        *_after_rollback(plan, progress, workloads, records),
-        *map(_improvement, improved[:_NAMED]),
-    )
-
-
-def _improvement(state: Improvement) -> str:
-    name, before = state.workload, state.ready_before
-    counts = f"{state.ready} of {state.desired} pods ready"
-    if not state.kept_steps:
-        counts = f"{state.most_ready or state.ready} of {state.desired} pods ready"
-        return (
-            f"The rollback undid a gain: with the change, {name} had {counts}, instead of {before}."
-        )
-    if state.url_check:
-        return f"The change was kept because URL {state.url_check} is better. {name} has {counts}."
-    if state.most_ready:
-        return (
-            f"The change to {name} was kept: it has {counts}, but had {state.most_ready} with the "
-            f"change, and {before} before the request."
-        )
-    if state.ready <= before:
-        return f"The change to {name} was kept: it has {counts}, but the change may still help."
-    return f"The change to {name} was kept: it has {counts}, and had {before} before the request."
-
-
-def _after_rollback(
-    plan: Plan,
-    progress: ExecutionProgress,
-    workloads: Sequence[Recovery],
-    records: Sequence[WorkloadRecord],
-) -> tuple[str, ...]:
-    if not workloads:
-        return ()
-    unhealthy = [state for state in workloads if state.recovered is False]
-    broken = [state for state in unhealthy if not state.as_before] or unhealthy
-    worst = broken or [state for state in workloads if state.recovered is None]
-    first = (worst or workloads)[0]
-    why = f": {first.message.rstrip('.')}." if first.message else "."
-    if not worst:
-        counts = {record.name: f"{record.ready} of {record.desired} pods" for record in records}
-        text = f"{first.workload} has {counts.get(first.workload, 'all its pods')} ready now"
-        if len(workloads) > 1:
-            text = f"All pods of {len(workloads)} workloads are ready now"
-        left = {*progress.possibly_applied} - {*progress.rolled_back}
-        is_whole = not any(plan.steps[index].operation.leaves_a_change for index in left)
-        text += "." if is_whole else ", but not all changes were rolled back."
-        if any(e.verified is False and plan.steps[e.step].is_test for e in progress.steps):
-            text += " The test was neither repeated nor rolled back."
-    elif first.as_before:
-        text = f"{first.workload} is still unhealthy, as before the request{why}"
-    elif broken:
-        text = f"{first.workload} has not recovered{why}"
-    else:
-        text = f"It is unknown whether {first.workload} has recovered{why}"
-    others = [f"The same applies to {len(worst) - 1} more."] if len(worst) > 1 else []
-    return (text, *others, *deleted_pods((*progress.steps, *workloads)))
-
-
-def stopped_workloads(plan: Plan, progress: ExecutionProgress) -> list[str]:
-    """Return the targets that the steps in effect leave with zero replicas."""
-    applied = (plan.steps[at] for at in progress.in_effect if at not in progress.overwritten)
-    last_scaled = {step.described: step for step in applied if step.replicas}
-    return [name for name, step in last_scaled.items() if step.scales_to_zero]
-
-
-def deleted_pods(records: Sequence[StepProgress | Recovery]) -> tuple[str, ...]:
-    """Return a sentence that names the stuck pods that were deleted, if there are any."""
-    names = dict.fromkeys(name for record in records for name in record.deleted_pods or ())
-    return (f"Stuck pods were deleted: {', '.join(names)}.",) if names else ()

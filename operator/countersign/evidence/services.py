@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 from functools import cached_property
 
-from countersign.api.workloads import Baseline, Gain, WorkloadRecord
+from countersign.api.workloads import Baseline, Gain, PodCounts, WorkloadRecord
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part, selects
 from countersign.cluster.pods import Pod
@@ -20,7 +20,7 @@ from countersign.evidence.changed_workloads import ChangedWorkload
 from countersign.evidence.comparison import Comparison, Period, Result
 from countersign.evidence.pod_state import is_created_since
 from countersign.operations.model.outcome import Progress
-from countersign.operations.model.workloads import Endpoints, WorkloadState
+from countersign.operations.model.workloads import Endpoints
 
 _LONGEST_GAP = timedelta(seconds=20)
 """How long a Service may have no ready pod in total, if none is on its way."""
@@ -84,14 +84,15 @@ class ServiceSnapshot(Snapshot):
         return serving_pods(self.live or {}, self.all_pods, self.required_ports)
 
     @property
-    def state(self) -> WorkloadState:
+    def state(self) -> PodCounts:
         fault = super().state.fault
         if not self.desired and has_selector(self.live):
             fault = "its selector matches no pod"
         elif not self.ready and any(pod.is_ready for pod in self.pods) and self._undeclared:
             port = max(self._undeclared, key=lambda port: port in self.required_ports)
             fault = f"no pod declares port {port}"
-        return super().state.model_copy(update={"fault": fault})
+        # A Service sends traffic to every ready pod, so ``ready`` includes those that have crashed.
+        return super().state.model_copy(update={"fault": fault, "crashed_recently": None})
 
     @property
     def stay_up(self) -> timedelta:

@@ -6,6 +6,7 @@ Counts are the failed requests of a round. docs/reference/verdicts.md has the sa
 from __future__ import annotations
 
 from collections.abc import Sequence
+from datetime import datetime, timedelta
 from typing import NamedTuple, get_args
 
 from countersign.api.progress import ExecutionProgress
@@ -40,12 +41,34 @@ class CheckedUrl(NamedTuple):
         return is_bad_round(self.progress.baseline, self.progress.latest)
 
     @property
+    def was_down(self) -> bool:
+        """Whether half of its requests failed before the first step."""
+        return self.progress.baseline >= _FAILING
+
+    @property
+    def worst_failures(self) -> int | None:
+        """The failures of its worst round; None if no round was worse than the baseline."""
+        worst = max(later.failures for later in self.progress.rounds)
+        return worst if is_bad_round(self.progress.baseline, worst) else None
+
+    def worse_until(self, end: datetime) -> timedelta:
+        """Return the time from each round that was worse to the next count, in whole seconds."""
+        rounds = self.progress.rounds
+        ends = (*(later.at for later in rounds[1:]), max(end, rounds[-1].at))
+        seconds = sum(
+            (until - each.at).total_seconds()
+            for each, until in zip(rounds, ends, strict=True)
+            if is_bad_round(self.progress.baseline, each.failures)
+        )
+        return timedelta(seconds=round(seconds))
+
+    @property
     def seems_wrong(self) -> bool:
         """Whether it failed like a wrong URL before and after the change, which proves nothing."""
         progress = self.progress
         is_same_error = progress.error == progress.baseline_error
-        was_down = progress.baseline >= _FAILING and not self.is_worse
-        return self.is_down and was_down and is_same_error and bool(progress.may_be_wrong)
+        is_as_before = self.is_down and self.was_down and not self.is_worse
+        return is_as_before and is_same_error and bool(progress.may_be_wrong)
 
     def counts(self, when: str = "") -> str:
         """Return, for example, ``cart: 0 of 20 requests succeeded before, 20 of 20 now``."""

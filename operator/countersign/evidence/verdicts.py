@@ -20,7 +20,7 @@ from countersign.evidence.urls import CheckedUrl, counts_of, proving_urls
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.objects.secrets import HIDDEN
-from countersign.schema.notices import Notice
+from countersign.schema.notices import CHECK_TARGET, Notice
 from countersign.text.untrusted import clip
 
 CHANGED_LATER = "ChangedLater"
@@ -138,7 +138,7 @@ def with_advice(plan: Plan, failure: Progress) -> Progress:
     advice = "Check the target before you propose the change again"
     if plan.may_be_overwritten and plan.warnings:  # A hold replaces them.
         advice = "See the warnings of the plan before you propose the change again"
-    return replace(failure, advice=(Notice.of("CheckTarget", f"{advice}."),))
+    return replace(failure, advice=(Notice.of(CHECK_TARGET, f"{advice}."),))
 
 
 def finding_of_effect(step: PlanStep, effect: Effect) -> Finding:

@@ -26,11 +26,11 @@ from countersign.schema.models import LeanModel, Time
 from countersign.stores.records import KnowledgeEntry
 from countersign.text.untrusted import clip, visible
 from countersign.view.blocks import block_sentences
-from countersign.view.headline import failure_note
 from countersign.view.model import RequestView, StepView
 from countersign.view.offers import advised_undo
 from countersign.view.origin import Origin
 from countersign.view.request import view_of
+from countersign.view.result.message import result_text
 from countersign.view.state import aftermath_of, is_finished_dry_run, label_of
 
 _MAX_TEXT = 2000
@@ -241,13 +241,11 @@ def progress(request: ApprovalRequest, page: str | None) -> RequestAnswer:
 
 
 def failure_message(request: ApprovalRequest) -> str:
-    """Describe a failure or a denial in the terms of the tools. Empty if it has no parts."""
-    if (note := failure_note(request)) is None:
+    """Describe a failure or a denial in the terms of the tools. Empty for any other request."""
+    if request.phase is not Phase.FAILED or request.progress is None:
         return denial_message(request)
-    advice = [notice.written for notice in note.advice]
-    if advised_undo(request):
-        advice.append(f"To undo it: undo_request with name {request.key}")
-    return "\n".join((note.alarm or note.text, *map(": ".join, note.details), *advice))
+    undo = f"\nTo undo it: undo_request with name {request.key}" if advised_undo(request) else ""
+    return result_text(request) + undo
 
 
 def _helped(request: ApprovalRequest) -> HelpedAnswer | None:

@@ -15,8 +15,8 @@ from pydantic import Field, GetPydanticSchema, computed_field
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import BlastRadius, Link
 from countersign.api.conditions import ConditionType
-from countersign.api.outcome import CHANGE_DESCRIPTION, HEALTH_DESCRIPTION, Health
-from countersign.api.phase import Phase
+from countersign.api.outcome import CHANGE_DESCRIPTION, HEALTH_DESCRIPTION
+from countersign.api.phase import MOVING, Phase
 from countersign.api.status import ApprovalMode
 from countersign.evidence.outcome import outcome_of
 from countersign.i18n.language import ENGLISH, Language
@@ -30,6 +30,9 @@ from countersign.schema.models import Model, Time
 from countersign.text.untrusted import clip, one_line
 from countersign.view.model import NetChange, RequestView, Tone
 from countersign.view.request import view_of
+from countersign.view.result.build import result_of
+from countersign.view.result.message import result_text
+from countersign.view.result.model import ResultView
 from countersign.view.title import as_undo
 
 _TITLE_LIMIT = 100
@@ -157,14 +160,20 @@ class Notification(Model):
         """Whether it reports that a request which succeeded did not help."""
         return self.phase is Phase.SUCCEEDED and self.status is NotificationStatus.FAILED
 
+    def result_in(self, language: Language) -> ResultView | None:
+        """The result of the request, if that is what the message is about."""
+        request = self.approval_request
+        is_result = self.step is NotificationStep.EXECUTED or request.phase in MOVING
+        return result_of(request, language) if is_result else None
+
     @property
     def tone(self) -> Tone:
-        """Whether it reports a good or a bad result; empty if it reports neither."""
-        request = self.approval_request
-        if self.status is None or (request.later_request and not request.needs_alarm):
+        """The color of the message: that of the health, or whether it reports a failure."""
+        if (result := self.result_in(ENGLISH)) is not None:
+            return result.tone
+        if self.status is None:
             return ""
-        is_good = self.status is NotificationStatus.SUCCESS and self.health != Health.FAILING
-        return "good" if is_good else "bad"
+        return "good" if self.status is NotificationStatus.SUCCESS else "bad"
 
     @property
     def key(self) -> str:
@@ -274,7 +283,7 @@ def _status(request: ApprovalRequest, step: NotificationStep) -> NotificationSta
 
 
 def _error(request: ApprovalRequest) -> str:
-    error = one_line(request.status.message or "unknown reason")
+    error = clip(result_text(request) or "unknown reason")
     if request.status.operation is None and _failed_plan_reason(request) == "Unparseable":
         return clip(f"Could not parse operation type: {error}")
     return error

@@ -95,7 +95,7 @@ class DecisionRelay:
     def _heading(self, message: Notification, headline: Phrase) -> ChatMessage:
         language = self._bot.language
         chat = heading(message, message.view_in(language), language, self._bot.form)
-        return replace(chat, headline=self._word(headline), outcome="")
+        return replace(chat, headline=self._word(headline), outcome="", result=())
 
     # --- Links --------------------------------------------------------------------------------
 

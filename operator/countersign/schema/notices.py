@@ -12,6 +12,10 @@ from countersign.text.untrusted import MESSAGE_LIMIT, clip_words
 MAX_NOTICES, MAX_ADVICE = 16, 4
 UNDO = "Undo"
 """The reason of the advice to undo a request, which releases up to 0.5.0 stored in results."""
+NEXT_STEP, CHECK_URL = "NextStep", "CheckUrl"
+"""The reasons under which a result stores its next step. Clients word it again from the facts."""
+CHECK_TARGET = "CheckTarget"
+"""The reason of the advice after another writer's change, or after a command without a result."""
 NOT_HELD = "NotHeld"
 """The reason of the warning that a hold leaves out a field."""
 NOT_A_PASSWORD = "NotAPassword"  # noqa: S105 - it is the reason of a warning

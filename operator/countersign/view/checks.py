@@ -65,19 +65,17 @@ def checked_summary(request: ApprovalRequest, plan: Plan, language: Language) ->
 
 
 def urls_section(request: ApprovalRequest, language: Language) -> Section | None:
-    """The counts of each URL once the request has started, and the addresses on demand."""
+    """The address and the counts of each URL, on demand: the result's table has the counts too."""
     if (plan := request.status.plan) is None:
         return None
-    counts = [url.counts() for url in checked_urls(plan, request.progress)]
-    in_result = (text for text in counts if text in (request.status.message or ""))
+    counts = tuple(language.translate(url.counts()) for url in checked_urls(plan, request.progress))
     addresses = tuple(
         language.labeled(check.name, escape(check.url)) for check in plan.safeguards.url_checks
     )
     return Section(
         language.word(Phrase("URLs")),
-        (*map(language.translate, counts), *addresses),
-        repeats=tuple(map(language.translate, in_result)),
-        routine=addresses,
+        (*counts, *addresses),
+        routine=(*counts, *addresses),
     )
 
 

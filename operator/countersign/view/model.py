@@ -24,15 +24,12 @@ Tone = Literal["good", "bad", "warn", "busy", ""]
 class Headline:
     """The first line about a request. ``alarm`` is the bad news, which comes first and is red.
 
-    ``caution`` comes last: that the request cannot be undone, or what its success leaves open.
+    ``caution`` comes last: that the request cannot be undone.
     """
 
     alarm: str
     text: str
     caution: str = ""
-    details: tuple[tuple[str, str], ...] = ()
-    """After a failure: what happened and why, each with its label."""
-    advice: tuple[Notice, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -190,6 +187,8 @@ class StepStatus:
     label: str
     applied: bool | None
     errors: tuple[str, ...] = ()
+    other_errors: tuple[str, ...] = ()
+    """The errors without the two that the request's result has: its cause, and its rollback's."""
     is_blameless: bool = False
     """Whether it has failed only because a later approved request has replaced its values."""
 

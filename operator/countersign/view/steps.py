@@ -8,6 +8,7 @@ from typing import TypeAlias
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.outcome import ChangeState
+from countersign.api.progress import ExecutionProgress
 from countersign.api.step_states import Step, StepState
 from countersign.evidence.change_state import step_state_of
 from countersign.i18n.language import ENGLISH, Language
@@ -54,6 +55,7 @@ def step_views(
         shown = replace(step, applied=None) if is_unknown else step
         if len(steps) == 1 and step.planned.is_deletion and view.target in step.planned.deletes:
             view = replace(view, summary=view.target)  # The title and the net change have the rest.
+        status = step_status(shown, language, has_failed=has_failed, has_own_verdict=own_verdicts)
         yield replace(
             view,
             state=None if view.target in described else view.state,
@@ -61,9 +63,7 @@ def step_views(
             label=language.word(_LABEL.of(number=step.number)) if len(steps) > 1 else "",
             title=step_title(step.planned, language),
             has_rollback=bool(step.planned.rollback),
-            status=step_status(
-                shown, language, has_failed=has_failed, has_own_verdict=own_verdicts
-            ),
+            status=status and replace(status, other_errors=_other_errors(step, progress, language)),
             rollback=language.word(rollbacks[step.index]) if step.index in rollbacks else "",
             waits_before=waits_before(step.planned, language),
             waits=step_waits(step.planned, language),
@@ -72,6 +72,20 @@ def step_views(
             described.add(view.target)
         for change in step.planned.in_full:  # Later steps do not start from the present value.
             values.pop(change.field, None)
+
+
+def _other_errors(
+    step: Step, progress: ExecutionProgress | None, language: Language
+) -> tuple[str, ...]:
+    if progress is None or progress.failure is None:
+        return ()
+    failed = [
+        next((entry for entry in entries if entry.state == "Failed"), None)
+        for entries in (progress.steps, progress.rollback_entries)
+    ]
+    entries = (entry for entry in (step.forward, step.rollback) if entry and entry not in failed)
+    errors = (entry.message for entry in entries if entry.state == "Failed")
+    return tuple(map(language.translate, filter(None, errors)))
 
 
 def reported_steps(request: ApprovalRequest, language: Language = ENGLISH) -> tuple[StepView, ...]:

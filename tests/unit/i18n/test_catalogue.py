@@ -197,9 +197,11 @@ def test_no_text_is_outdated() -> None:
                 return 1 + pieces(words[count:])
         return MOST_PIECES + 1 if words else 0
 
+    older = (FOLDER / "older_results.po").read_text("utf-8")  # Their code is gone.
     outdated = [
         phrase
         for text in CATALOGUE
+        if f'msgid "{text}"' not in older
         for phrase in PHRASE.findall(PLACEHOLDER.sub("\n", text))
         if pieces(phrase.casefold().split()) > MOST_PIECES
     ]

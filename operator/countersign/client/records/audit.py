@@ -164,9 +164,11 @@ def _cancellation(request: ApprovalRequest) -> str:
 def _why_not(request: ApprovalRequest) -> str | None:
     """The message, or only its cause if it describes changes in place, which may have passed."""
     status = request.status
+    note = status.result.note if status.result else None
+    if status.result and status.result.change and note and note.cause:
+        return note.cause  # The columns Health and Change state have the rest of its result.
     if not (request.undone_by or request.changed_steps):
         return status.message
-    note = status.result.note if status.result else None
     if note is None:
         return f"When it ended: {status.message}"
     return note.cause or note.state

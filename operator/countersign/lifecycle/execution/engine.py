@@ -40,6 +40,7 @@ from countersign.lifecycle.execution.actions import (
     Verify,
     Weigh,
 )
+from countersign.lifecycle.execution.ending import ending_of
 from countersign.lifecycle.execution.health_watch import stay_up_of
 from countersign.lifecycle.execution.helm_fields import release_helm_fields
 from countersign.lifecycle.execution.journal import Journal, TakenOverError, journal_of
@@ -49,7 +50,6 @@ from countersign.lifecycle.execution.looking import (
     recheck,
 )
 from countersign.lifecycle.execution.next_action import finished_tests, next_action
-from countersign.lifecycle.execution.note import note_of
 from countersign.lifecycle.execution.observation import Observation
 from countersign.lifecycle.execution.recovery import recover
 from countersign.lifecycle.execution.step import (
@@ -160,20 +160,12 @@ class Engine:
             self._meter.decided("Stale")
         attempt = self._attempt(started, execution.error)
         warnings = [*await self._defeating_holds(execution), *await release_helm_fields(execution)]
-        note = note_of(
-            journal.current,
-            journal.plan,
-            journal.progress,
-            warnings,
-            journal.workloads,
-            now=self._clock.now(),
-        )
-        ending = result.ending_of(journal.request, journal.plan, journal.progress, attempt, note)
+        ending = ending_of(journal, attempt, warnings)
         await journal.checkpoint(ending.message)
         request = journal.recorded
         if execution.stop.is_set() and not request.spec.cancelled:
             request = await self._with_latest_generation(request)
-        return await self.finish(request, replace(ending, results=journal.step_results()))
+        return await self.finish(request, ending)
 
     async def _defeating_holds(self, execution: Execution) -> list[Notice]:
         """Warn if the request has synced objects on which another request holds fields."""

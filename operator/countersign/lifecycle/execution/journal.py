@@ -17,13 +17,12 @@ from typing import Any, ClassVar
 import structlog
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.causes import Problem, response_to
 from countersign.api.changes import read_as
 from countersign.api.phase import Phase
 from countersign.api.progress import ExecutionProgress, StepProgress
-from countersign.api.status import StepResult
 from countersign.api.status_draft import StatusDraft
-from countersign.api.step_states import step_results
 from countersign.api.workloads import WorkloadRecord
 from countersign.cluster.interface import OUTPUT_LIMIT, ServiceAccount
 from countersign.errors import ApiError, CountersignError, is_transient
@@ -34,14 +33,15 @@ from countersign.evidence.changed_workloads import (
     with_arrivals,
     workload_of,
 )
+from countersign.evidence.failure_symptom import symptom_of
 from countersign.lifecycle.execution import status
 from countersign.lifecycle.execution.actions import StepRef
-from countersign.lifecycle.execution.result import with_health
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.outcome import Outcome, StepContext
 from countersign.operations.model.plan import MAX_STEPS, PlanStep
 from countersign.timing.clock import Clock
+from countersign.view.result.message import running_message
 
 log = structlog.get_logger()
 _RETRY_SECONDS = 2.0
@@ -156,10 +156,6 @@ class Journal(ABC):
     def recorded(self) -> ApprovalRequest:
         """A copy of the request whose status has the journal's present state."""
 
-    @abstractmethod
-    def step_results(self) -> tuple[StepResult, ...]:
-        """Return ``status.result.steps``; empty if ``status.progress`` already has the steps."""
-
     # --- Changing the record, which the next write includes -----------------------------------
 
     def update(self, **fields: Any) -> None:
@@ -208,7 +204,9 @@ class Journal(ABC):
         failure = self.progress.failure or problem.failure
         if self.progress.failure is not None and problem.is_harm:
             failure = failure.model_copy(update={"harm": problem.failure.message})
+        symptom = symptom_of(problem, self.plan, self.progress, self.workloads)
         decision = {
+            "symptom": failure.symptom or symptom,
             "roll_back": failure.roll_back or response == "roll back",
             "observe": (response == "observe" and self._can_find_harm) or None,
         }
@@ -232,10 +230,14 @@ class Journal(ABC):
         """Write the journal to ``status.progress``, unless it is kept only in memory."""
 
     async def report(self, message: str) -> bool:
-        """Write a status message with the workloads' pod counts. Returns whether that succeeded."""
+        """Write what the request is doing, and its health. Returns whether that succeeded.
+
+        While it is observed or in trouble, ``message`` goes only into the conditions, and the
+        status message is its result so far.
+        """
         async with self._reporting:
             news = self._news
-            is_written = await self._report(with_health(message, self.workloads))
+            is_written = await self._report(message)
             self._reported = message, news
             return is_written
 
@@ -269,6 +271,10 @@ class Journal(ABC):
     @abstractmethod
     async def _report(self, message: str) -> bool: ...
 
+    def _with_result_so_far(self, running: ApprovalRequestStatus) -> ApprovalRequestStatus:
+        message = running_message(self.request.with_status(running))
+        return running.model_copy(update={"message": message})
+
 
 class StoredJournal(Journal):
     """Writes ``status.progress`` with a precondition, so that only one attempt can continue."""
@@ -286,17 +292,17 @@ class StoredJournal(Journal):
     def recorded(self) -> ApprovalRequest:
         return self.request
 
-    def step_results(self) -> tuple[StepResult, ...]:
-        return ()
-
     async def record_start(self, step: PlanStep, message: str) -> None:  # noqa: ARG002
         await self.checkpoint(message)
 
     async def _report(self, message: str) -> bool:
-        await self.checkpoint(message)
+        await self._write(message, is_report=True)
         return True
 
     async def checkpoint(self, message: str) -> None:
+        await self._write(message, is_report=False)
+
+    async def _write(self, message: str, *, is_report: bool) -> None:
         """Write the journal. Retry while the API server is down: only this process knows it."""
         self._own.append(self.progress)
         is_current = True
@@ -307,6 +313,8 @@ class StoredJournal(Journal):
                 running = status.running(
                     self.request, self.plan, self.progress, message, self.clock.now()
                 ).model_copy(update={"progress": self.progress, **self.findings})
+                if is_report:
+                    running = self._with_result_so_far(running)
                 self.request = await self._status_writer.save_if_unchanged(self.request, running)
             except ApiError as error:
                 if not (error.conflict or is_transient(error)):
@@ -347,9 +355,6 @@ class MemoryJournal(Journal):
             fields["applied_steps"] = self.progress.in_effect
         return self.request.with_status(self.request.status.model_copy(update=fields))
 
-    def step_results(self) -> tuple[StepResult, ...]:
-        return step_results(self.plan, self.progress) if len(self.plan.steps) > 1 else ()
-
     async def record_start(self, step: PlanStep, message: str) -> None:
         """Write the phase Executing before a command in a container, which leaves no stamp."""
         if step.operation.repeatable:
@@ -375,7 +380,8 @@ class MemoryJournal(Journal):
         running = status.running(self.recorded, self.plan, self.progress, message, since)
         starts = (entry.verifying_since for entry in reversed(self.progress.steps))
         waiting_since = self.progress.observed_since or next(filter(None, starts), None)
-        running = running.model_copy(update={"waiting_since": waiting_since})
+        times = {"waiting_since": waiting_since, "observed_until": self.progress.observed_until}
+        running = self._with_result_so_far(running.model_copy(update=times))
         try:
             await self._status_writer.save_status(self.request, running)
         except CountersignError as error:

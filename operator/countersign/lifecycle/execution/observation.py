@@ -12,16 +12,15 @@ from countersign.api.causes import Cause, Problem
 from countersign.api.check_progress import CheckProgress
 from countersign.api.duration import format_duration
 from countersign.evidence.changed_workloads import changed_workloads
+from countersign.evidence.leftovers import command_may_still_run, stopped_workloads
 from countersign.evidence.pod_state import STEADY
 from countersign.evidence.reading import QuietWorkloads
-from countersign.evidence.recovery import stopped_workloads
 from countersign.evidence.verdicts import STILL_IN_EFFECT, Stage, conclusion, nothing_serves
 from countersign.lifecycle.execution.actions import Observe, StepRef
 from countersign.lifecycle.execution.early_keep import keep_early
 from countersign.lifecycle.execution.health_watch import INTERVAL
 from countersign.lifecycle.execution.looking import Look, look
 from countersign.lifecycle.execution.metric_checks import PATIENCE, Measuring
-from countersign.lifecycle.execution.rollback_order import command_may_still_run
 from countersign.lifecycle.execution.step import Execution
 from countersign.lifecycle.execution.url_checks import url_watches
 from countersign.operations.model.plan import VALUE_LIMIT
@@ -114,17 +113,16 @@ class Observation:
     async def _record(self, **fields: Any) -> None:
         ends = [check.end(self._since) for check in self._plan.safeguards.checks]
         ends += (url.end(self._since) for url in self._urls)
-        end = format_seconds(max((self._since + self._action.period, *ends)))
-        applied = "Applied" if len(self._plan.steps) == 1 else "All steps are applied"
-        if self._journal.progress.failure is not None:
-            applied = "The request has failed, and is rolled back if it does harm"
+        end = max((self._since + self._action.period, *ends))
         self._journal.update(**fields)
+        is_open_ended = self._is_prolonged and not self._journal.progress.observation
+        self._journal.update(observed_until=None if is_open_ended else end)
         if self._is_over:  # The engine writes the journal next.
             return
-        state = f"Observing until {end}"
-        if self._is_prolonged and not self._journal.progress.observation:
-            state = "Observing for longer, until the pods show whether they stay ready"
-        if await self._journal.report(f"{applied}. {state}."):
+        state = f"Observing until {format_seconds(end)}."
+        if is_open_ended:
+            state = "Observing for longer, until the pods show whether they stay ready."
+        if await self._journal.report(state):
             self._execution.stop.only_watching.set()
 
     async def _poll_targets(self) -> Problem | None:
@@ -204,8 +202,7 @@ class Observation:
         for change, down in nothing_serves(seen.evidence.comparisons).items():
             if down.is_tried or change.writes or not change.configuration:
                 return Problem(Cause.UNHEALTHY, down.message)
-            advice = "No pod is known to have read the change. Restart its pods."
-            return Problem(Cause.UNTRIED, f"{down.message} {advice}")
+            return Problem(Cause.UNTRIED, down.message)
         finding = conclusion([*seen.record_evidence(), STILL_IN_EFFECT])
         period = format_duration(self._action.period)
         observed = clip(f"Observed for {period}: {finding.message}", VALUE_LIMIT)

@@ -30,7 +30,7 @@ from countersign.lifecycle.execution.rollback_order import recovering
 from countersign.lifecycle.execution.step import Execution
 from countersign.lifecycle.execution.stuck_pods import delete_stuck_pod
 from countersign.operations.model.outcome import Progress
-from countersign.operations.model.plan import MAX_NAMES
+from countersign.operations.model.plan import MAX_NAMES, VALUE_LIMIT
 from countersign.parsing.render import render
 from countersign.text.untrusted import clip
 from countersign.timing.stopping import StoppedError, unless_stopped
@@ -70,6 +70,7 @@ class _Wait:
     message: str = "verification is off"
     as_before: bool = False
     has_ended: bool = False
+    command: str | None = None
     deleted: list[str] = field(default_factory=list)
 
     @property
@@ -79,6 +80,7 @@ class _Wait:
             recovered=self.recovered,
             as_before=(self.recovered is False and self.as_before) or None,
             message=None if self.recovered else clip(self.message, _MESSAGE_LIMIT),
+            command=self.command if len(self.command or "") <= VALUE_LIMIT else None,
             deleted_pods=tuple(self.deleted[:MAX_NAMES]) or None,
         )
 
@@ -131,6 +133,7 @@ class _Wait:
         stay_up = stay_up_time(baseline, journal.request.verification.timeout)
         wanted = baseline.desired if baseline and self._stays_scaled_down else snapshot.desired
         progress, self.as_before = recovery_of(snapshot, wanted, began, stay_up), False
+        self.command = None
         if progress.state == "done":
             return self._doubt(snapshot, baseline, is_moved=is_moved) or progress
         self.as_before = is_as_before(snapshot, baseline)
@@ -138,8 +141,8 @@ class _Wait:
             progress = Progress("degraded", ready_pods(snapshot))
         stuck = blocking_pods(snapshot.live or {}, snapshot.all_pods)
         if undeleted := [pod for pod in stuck if not await self._delete(pod)]:
-            advice = f"{progress.message}. If its pods stay as they are, delete them: "
-            return replace(progress, message=advice + render(deletion_of(undeleted)))
+            self.command = render(deletion_of(undeleted))
+            return progress
         return replace(progress, state="underway") if stuck else progress
 
     @property

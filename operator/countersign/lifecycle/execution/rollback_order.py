@@ -8,14 +8,14 @@
 
 from __future__ import annotations
 
-from countersign.api.causes import Cause, Failure
-from countersign.api.progress import ExecutionProgress, StepProgress
+from countersign.api.progress import ExecutionProgress
 from countersign.cluster.metadata import Workload
 from countersign.evidence.changed_workloads import (
     changed_workloads,
     existing_workloads,
     workload_of,
 )
+from countersign.evidence.leftovers import staying_steps
 from countersign.lifecycle.execution.actions import (
     Abort,
     Action,
@@ -26,23 +26,13 @@ from countersign.lifecycle.execution.actions import (
     Verify,
     Weigh,
 )
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
 from countersign.operations.reverse.dependencies import (
     is_created,
-    needed_steps,
     referring_steps,
     restarts,
     reversible,
 )
-
-_WITHOUT_AN_END = (
-    Cause.COMMAND_UNKNOWN,
-    Cause.UNTESTED,
-    Cause.TIMEOUT,
-    Cause.WAIT_FAILED,
-    Cause.UNREADABLE,
-)
-"""The causes of a failed step that do not show that its command, test or Job has ended."""
 
 
 def next_of_rollback(plan: Plan, progress: ExecutionProgress, *, is_stopped: bool) -> Action:
@@ -71,7 +61,7 @@ def still_to_roll_back(plan: Plan, progress: ExecutionProgress) -> list[StepRef]
     if progress.failure is None or not progress.failure.roll_back:
         return []
     applied = progress.possibly_applied
-    indexes = {*reversible(plan, applied, _staying(plan, progress))} - progress.ended_jobs
+    indexes = {*reversible(plan, applied, staying_steps(plan, progress))} - progress.ended_jobs
     indexes -= progress.left_to_later_requests
     indexes |= {entry.step for entry in progress.rollback}  # What has begun is finished.
     refs = [StepRef(index, is_rollback=True) for index in sorted(indexes, reverse=True)]
@@ -80,14 +70,6 @@ def still_to_roll_back(plan: Plan, progress: ExecutionProgress) -> list[StepRef]
         for index in restarts(plan, applied, progress.rolled_back)
     )
     return [ref for ref in refs if not ((entry := ref.entry_in(progress)) and entry.has_ended)]
-
-
-def kept_steps(plan: Plan, progress: ExecutionProgress) -> list[int]:
-    """Return the steps that are not rolled back, because a step that stays applied needs them."""
-    if progress.failure is None or not progress.failure.roll_back:
-        return []
-    needed = needed_steps(plan, progress.possibly_applied, _staying(plan, progress))
-    return [index for index in needed if progress.of_rollback(index) is None]
 
 
 def recovering(plan: Plan, progress: ExecutionProgress) -> list[Workload]:
@@ -108,25 +90,6 @@ def recovering(plan: Plan, progress: ExecutionProgress) -> list[Workload]:
     return [w for w in workloads if w in existing and w.described not in spared]
 
 
-def command_may_still_run(plan: Plan, progress: ExecutionProgress) -> bool:
-    """Whether the failed step is a command, a test or a Job that is not known to have ended."""
-    failure, left = progress.failure, {*progress.possibly_applied} - {*progress.rolled_back}
-    if failure is None or failure.step is None or failure.step not in left:
-        return False
-    step = plan.steps[failure.step]
-    if not step.runs_program or not failure.may_be(*_WITHOUT_AN_END):
-        return False
-    # The failure can be that of a wait after the step, which says nothing about the step itself.
-    return not _has_exited(step, progress.of_step(failure.step), failure)
-
-
-def _has_exited(step: PlanStep, entry: StepProgress | None, failure: Failure) -> bool:
-    """Whether the operator has seen the end of the command, test or Job of a failed step."""
-    if step.is_test or step.operation.argv:
-        return failure.wait is not None  # Its waits start only after it has exited with 0.
-    return entry is not None and bool(entry.job_ended)
-
-
 def is_verified(plan: Plan, progress: ExecutionProgress, ref: StepRef) -> bool:
     """Whether the operator waits for the effect of this step's rollback by itself.
 
@@ -140,21 +103,6 @@ def is_verified(plan: Plan, progress: ExecutionProgress, ref: StepRef) -> bool:
     earlier = (other for other in still_to_roll_back(plan, progress) if other.index < ref.index)
     is_last = all(plan.steps[other.index].target.key != step.target.key for other in earlier)
     return is_last and workload_of(step) not in recovering(plan, progress)
-
-
-def _staying(plan: Plan, progress: ExecutionProgress) -> list[int]:
-    """Return the steps whose changes remain in effect after the rollback.
-
-    They were kept because they helped, their rollback has failed, or their workload has not
-    recovered, so that pods with their change may still be running.
-    """
-    broken = {state.workload for state in progress.recovery or () if state.recovered is False}
-    return [*progress.kept] + [
-        entry.step
-        for entry in progress.rollback
-        if (entry.state == "Failed" and not entry.changed)
-        or plan.steps[entry.step].described in broken
-    ]
 
 
 def _is_awaited(plan: Plan, index: int) -> bool:

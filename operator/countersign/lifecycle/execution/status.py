@@ -11,16 +11,16 @@ from datetime import datetime, timedelta
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import Retry
 from countersign.api.approval_request_status import ApprovalRequestStatus
-from countersign.api.causes import Cause, Problem
+from countersign.api.causes import Cause, Problem, Symptom
 from countersign.api.command_output import CommandOutput
 from countersign.api.conditions import NO_CHANGE, OBSERVING, SUSPENDED, ConditionType, Status
-from countersign.api.outcome import Health
 from countersign.api.progress import ExecutionProgress
 from countersign.api.status import Attempt, OldValuesStatus, Result, ResultNote, StepResult
 from countersign.api.status_draft import StatusDraft
 from countersign.errors import is_transient
 from countersign.evidence.baseline import without_starting_pods
-from countersign.evidence.health import health_of
+from countersign.evidence.change_state import change_state_of
+from countersign.evidence.health import final_pod_counts, health_of
 from countersign.operations.model.plan import VALUE_LIMIT, Plan
 from countersign.text.untrusted import clip, clip_before
 
@@ -32,7 +32,8 @@ _MAX_RETRY_AFTER = timedelta(hours=1)
 class Ending:
     """How an execution ended. ``verified`` is None if nothing was verified.
 
-    ``results`` are those of an action on several objects.
+    ``results``, ``symptom``, ``observation`` and ``outages`` are set only for a single action,
+    which has no ``status.progress`` to hold them.
     """
 
     message: str
@@ -45,6 +46,9 @@ class Ending:
     changed: bool = False
     overwritten: bool = False
     results: tuple[StepResult, ...] = ()
+    symptom: Symptom | None = None
+    observation: str | None = None
+    outages: tuple[str, ...] | None = None
     output: str = ""
     command: CommandOutput | None = None
     pod_specs: dict[str, str] = field(default_factory=dict)
@@ -57,22 +61,12 @@ class Ending:
 
 def outcome_unknown(summary: str, why: str, now: datetime) -> Ending:
     """Return the ending of an interrupted execution whose effect no attempt can find out."""
-    message = clip_before(f"{summary}: {why}", f". {unknown_advice(has_printed=False)}")
-    return _interrupted(Problem(Cause.COMMAND_UNKNOWN, message), now)
-
-
-def unknown_advice(*, has_printed: bool) -> str:
-    """What follows the reason why the outcome of a command is unknown."""
     advice = (
-        "It may or may not have run, and is not retried: check the target, and create a new "
+        ". It may or may not have run, and is not retried: check the target, and create a new "
         "request if it is still needed."
     )
-    if has_printed:
-        advice = (
-            "The command has started and may still be running. Check its output so far and the "
-            "pod before you propose it again."
-        )
-    return advice
+    message = clip_before(f"{summary}: {why}", advice)
+    return _interrupted(Problem(Cause.COMMAND_UNKNOWN, message), now)
 
 
 def broken(error: Exception, now: datetime) -> Ending:
@@ -179,13 +173,14 @@ def finished(request: ApprovalRequest, ending: Ending, now: datetime) -> Approva
         verified: Status = "True" if ending.verified else "False"
         draft.set(ConditionType.VERIFIED, verified, ending.reason, ending.message)
     duration = milliseconds(ending.attempt)
+    error = ending.note.cause if ending.note else ending.message
     if ending.success:
         where = f"{request.status.target} @ {_target_namespace(request)}, {duration} ms"
-        draft.add_event("exec", "success", "Executed", f"{where}. {ending.message}")
+        draft.add_event("exec", "success", "Executed", where)
     elif ending.cause == Cause.LATER_REQUEST and not request.rollback_outcome:
-        draft.add_event("exec", "warning", "Overwritten", ending.message)
+        draft.add_event("exec", "warning", "Overwritten", error)
     else:
-        draft.add_event("exec", "error", "Failed", ending.message)
+        draft.add_event("exec", "error", "Failed", error)
     if not ending.changed:
         draft.fields["undo"] = None
     draft.fields |= {
@@ -201,23 +196,28 @@ def finished(request: ApprovalRequest, ending: Ending, now: datetime) -> Approva
             output=ending.output or None,
             command=ending.command,
             steps=ending.results,
+            symptom=ending.symptom,
+            observation=ending.observation,
+            outages=ending.outages,
             pod_specs=ending.pod_specs,
         ),
         "old_values": _retention_of_old_values(request, now),
     }
-    return _with_health(request.with_status(draft.done(ending.message)))
+    return _with_final_measurements(request.with_status(draft.done(ending.message)))
 
 
-def _with_health(ended: ApprovalRequest) -> ApprovalRequestStatus:
-    """Return the final status with the health in its result, which later polls cannot change."""
+def _with_final_measurements(ended: ApprovalRequest) -> ApprovalRequestStatus:
+    """Return the final status with the outcome in its result, which later polls cannot change."""
     if (result := ended.status.result) is None:
         return ended.status
-    health, note = health_of(ended), result.note
-    if note is not None and health is Health.FAILING:
-        note = note.model_copy(update={"needs_attention": True})
-    result = result.model_copy(update={"health": health, "note": note})
+    final = {
+        "health": health_of(ended),
+        "change": change_state_of(ended) if result.note else None,
+        "workloads": final_pod_counts(ended),
+    }
     workloads = tuple(map(without_starting_pods, ended.status.workloads))
-    return ended.status.model_copy(update={"result": result, "workloads": workloads})
+    fields = {"result": result.model_copy(update=final), "workloads": workloads}
+    return ended.status.model_copy(update=fields)
 
 
 def _retention_of_old_values(request: ApprovalRequest, now: datetime) -> OldValuesStatus | None:

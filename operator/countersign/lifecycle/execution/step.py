@@ -47,7 +47,7 @@ from countersign.lifecycle.execution.other_writers import (
 from countersign.lifecycle.execution.overwriters import Overwriters
 from countersign.lifecycle.execution.reporting import verify_and_report
 from countersign.lifecycle.execution.rollback_order import is_verified
-from countersign.lifecycle.execution.status import retry_delay, unknown_advice
+from countersign.lifecycle.execution.status import retry_delay
 from countersign.lifecycle.execution.stuck_pods import replace_stuck_pods
 from countersign.lifecycle.execution.traces import Traces
 from countersign.lifecycle.planning.reversal import OverwrittenError, plan_restart, plan_rollback
@@ -62,7 +62,7 @@ from countersign.operations.model.plan import VALUE_LIMIT, PlanStep
 from countersign.operations.objects.output import labelled
 from countersign.operations.reverse.saved_values import SavedValues
 from countersign.policy.facts import PastApproval, past_approval
-from countersign.schema.notices import Notice
+from countersign.schema.notices import CHECK_TARGET, Notice
 from countersign.text.untrusted import clip, clip_words
 from countersign.timing.clock import Clock
 from countersign.timing.stopping import Stop, StoppedError, unless_stopped
@@ -481,10 +481,12 @@ class StepRunner:
 
     def _fail_unknown(self, why: str) -> None:
         """Fail a command that may have run, or may still be running."""
-        advice = unknown_advice(has_printed=bool(self._journal.progress.output))
+        advice = "Check the target, and create a new request if it is still needed."
+        if self._journal.progress.output:
+            advice = "Check its output so far and the pod before you propose it again."
         self._execution.error = RejectedError(OUTCOME_UNKNOWN, why)
         self._note(changed=None)
-        notices = (Notice.of("CheckTarget", advice),)
+        notices = (Notice.of(CHECK_TARGET, advice),)
         self._record_failure(Problem(Cause.COMMAND_UNKNOWN, why, advice=notices))
 
     def _record_failure(self, problem: Problem) -> None:

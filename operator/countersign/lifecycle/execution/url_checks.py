@@ -12,7 +12,7 @@ from typing import Any
 from countersign.api.causes import Cause, Problem
 from countersign.api.url_progress import Round, UrlProgress
 from countersign.errors import CountersignError
-from countersign.evidence.recovery import stopped_workloads
+from countersign.evidence.leftovers import command_may_still_run, stopped_workloads
 from countersign.evidence.urls import (
     SERIES,
     CheckedUrl,
@@ -21,7 +21,6 @@ from countersign.evidence.urls import (
     result_of,
 )
 from countersign.lifecycle.execution.journal import Journal
-from countersign.lifecycle.execution.rollback_order import command_may_still_run
 from countersign.lifecycle.execution.step import Execution, TrailingWaits, UrlSeries
 from countersign.operations.impact.stops import only_stops_workloads
 from countersign.operations.model.checks import PlannedUrlCheck

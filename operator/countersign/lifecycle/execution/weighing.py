@@ -20,13 +20,13 @@ from countersign.evidence.changed_workloads import (
     workload_of,
 )
 from countersign.evidence.keeping import Keeping
+from countersign.evidence.leftovers import command_may_still_run
 from countersign.evidence.pod_state import STEADY
 from countersign.evidence.urls import checked_urls, is_repaired_round, proving_urls
 from countersign.evidence.waits import awaited_workloads
 from countersign.lifecycle.execution.health_watch import INTERVAL, new_evidence, period_of, poll
 from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.metric_checks import PATIENCE, Measuring
-from countersign.lifecycle.execution.rollback_order import command_may_still_run
 from countersign.lifecycle.execution.step import Execution
 from countersign.lifecycle.execution.url_checks import url_watches
 from countersign.timing.stopping import StoppedError, unless_stopped

@@ -51,7 +51,7 @@ class Card:
 
     @classmethod
     def saying(cls, headline: str, *lines: str) -> Card:
-        """A short message. Only ``lines`` may contain untrusted text."""
+        """A short message."""
         return cls(ChatMessage(headline, lines=lines))
 
     @property
@@ -60,7 +60,8 @@ class Card:
 
     @property
     def body(self) -> tuple[str, ...]:
-        return tuple(filter(None, (self.text.subject, self.text.outcome, *self.text.lines)))
+        text = self.text
+        return tuple(filter(None, (*text.result, text.subject, text.outcome, *text.lines)))
 
 
 class ClickHandler(Protocol):

@@ -19,7 +19,6 @@ from countersign.notifications.news import NewsKind, latest_news, news
 from countersign.notifications.text import content
 from countersign.notifications.text.content import ChatLine
 from countersign.notifications.text.layout import (
-    LINE_SIZE,
     ChatMessage,
     command_for,
     heading,
@@ -27,8 +26,6 @@ from countersign.notifications.text.layout import (
 )
 from countersign.parsing.request_secrets import public_action, public_request
 from countersign.text.untrusted import one_line
-from countersign.view.headline import headline, is_only_planned
-from countersign.view.offers import advised_undo
 
 _MAX_MENTIONS = 10
 
@@ -60,16 +57,7 @@ def card_of(message: Notification, bot: Bot, limits: ChatLimits | None = None) -
         background = content.background(message, language)
         chat = with_body(chat, (*lines, *background), view, language, bot.form)
     else:
-        if request.status.approved_at is not None and not is_only_planned(request):
-            first = headline(request, view, language)
-            advice = (
-                () if content.note_of(message, language) else content.note_lines(first, language)
-            )
-            outcome = language.sentences(
-                (first.alarm, first.text, first.caution, *(line.text for line in advice))
-            )
-            chat = replace(chat, outcome=bot.form.cut(outcome, LINE_SIZE))
-        progress = content.result_lines(message, view, language, chat.outcome)
+        progress = content.result_lines(message, view, language)
         chat = with_body(chat, (*progress, *_record(message, language)), None, language, bot.form)
     tickets = tuple(filter(None, (Ticket.of(decision, request) for decision in decisions)))
     return Card(chat, tickets, uid=request.metadata.uid)
@@ -122,7 +110,7 @@ def _record(message: Notification, language: Language) -> Iterator[ChatLine]:
 def shortened(card: Card, language: Language) -> Card:
     """A card without the content that the service has rejected."""
     note = language.word(Phrase("The details cannot be shown here. Read the whole request."))
-    return replace(card, text=replace(card.text, lines=(note,), outcome="", diff=()))
+    return replace(card, text=replace(card.text, lines=(note,), outcome="", result=(), diff=()))
 
 
 def mentions(routes: Iterable[Route], message: Notification) -> tuple[str, ...]:
@@ -161,10 +149,8 @@ def replies(
             chat = replace(
                 chat, lines=tuple(line.text for line in content.expiry(message, language))
             )
-        elif note := content.note_of(message, language):
-            undo = map(content.ChatLine, filter(None, [advised_undo(request, language)]))
-            lines = (*content.outcome_lines(message, language), *content.note_lines(note, language))
-            chat = with_body(chat, (*lines, *undo), None, language, bot.form)
+        elif message.result_in(language) is not None:
+            chat = with_body(chat, content.undo_line(message, language), None, language, bot.form)
         yield Reply(item.reply, Card(chat, mentions=mentions(routes, message)), item.due)
 
 

@@ -296,7 +296,7 @@ def text_and_entities(card: Card) -> tuple[str, list[dict[str, Any]]]:
         body, prompt = _block("\n".join(card.body)), _block(card.text.prompt)
     names = " ".join(mention for mention in card.mentions if mention.startswith("@"))
     pieces = [
-        (card.title, "bold"),
+        *_guarded(card.title, "bold"),
         *body,
         (names and f"\n{names}", ""),
         *_block("\n".join(card.text.diff)),

@@ -112,8 +112,8 @@ class AppriseChannel:
 
 
 def plain_title(message: Message, language: Language = ENGLISH) -> str:
-    cluster = without_markup(message.cluster or "")
-    return " · ".join(filter(None, (headline(message, language), cluster)))
+    parts = (headline(message, language), message.cluster or "")
+    return " · ".join(filter(None, map(without_markup, parts)))
 
 
 def plain_text(message: Message, language: Language = ENGLISH) -> str:
@@ -121,7 +121,7 @@ def plain_text(message: Message, language: Language = ENGLISH) -> str:
     chat = lay_out(message, language, ChatFormat(without_markup, _BODY_LIMIT))
     first = " – ".join(filter(None, (chat.subject, chat.outcome)))
     parts = (
-        *map(without_markup, (first, *chat.lines, *chat.diff)),
+        *map(without_markup, (*chat.result, first, *chat.lines, *chat.diff)),
         f"{chat.link_text}: {chat.url}" if chat.url else "",
         chat.command,
         without_markup(chat.small_print),
@@ -182,10 +182,9 @@ def _send(service: Apprise, message: Message, language: Language) -> bool:
         kind = NotifyType.WARNING
     elif not message.tone:
         kind = NotifyType.WARNING if message.break_glass else NotifyType.INFO
-    elif message.tone == "good":
-        kind = NotifyType.SUCCESS
     else:
-        kind = NotifyType.FAILURE
+        kinds = {"good": NotifyType.SUCCESS, "bad": NotifyType.FAILURE}
+        kind = kinds.get(message.tone, NotifyType.WARNING)
     return bool(
         service.notify(
             body=plain_text(message, language),

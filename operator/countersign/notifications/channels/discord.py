@@ -50,6 +50,7 @@ def discord_url(url: str) -> str:
 def discord_body(message: Message, language: Language = ENGLISH) -> dict[str, Any]:
     chat = lay_out(message, language, _FORMAT)
     parts = (
+        *map(literal, chat.result),
         " – ".join(filter(None, (f"**{literal(chat.subject)}**", literal(chat.outcome)))),
         *map(literal, chat.lines),
         code_block(chat.diff, "diff") if chat.diff else "",
@@ -60,7 +61,7 @@ def discord_body(message: Message, language: Language = ENGLISH) -> dict[str, An
         "allowed_mentions": {"parse": []},
         "embeds": [
             {
-                "title": " · ".join(filter(None, (chat.headline, literal(chat.cluster)))),
+                "title": " · ".join(filter(None, map(literal, (chat.headline, chat.cluster)))),
                 "description": "\n".join(filter(None, parts)),
                 "color": _colour(message),
                 "timestamp": format_time(message.time),
@@ -73,6 +74,6 @@ def discord_body(message: Message, language: Language = ENGLISH) -> dict[str, An
 def _colour(message: Message) -> int:
     if isinstance(message, ProtectionNotification):
         return _AMBER
-    if message.tone:
+    if message.tone in ("good", "bad"):
         return _GREEN if message.tone == "good" else _RED
     return _BLUE if message.step is NotificationStep.SIGNATURE_WANTED else _AMBER

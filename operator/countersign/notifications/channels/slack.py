@@ -32,10 +32,14 @@ class SlackChannel(HttpChannel):
 def slack_body(message: Message, language: Language = ENGLISH) -> dict[str, Any]:
     chat = lay_out(message, language, ChatFormat(escape, _BODY_LIMIT))
     cluster = f" · {escape(chat.cluster)}" if chat.cluster else ""
-    title = f"{chat.headline}{cluster}: *{escape(chat.subject)}*"
+    heading, subject = f"{escape(chat.headline)}{cluster}", f"*{escape(chat.subject)}*"
+    title = f"{heading}: {subject}"
     link = f"<{chat.url}|{chat.link_text}>" if chat.url else ""
-    first = " – ".join(filter(None, (title, escape(chat.outcome), "" if chat.command else link)))
-    parts = [first, *map(escape, chat.lines)]
+    after = (escape(chat.outcome), "" if chat.command else link)
+    parts = [" – ".join(filter(None, (title, *after)))]
+    if chat.result:
+        parts = [heading, *map(escape, chat.result), " – ".join(filter(None, (subject, *after)))]
+    parts += map(escape, chat.lines)
     if chat.diff:
         parts.append(code_block(chat.diff).translate(_ENTITIES))
     if chat.command:

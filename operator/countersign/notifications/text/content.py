@@ -22,10 +22,8 @@ from countersign.schema.resources import DECIDING, SIGNATURES_MISSING
 from countersign.text.untrusted import clip, one_line
 from countersign.view.approvals import actor, counted_approvals
 from countersign.view.blocks import block_sentences, message_repeats_blocks
-from countersign.view.headline import ending
-from countersign.view.model import Headline, ImpactRow, RequestView
+from countersign.view.model import ImpactRow, RequestView
 from countersign.view.offers import advised_undo
-from countersign.view.outcome import outcome_sentence
 from countersign.view.steps import step_line
 from countersign.view.title import beyond_title, reason_of, titled_steps
 
@@ -198,21 +196,18 @@ def approved_by(message: Notification, language: Language) -> str:
 
 
 def result_lines(
-    message: Notification, view: RequestView, language: Language, outcome: str
+    message: Notification, view: RequestView, language: Language
 ) -> Iterator[ChatLine]:
-    """Yield how far an execution has come, and what still needs attention after the outcome."""
-    request, note = message.approval_request, note_of(message, language)
-    yield from outcome_lines(message, language)
-    yield from note_lines(note, language)
+    """Yield what follows a result: the steps, and what still needs attention."""
+    request = message.approval_request
     if message.withdraws_success:
-        yield from map(ChatLine, filter(None, [advised_undo(request, language)]))
+        yield from undo_line(message, language)
     elif request.phase in MOVING and request.progress is not None:
         yield from step_lines(message, view, language)
     elif message.step is NotificationStep.EXECUTED and request.why_no_help is None:
         yield from step_lines(message, view, language)
-        shown = (outcome, *(line.text for line in note_lines(note, language)))
-        yield from sections(view, language, shown=" ".join(shown))
-        yield from map(ChatLine, filter(None, [advised_undo(request, language)]))
+        yield from sections(view, language, is_result=True)
+        yield from undo_line(message, language)
         for warning in (
             view.warnings if request.rollback_outcome is not RollbackOutcome.COMPLETE else ()
         ):
@@ -220,24 +215,8 @@ def result_lines(
             yield ChatLine(f"⚠️ {text}", Priority.WARNING)
 
 
-def outcome_lines(message: Notification, language: Language) -> Iterator[ChatLine]:
-    """Yield the line with the health and the state of the change, once the request has started."""
-    if text := outcome_sentence(message.approval_request, language):
-        yield ChatLine(text, Priority.WARNING)
-
-
-def note_of(message: Notification, language: Language) -> Headline | None:
-    """Return the result in parts, which do not repeat the title, if the message reports one."""
-    request, result = message.approval_request, message.approval_request.status.result
-    is_result = message.step is NotificationStep.EXECUTED and not message.withdraws_success
-    return ending(request, language) if is_result and result and result.note else None
-
-
-def note_lines(note: Headline | None, language: Language) -> Iterator[ChatLine]:
-    """Yield what happened, why, and what to do."""
-    if note is not None:
-        advice = ((notice.text, notice.command) for notice in note.advice)
-        yield from (ChatLine(language.labeled(*part)) for part in (*note.details, *advice))
+def undo_line(message: Notification, language: Language) -> Iterator[ChatLine]:
+    yield from map(ChatLine, filter(None, [advised_undo(message.approval_request, language)]))
 
 
 def step_lines(message: Notification, view: RequestView, language: Language) -> Iterator[ChatLine]:
@@ -250,12 +229,13 @@ def step_lines(message: Notification, view: RequestView, language: Language) -> 
             yield ChatLine(clip(step_line(step, language), _REASON_LIMIT), Priority.STEP)
 
 
-def sections(view: RequestView, language: Language, shown: str = "") -> Iterator[ChatLine]:
-    """Yield the sections of the view, without routine lines and those in the text ``shown``."""
+def sections(
+    view: RequestView, language: Language, *, is_result: bool = False
+) -> Iterator[ChatLine]:
+    """Yield the sections of the view, without routine lines and those that a result has."""
     for section in view.sections:
-        lines = [
-            text for text in section.lines if text not in section.routine and text not in shown
-        ]
+        unusual = tuple(text for text in section.lines if text not in section.routine)
+        lines = section.own_lines if is_result else unusual
         if lines and not section.is_record:
             first, *others = lines
             yield ChatLine(language.labeled(section.title, first))
@@ -266,6 +246,8 @@ def details(message: Notification, view: RequestView, language: Language) -> Ite
     """Yield the small print: the facts that are known and are not in the body."""
     request = message.approval_request
     facts = [(Phrase("Approvals: {text}"), _signers(message, language))]
+    if message.result_in(language) is not None:
+        facts.insert(0, (Phrase("Phase: {text}"), str(message.phase)))
     if shows_plan(message) or message.status is not None:
         requester = "" if shows_plan(message) else request.spec.requested_by or ""
         result = request.status.result

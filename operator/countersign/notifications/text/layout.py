@@ -16,6 +16,7 @@ from countersign.notifications.summary import diff_lines, first_lines
 from countersign.notifications.text import content
 from countersign.notifications.text.content import ChatLine, Priority
 from countersign.notifications.text.payload import headline
+from countersign.notifications.text.result import opening_lines
 from countersign.text.untrusted import clip, one_line
 from countersign.view.model import RequestView
 
@@ -54,7 +55,7 @@ class ChatFormat:
 class ChatMessage:
     """The parts of a message, in the order in which they are shown. Any of them can be empty.
 
-    Only ``headline``, ``command`` and ``url`` are trusted. A channel has to escape all others.
+    Only ``command`` and ``url`` are trusted. A channel has to escape all others.
     """
 
     headline: str
@@ -69,6 +70,8 @@ class ChatMessage:
     url: str = ""
     link_text: str = ""
     small_print: str = ""
+    result: tuple[str, ...] = ()
+    """The lines of a result. They are shown directly after the headline, which starts it."""
 
 
 def lay_out(message: Message, language: Language, form: ChatFormat) -> ChatMessage:
@@ -85,7 +88,7 @@ def lay_out(message: Message, language: Language, form: ChatFormat) -> ChatMessa
         chat = replace(chat, command=command_for("show", message))
     if content.shows_plan(message):
         return with_body(chat, content.plan_lines(message, view, language), view, language, form)
-    lines = content.result_lines(message, view, language, chat.outcome)
+    lines = content.result_lines(message, view, language)
     return with_body(chat, lines, None, language, form)
 
 
@@ -96,13 +99,17 @@ def heading(
     # While approvals are missing, the status only repeats the title and what is missing.
     is_plain = content.only_lacks_approvals(message)
     outcome = "" if is_plain else language.translate(message.error or message.message)
-    if note := content.note_of(message, language):
-        outcome = language.sentences((note.alarm, note.text, note.caution))
+    opening: tuple[str, ...] = ()
+    if (result := message.result_in(language)) is not None:
+        texts = [text for text in opening_lines(result, language) if text]
+        size = min(LINE_SIZE, form.limit // 2 // max(len(texts), 1))
+        outcome, opening = "", tuple(form.cut(text, size) for text in texts)
     return ChatMessage(
         headline=headline(message, language),
         cluster=message.cluster or "",
         subject=f"{form.cut(view.title, _TITLE_SIZE)} ({message.key})",
         outcome=form.cut(outcome, LINE_SIZE),
+        result=opening,
         url=message.url or "",
         link_text=language.word(Phrase("Open the request")),
     )
@@ -128,7 +135,15 @@ def with_body(
 
 def room_in(chat: ChatMessage, form: ChatFormat) -> int:
     """How much more fits into a message; negative if it is too long."""
-    used = (chat.subject, chat.outcome, *chat.lines, *chat.diff, chat.command, chat.url)
+    used = (
+        *chat.result,
+        chat.subject,
+        chat.outcome,
+        *chat.lines,
+        *chat.diff,
+        chat.command,
+        chat.url,
+    )
     return form.limit - _RESERVED - sum(map(form.size, (*used, chat.prompt)))
 
 

@@ -1,6 +1,6 @@
 """The body of a request to a service, and the headline of a chat message.
 
-The headline is in the language of the team, and contains no untrusted text.
+The headline is in the language of the team. That of a result has the names of workloads.
 """
 
 from __future__ import annotations
@@ -10,8 +10,6 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from countersign.api.approval_request import ApprovalRequest
-from countersign.api.outcome import Health
 from countersign.api.phase import Phase
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
@@ -20,24 +18,18 @@ from countersign.notifications.message import (
     NotificationStep,
 )
 from countersign.notifications.protection import Message, ProtectionNotification, ProtectionStep
-from countersign.view.outcome import health_label
-from countersign.view.state import Aftermath, aftermath_of, revert_of
+from countersign.text.untrusted import clip_words
+from countersign.view.model import Tone
+from countersign.view.result.model import ResultView
 
 _WEAKENED = {
     ProtectionStep.ENDED: "Namespace protection ended",
     ProtectionStep.LOWERED: "Namespace protection lowered",
     ProtectionStep.WRITER_ADDED: "Writer added to a protected namespace",
 }
-_ROLLBACKS = {
-    Aftermath.ROLLED_BACK: Phrase("Rolled back"),
-    Aftermath.PARTLY_ROLLED_BACK: Phrase("Partly rolled back"),
-    Aftermath.ROLLBACK_FAILED: Phrase("Rollback failed"),
-}
-_REVERSALS: dict[Aftermath | None, tuple[str, str]] = {
-    Aftermath.UNDONE: ("↩️", "Undone"),
-    Aftermath.PARTLY_UNDONE: ("↩️", "Partly undone"),
-    Aftermath.OVERWRITTEN: ("↪️", "Overwritten"),
-}
+_SYMBOLS: dict[Tone, str] = {"bad": "🔴", "warn": "🟠", "good": "🟢", "busy": "🔵", "": "⚪"}
+_HEADING_LIMIT = 140
+"""Discord allows 256 characters in a title, which also has the cluster."""
 
 
 @dataclass(frozen=True)
@@ -54,42 +46,39 @@ def json_payload(body: Mapping[str, Any]) -> Payload:
 
 
 def headline(message: Message, language: Language = ENGLISH) -> str:
-    """Return the event, special approval modes and the risk, in one line."""
+    """Return the health or else the event, special approval modes and the risk, in one line."""
     if isinstance(message, ProtectionNotification):
         return f"🔓 {language.translate(_WEAKENED[message.step])}"
-    request, is_result = message.approval_request, message.step is NotificationStep.EXECUTED
-    reversal = _reversal(request) if is_result else None
-    symbol, *parts = reversal or (_symbol(message), _event(message))
-    if message.break_glass:
-        parts.append("BREAK-GLASS")
-    if message.automatic:
-        parts.append("AUTOMATIC")
+    request, result = message.approval_request, message.result_in(language)
+    modes = {"BREAK-GLASS": message.break_glass, "AUTOMATIC": message.automatic}
+    parts = [language.translate(mode) for mode, applies in modes.items() if applies]
+    if result is not None:
+        if request.skips_required_rollback:
+            parts.insert(0, language.word(Phrase("Required rollback skipped")))
+        heading, _ = split_heading(result, language)
+        return " · ".join((f"{_SYMBOLS[result.tone]} {heading}", *parts))
     if risk := request.status.risk_level:  # Not what the requester claims.
-        parts.append(f"risk {risk}")
-    said = [language.translate(each) for each in parts]
-    if is_result and (aftermath := aftermath_of(request)) in _ROLLBACKS:
-        said.insert(1, language.word(_ROLLBACKS[aftermath]))
-    if request.skips_required_rollback and is_result:
-        said.insert(1, language.word(Phrase("Required rollback skipped")))
-    if is_result and message.health == Health.FAILING:
-        said.insert(1, health_label(Health.FAILING, language))
-    return f"{symbol} {' · '.join(said)}"
+        parts.append(language.translate(f"risk {risk}"))
+    return " · ".join((f"{_symbol(message)} {language.translate(_event(message))}", *parts))
 
 
-def _reversal(request: ApprovalRequest) -> tuple[str, str] | None:
-    """The symbol and the event if an undo or another writer has reversed the change."""
-    reverted = ("⚠️", "Reverted") if revert_of(request) else None
-    return _REVERSALS.get(aftermath_of(request), reverted)
+def split_heading(result: ResultView, language: Language) -> tuple[str, str]:
+    """Return the sentences of a result that fit into a headline, and those that follow it.
+
+    The health comes first, because the notification on a phone shows only the start.
+    """
+    texts = [text for text in (result.state, *result.alarms, result.next_step) if text]
+    ends = range(len(texts), 0, -1)
+    count = next((n for n in ends if len(language.sentences(texts[:n])) <= _HEADING_LIMIT), 0)
+    heading = language.sentences(texts[:count]) or clip_words(result.state, _HEADING_LIMIT)
+    return heading, language.sentences(texts[count:])
 
 
 def _symbol(message: Notification) -> str:
     if message.phase is Phase.FAILED and message.approval_request.status.plan is None:
         return "•"  # Nothing was attempted.
-    is_success = message.tone == "good"
-    if is_success and aftermath_of(message.approval_request) is Aftermath.URL_FAILING:
-        return "⚠️"
     if message.tone:
-        return "✅" if is_success else "❌"
+        return "✅" if message.tone == "good" else "❌"
     match message.step:
         case NotificationStep.SIGNATURE_WANTED:
             return "✍️"
@@ -100,8 +89,6 @@ def _symbol(message: Notification) -> str:
 
 
 def _event(message: Notification) -> str:
-    if message.withdraws_success:
-        return "Did not help"
     match message.step:
         case NotificationStep.SIGNATURE_WANTED:
             return "Approval needed"

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import AsyncExitStack, contextmanager
 from dataclasses import replace
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -145,7 +146,7 @@ async def _wait_and_show(
     if not output.for_programs:
         from countersign.cli.plugin.output.details import brief
 
-        screen.print_lines(brief(request))
+        screen.print_lines(brief(request, datetime.now(UTC)))
 
 
 async def _propose(client: Client, proposed: Proposed, screen: Screen) -> Proposal:

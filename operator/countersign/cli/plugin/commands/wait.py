@@ -6,6 +6,7 @@ import asyncio
 import sys
 from contextlib import suppress
 from dataclasses import dataclass
+from datetime import UTC, datetime
 from importlib import import_module
 from typing import TYPE_CHECKING, Annotated
 
@@ -60,7 +61,8 @@ async def wait(
       end        the request has finished (the default)
       healthy    it has succeeded, its change is in place, and it works
 
-    If the request has steps, their results are written to standard error as they come in.
+    The results of steps, and the health during the observation, are written to standard error as
+    they come in. The operator continues if you stop waiting.
 
     Exits with status 1 if the request ends without reaching the stage or, with --for end, in a
     phase other than Succeeded. Exits with status 3 on timeout.
@@ -78,11 +80,15 @@ async def wait(
         )
         if output.for_programs:
             return
-        from countersign.cli.plugin.output.headline import outcome_lines
+        from countersign.cli.plugin.output.result import result_lines
+        from countersign.view.result.build import result_of
 
-        message = f" {request.status.message}" if request.status.message else ""
-        screen.print((request.key, "bold"), " is ", phase(request), f".{message}")
-        screen.print_lines(outcome_lines(request))
+        if (result := result_of(request)) is None:
+            message = f" {request.status.message}" if request.status.message else ""
+            screen.print((request.key, "bold"), " is ", phase(request), f".{message}")
+        else:
+            screen.print_lines(result_lines(result, datetime.now(UTC)))
+            screen.print((request.key, "bold"), f" is {request.phase}.")
         await _show_draft(client, request, screen)
 
 
@@ -132,28 +138,24 @@ async def wait_for(
     from countersign.client import api, waiting
     from countersign.evidence.outcome import outcome_of
 
-    log = ProgressLog(screen)
+    request = api.read(item)
+    log = ProgressLog(screen, request, goal)
 
     async def progress(request: ApprovalRequest) -> None:
         log.update(request)
-        message, stop = waiting.message_of(request), waiting.how_to_stop(request)
-        show(f"{request.key} {request.phase} (until {goal}): {message}{stop}")
 
-    request = api.read(item)
     try:
         with screen.waiting() as show:
+            show(log.status)
             request = await waiting.wait(
                 client, request, goal, seconds, progress, until_trouble=fail_fast
             )
-        log.update(request)
+        if request.phase.terminal:
+            log.update(request)
     finally:
         if output.for_programs:
             await write_latest(client, item, screen, output)
     if not waiting.has_reached(request, goal):
-        if request.trouble is not None:
-            trouble, stop = request.trouble.removesuffix("."), waiting.how_to_stop(request)
-            state = "being rolled back" if request.is_rolling_back else f"still {request.phase}"
-            raise UnsuccessfulError(f"{request.key} is {state}: {trouble}.{stop}")
         raise UnsuccessfulError(await _report_failure(client, request))
     if request.phase == "Succeeded" and outcome_of(request).health == Health.FAILING:
         screen.info(
@@ -165,28 +167,34 @@ async def wait_for(
 
 
 async def _report_failure(client: Client, request: ApprovalRequest) -> str:
-    """Print what the user can do about an unsuccessful request, and return the error message.
-
-    A terminal also gets what happened and why. In a log, the message has that in one line.
-    """
-    from countersign.cli.plugin.output.headline import headline_lines, offer_lines, outcome_lines
+    """Print the result of an unsuccessful request and what to do, and return the error."""
+    from countersign.cli.plugin.output.headline import offer_lines
+    from countersign.cli.plugin.output.lines import sentences
+    from countersign.cli.plugin.output.result import result_lines
+    from countersign.client.api import command_name
     from countersign.client.approvers import permissions_on
-    from countersign.view.headline import failure_note
     from countersign.view.offers import ANYONE
-    from countersign.view.state import state_of
+    from countersign.view.result.build import result_of
+    from countersign.view.state import label_of
 
-    state, may = f"is {state_of(request)[0]}", ANYONE
+    may, result = ANYONE, result_of(request)
     with suppress(ApiError):  # The exit status must report the request's failure.
         may = await permissions_on(client, request)
-    note = failure_note(request) if sys.stderr.isatty() else None
-    parts = headline_lines(request, note) if note else ()
-    Screen(sys.stderr).print_lines((*outcome_lines(request), *parts, *offer_lines(request, may)))
+    lines = [
+        *(result_lines(result, datetime.now(UTC)) if result else ()),
+        *offer_lines(request, may),
+    ]
+    if result is not None and result.details:
+        show = f"kubectl countersign show {command_name(request)}"
+        lines.append(sentences("For details: ", (show, "cyan")))
+    Screen(sys.stderr).print_lines(lines)
+    state = f"is {label_of(request)}" if request.phase.terminal else f"is still {request.phase}"
     if request.phase == "Failed" and request.status.plan is None:
         state = "could not be planned"
     elif request.phase == "Succeeded":
         state = f"has succeeded, but {_why_not_healthy(request)}"
-    reason = request.why_no_help or request.status.message or "no reason was reported."
-    return f"{request.key} {state}." if note else f"{request.key} {state}: {reason}"
+    reason = request.status.message or "no reason was reported."
+    return f"{request.key} {state}." if result else f"{request.key} {state}: {reason}"
 
 
 def _why_not_healthy(request: ApprovalRequest) -> str:

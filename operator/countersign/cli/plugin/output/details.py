@@ -15,7 +15,7 @@ from countersign.api.incident import Incident, IncidentPhase
 from countersign.api.phase import Phase
 from countersign.api.playbook import Playbook, PlaybookState
 from countersign.api.status import TimelineEvent
-from countersign.cli.plugin.output.headline import headline_lines, offer_lines, outcome_lines
+from countersign.cli.plugin.output.headline import headline_lines, offer_lines
 from countersign.cli.plugin.output.lines import (
     Line,
     Span,
@@ -26,6 +26,7 @@ from countersign.cli.plugin.output.lines import (
     sentences,
 )
 from countersign.cli.plugin.output.plans import net_lines, plan_lines, warning_count
+from countersign.cli.plugin.output.result import detail_lines, result_lines
 from countersign.client.api import command_name, connection_options
 from countersign.client.playbooks import Links, links_of
 from countersign.client.times import age, timestamp
@@ -41,7 +42,9 @@ from countersign.view.headline import headline, is_only_planned
 from countersign.view.model import ApprovalView, RequestView
 from countersign.view.offers import ANYONE, APPROVE, Permissions, offers
 from countersign.view.origin import Origin
+from countersign.view.outcome import outcome_sentence
 from countersign.view.request import OldValues, view_of
+from countersign.view.result.build import result_of
 
 _REASON_LIMIT = 260
 """Four lines. A longer reason would push the change away from the prompt."""
@@ -77,7 +80,7 @@ def details(  # noqa: PLR0913 - what was read with the user's permissions
     approve it, and ``known`` what approvers should know before they decide.
     """
     view = view_of(request, old_values=old_values, origins=origins)
-    yield from _top(request, view)
+    yield from _top(request, view, now)
     yield from warning_count(view) if is_only_planned(request) and view.shows_steps else ()
     yield line()
     yield from _asked(request, view.reason, now)
@@ -100,12 +103,12 @@ def details(  # noqa: PLR0913 - what was read with the user's permissions
     yield from _paragraph((*needs, *offer_lines(request, may)))
 
 
-def brief(request: ApprovalRequest) -> Iterator[Line]:
+def brief(request: ApprovalRequest, now: datetime) -> Iterator[Line]:
     """Yield the lines after ``propose``: the plan, the result, and who has to approve."""
     view = view_of(request)
-    yield from _top(request, view)
+    yield from _top(request, view, now)
     yield from _risk(request, view, "  Risk") if view.shows_risk else ()
-    yield from plan_lines(request, view)
+    yield from plan_lines(view)
     yield from _output(request)
     if needs := _needs(request):
         command = f"kubectl countersign show {request.key}"  # Approvers have their own context.
@@ -128,7 +131,7 @@ def confirmation(
     whole = field("Reason", view.reason) if len(view.reason) > _REASON_LIMIT else ()
     if above := [*whole, *_facts(request, view, now, None, wide=False), *signatures(request)]:
         yield from (*dropwhile(lambda blank: not blank.plain, above), line())
-    yield from _top(request, view)
+    yield from _top(request, view, now)
     yield from warning_count(view)
     yield from _asked(request, reason, now)
     yield from notice(known)
@@ -139,18 +142,22 @@ def _paragraph(lines: Iterable[Line]) -> list[Line]:
     return own and [line(), *own]
 
 
-def _top(request: ApprovalRequest, view: RequestView) -> Iterator[Line]:
-    """The title, the net change, the headline, and what keeps a request from starting."""
-    first = headline(request, view)
+def _top(request: ApprovalRequest, view: RequestView, now: datetime) -> Iterator[Line]:
+    """The title, the net change, the result or the headline, and what keeps it from starting."""
     level, color = risk(request) if is_only_planned(request) else ("", "")
-    yield line((request.key, "bold"), "  ", phase(request), (level and f"  {level} risk", color))
-    yield from outcome_lines(request)
+    result = result_of(request)
+    # The result has the colors, and says what has become of the request.
+    state = (str(request.phase), "") if result else phase(request)
+    yield line((request.key, "bold"), "  ", state, (level and f"  {level} risk", color))
     if view.steps:
         yield line((view.title, "bold"), hang=2)
     yield from (sentences((text, "yellow")) for text in block_sentences(request))
     if is_only_planned(request):
         yield from net_lines(view.net_change)
-    yield from headline_lines(request, first)
+    if result is None:
+        yield from headline_lines(request, headline(request, view))
+    else:
+        yield from (line(), *result_lines(result, now), *detail_lines(result), line())
     if not is_only_planned(request):
         if view.net_change.objects:
             yield line("Planned changes:")
@@ -190,6 +197,8 @@ def _facts(
     if wide or plan is None:
         yield from _action(request, view)
     if wide:
+        if outcome := outcome_sentence(request):
+            yield from field("Outcome", outcome)
         for state in view.states:
             yield from field("When planned", state)
     for label, text in link_fields(links or links_of(request), now):
@@ -201,7 +210,7 @@ def _facts(
         yield line()
         yield line((f"Plan {plan.revision}", "bold"), f", made {age(plan.planned_at, now)} ago")
         yield line("  ", (plan.digest, "dim"))
-    yield from plan_lines(request, view, wide=wide)
+    yield from plan_lines(view, wide=wide)
 
 
 def _terms(request: ApprovalRequest, view: RequestView, *, wide: bool) -> Iterator[Line]:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from countersign.api.approval_request import ApprovalRequest
 from countersign.cli.plugin.output.lines import TONES, Line, field, indented, line
 from countersign.view.model import ImpactRow, NetChange, RequestView, StepView
 
@@ -30,16 +29,14 @@ def warning_count(view: RequestView, indent: str = "") -> Iterator[Line]:
         yield line(indent, (f"The plan has {count} warning{'s' * (count > 1)}.", "yellow"))
 
 
-def plan_lines(
-    request: ApprovalRequest, view: RequestView, *, wide: bool = False
-) -> Iterator[Line]:
+def plan_lines(view: RequestView, *, wide: bool = False) -> Iterator[Line]:
     """Yield the details of a plan that its title and net change omit; with ``wide``, all.
 
     Warnings come last, so that they are still on the screen after a long diff.
     """
     for step in view.steps if wide or view.shows_steps else ():
         has_fields = wide or not view.net_change.is_exact
-        yield from _step(step, request.status.message or "", has_fields=has_fields)
+        yield from _step(step, has_fields=has_fields)
     yield from _impact(view) if wide or view.shows_impact else ()
     for section in view.sections:
         for number, text in enumerate((*(section.routine if wide else ()), *section.own_lines)):
@@ -52,15 +49,15 @@ def plan_lines(
         yield from field("  Unknown", (unknown, "yellow"))
 
 
-def _step(step: StepView, message: str, *, has_fields: bool) -> Iterator[Line]:
-    """Yield a step with its status, changes and waits. Errors in ``message`` are not repeated."""
+def _step(step: StepView, *, has_fields: bool) -> Iterator[Line]:
+    """Yield a step with its status, changes and waits."""
     status, label = step.status, (step.label, "bold")
     state = (f" ({status.label})", TONES[status.tone]) if status and step.label else ""
     yield from (line("  ", text, hang=4) for text in step.waits_before)
     yield line("  ", label, state, step.label and ": ", (step.summary, "cyan"), hang=4)
-    for error in status.errors if status else ():
-        if error.removesuffix(".") not in message:
-            yield indented("    ", (error, "red"))
+    yield from (
+        indented("    ", (error, "red")) for error in (status.other_errors if status else ())
+    )
     yield from _fields(step) if has_fields else ()
     if not step.rows:
         yield line("    ", ("nothing to change", "dim"))

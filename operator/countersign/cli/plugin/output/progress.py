@@ -1,40 +1,77 @@
-"""Reports the progress of a request with steps or safeguards while you wait for it."""
+"""Reports the progress of a request while you wait for it."""
 
 from __future__ import annotations
 
+from datetime import UTC, datetime
+
 from countersign.api.approval_request import ApprovalRequest
+from countersign.cli.plugin.output.result import meter, time_left
 from countersign.cli.plugin.output.screen import Screen
+from countersign.client import waiting
+from countersign.client.goal import Goal
 from countersign.i18n.language import ENGLISH
+from countersign.view.result.build import result_of
+from countersign.view.result.model import ResultView
 from countersign.view.sections import sections_of
 from countersign.view.steps import reported_steps, step_line
 
+_MAY_LEAVE = "The operator continues to observe it if you leave."
+
 
 class ProgressLog:
-    """Writes a line to standard error when a step ends or a section of the view changes."""
+    """Writes a line to standard error when a step ends, or when there is other news."""
 
-    def __init__(self, screen: Screen) -> None:
-        self._screen = screen
+    def __init__(self, screen: Screen, request: ApprovalRequest, goal: Goal) -> None:
+        self._screen, self._request, self._goal = screen, request, goal
+        self._result: ResultView | None = None
         self._states: dict[int, str] = {}
         self._lines: set[str] | None = None
+        self._told: tuple[str, ...] = ()
+        self._has_observed = False
 
     def update(self, request: ApprovalRequest) -> None:
-        if request.is_single_action or request.progress is None:
+        self._request, self._result = request, result_of(request)
+        if self._result is None:
             return
-        for step in reported_steps(request):
+        self._report_steps(request)
+        if not request.phase.terminal:  # The final result is printed in full.
+            self._report_sections(request)
+            self._report_health(self._result)
+
+    def status(self) -> str:
+        """Return what a terminal shows beside its spinner at this moment."""
+        request, result, now = self._request, self._result, datetime.now(UTC)
+        stop = waiting.how_to_stop(request)
+        if result is not None and (period := result.observation) is not None:
+            return f"{meter(period, now)} {time_left(period, now)}{stop}"
+        message = waiting.message_of(request)
+        return f"{request.key} {request.phase} (until {self._goal}): {message}{stop}"
+
+    def _report_steps(self, request: ApprovalRequest) -> None:
+        steps = reported_steps(request)
+        for step in steps if len(steps) > 1 else ():
             status = step.status
             if status is None or status.tone == "busy" or status.state == "Waiting":
                 continue
             if self._states.get(step.number) != status.state:
                 self._states[step.number] = status.state
                 self._screen.info(step_line(step))
+
+    def _report_sections(self, request: ApprovalRequest) -> None:
         lines = [
             f"{section.title}: {text}"
             for section in sections_of(request, ENGLISH)
             for text in section.own_lines
         ]
-        # The first lines describe the plan, and the result is printed in full.
-        if self._lines is not None and not request.phase.terminal:
-            for text in lines:
-                if text not in self._lines:
-                    self._screen.info(text)
+        for text in lines if self._lines is not None else ():  # The first lines describe the plan.
+            if text not in (self._lines or ()):
+                self._screen.info(text)
         self._lines = set(lines)
+
+    def _report_health(self, result: ResultView) -> None:
+        """Report each change of the health while the change is observed."""
+        if result.observation is None or result.heading == self._told:
+            return
+        texts = (*result.heading, result.account, "" if self._has_observed else _MAY_LEAVE)
+        self._screen.info(" ".join(filter(None, texts)))
+        self._told, self._has_observed = result.heading, True

@@ -10,6 +10,7 @@ import re
 import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
+from dataclasses import dataclass
 from functools import cached_property
 from typing import TYPE_CHECKING, TextIO
 
@@ -120,15 +121,18 @@ class Screen:
         return answer.strip().lower() in ("y", "yes")
 
     @contextmanager
-    def waiting(self) -> Iterator[Callable[[str], None]]:
-        """Yield a function that shows the progress of a wait, if it takes long, on a terminal."""
+    def waiting(self) -> Iterator[Callable[[str | Callable[[], str]], None]]:
+        """Yield a function that shows the progress of a wait, if it takes long, on a terminal.
+
+        It takes a text or, for a countdown that goes on between updates, a function for it.
+        """
         if not self._error_console.is_terminal:
             yield lambda _: None
             return
         status = self._error_console.status("")
         start = asyncio.get_running_loop().call_later(_SHOWN_AFTER, status.start)
         try:
-            yield lambda text: status.update(_text(line(text)))
+            yield lambda text: status.update(_LiveText(text))
         finally:
             start.cancel()
             status.stop()
@@ -140,6 +144,16 @@ class Screen:
     @cached_property
     def _error_console(self) -> Console:
         return _console_on(self._err)
+
+
+@dataclass(frozen=True)
+class _LiveText:
+    """A text that rich asks for each time that it draws."""
+
+    text: str | Callable[[], str]
+
+    def __rich__(self) -> Text:
+        return _text(line(self.text if isinstance(self.text, str) else self.text()))
 
 
 async def _input() -> None:

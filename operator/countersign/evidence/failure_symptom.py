@@ -1,0 +1,56 @@
+"""Names the workload or URL that makes a request fail, while the evidence of it still exists."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from countersign.api.causes import Cause, Problem, Symptom
+from countersign.api.progress import ExecutionProgress
+from countersign.api.workloads import WorkloadRecord
+from countersign.evidence.changed_workloads import affected_by, workload_of
+from countersign.evidence.urls import CheckedUrl, checked_urls
+from countersign.operations.model.plan import Plan
+
+
+def symptom_of(
+    problem: Problem, plan: Plan, progress: ExecutionProgress, records: Sequence[WorkloadRecord]
+) -> Symptom | None:
+    """Return what the latest polls show of a problem; None if only its message explains it."""
+    if problem.cause is Cause.URL_WORSE:
+        worse = (url for url in checked_urls(plan, progress) if url.progress.result == "Worse")
+        return next(map(symptom_of_url, worse), None)
+    if problem.cause not in (Cause.UNHEALTHY, Cause.TIMEOUT):
+        return None
+    if problem.step is None:
+        return symptom_of_pods(r for r in records if r.trouble or (r.fault and not r.ready))
+    # A step can fail for a reason of its own, such as a Job's error, while some pod has a fault.
+    affected = {entry.name for entry in affected_by(plan, problem.step)}
+    is_harm = problem.cause is Cause.UNHEALTHY and not plan.steps[problem.step].runs_program
+    troubled = (r for r in records if r.trouble and (r.name in affected or is_harm))
+    if symptom := symptom_of_pods(troubled):
+        return symptom
+    step = plan.steps[problem.step]
+    is_rollout = workload_of(step) is not None and not step.is_deletion
+    if is_rollout and problem.cause is Cause.TIMEOUT:
+        return symptom_of_pods(record for record in records if record.name == step.described)
+    return None
+
+
+def symptom_of_pods(records: Iterable[WorkloadRecord]) -> Symptom | None:
+    """Return the symptom of the workload that is doing worst; None if there is no workload."""
+
+    def gravity(record: WorkloadRecord) -> tuple[bool, bool, int]:
+        lacking = record.desired - record.ready
+        return record.short_since is not None, record.fault_of_new_pods is not None, lacking
+
+    if (worst := max(records, key=gravity, default=None)) is None:
+        return None
+    return Symptom(
+        workload=worst.name,
+        fault=worst.fault_of_new_pods or worst.fault,
+        in_new_pods=worst.fault_of_new_pods is not None or None,
+    )
+
+
+def symptom_of_url(url: CheckedUrl) -> Symptom:
+    return Symptom(url_check=url.name, fault=url.progress.error)

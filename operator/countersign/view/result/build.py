@@ -1,0 +1,192 @@
+"""``result_of``: the one function that builds the result of a request from its stored facts.
+
+A result tells the state of production, then the cause and what has become of the change, and then
+the next step. Numbers go into its table, and the evidence into its details.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.conditions import ConditionType
+from countersign.api.outcome import ChangeState, Health
+from countersign.evidence.health import is_worse_than_before
+from countersign.i18n.language import ENGLISH, Language
+from countersign.i18n.phrase import Phrase
+from countersign.schema.notices import CHECK_TARGET, CHECK_URL, NEXT_STEP, UNDO, Notice
+from countersign.view.model import Tone
+from countersign.view.outcome import tone_of
+from countersign.view.result.cause import cause_clause, quoted_cause
+from countersign.view.result.caveats import caveats_of, details_of
+from countersign.view.result.change import ChangeClause, alarms_of, change_clause
+from countersign.view.result.facts import Facts
+from countersign.view.result.model import ObservationPeriod, ResultView
+from countersign.view.result.next_step import next_step_of
+from countersign.view.result.state import state_of_production
+from countersign.view.result.table import table_of
+
+_PARTIAL = Phrase("Only part of the change is in place.")
+
+
+def result_of(request: ApprovalRequest, language: Language = ENGLISH) -> ResultView | None:
+    """Return the result of a request; None if its execution has not started."""
+    facts = facts_of(request, language)
+    return None if facts is None else result_from(facts)
+
+
+def facts_of(request: ApprovalRequest, language: Language) -> Facts | None:
+    plan, progress = request.status.plan, request.progress
+    return None if plan is None or progress is None else Facts(request, plan, progress, language)
+
+
+def result_from(facts: Facts) -> ResultView:
+    word = facts.language.word
+    alarms, change = tuple(map(word, alarms_of(facts))), change_clause(facts)
+    tone = _tone(facts, has_alarms=bool(alarms))
+    if (health := state_of_production(facts)) is not None:
+        state = word(health)
+    elif change is not None:
+        state, change = _alone(facts, change), None
+    else:  # Without a clause on the change, there is an alarm about it.
+        state, alarms = (alarms[-1], alarms[:-1]) if alarms else (word(_PARTIAL), ())
+    result = ResultView(tone, state, alarms)
+    if not facts.has_ended:
+        return _while_running(facts, result, change)
+    result = replace(result, advice=_advice(facts), observed_at=facts.outcome.observed_at)
+    return (_from_text if facts.is_stored_as_text else _after_the_end)(facts, result, change)
+
+
+def _tone(facts: Facts, *, has_alarms: bool) -> Tone:
+    health, request = facts.outcome.health, facts.request
+    if health == Health.FAILING:
+        return "bad"
+    if has_alarms or is_worse_than_before(request):
+        return "warn"
+    if not facts.has_ended:
+        return "busy"
+    if request.undone_by or (request.later_request and health == Health.UNKNOWN):
+        return ""
+    return "warn" if health is None and request.needs_alarm else tone_of(health)
+
+
+def _after_the_end(facts: Facts, result: ResultView, change: ChangeClause | None) -> ResultView:
+    request = facts.request
+    news = facts.language.sentences(_later_news(facts))
+    is_cause_outdated = bool(request.undone_by or request.later_request)
+    account, has_quoted_cause = _alone(facts, change), False
+    if not is_cause_outdated:
+        account, has_quoted_cause = _account(facts, change)
+    next_step, advice = _what_to_do(facts, result)
+    return replace(
+        result,
+        account=facts.language.sentences((account, news)),
+        next_step=next_step,
+        advice=advice,
+        caveats=tuple(caveats_of(facts)),
+        table=tuple(table_of(facts)),
+        details=tuple(details_of(facts, has_quoted_cause=has_quoted_cause)),
+    )
+
+
+def _what_to_do(facts: Facts, result: ResultView) -> tuple[str, tuple[Notice, ...]]:
+    """Return the next step, and the advice that goes beyond it.
+
+    What the operator has advised about the target is more exact than what follows from the health.
+    """
+    advice = [notice for notice in result.advice if notice.reason not in (NEXT_STEP, CHECK_URL)]
+    exact = next((notice for notice in advice if notice.reason == CHECK_TARGET), None)
+    if exact is not None and result.tone != "bad":
+        return exact.text, tuple(notice for notice in advice if notice is not exact)
+    next_step = next_step_of(facts)
+    return facts.language.word(next_step) if next_step else "", tuple(advice)
+
+
+def _from_text(facts: Facts, result: ResultView, change: ChangeClause | None) -> ResultView:
+    """Show a result as it was written, below the state that follows from its outcome."""
+    status, translate = facts.request.status, facts.language.translate
+    note = status.result.note if status.result else None
+    told = translate(note.state if note else status.message or "")
+    details = tuple(translate(text) for text in (note.happened, note.cause) if text) if note else ()
+    if facts.has_later_news or facts.request.why_no_help or facts.request.has_lost_hold:
+        told = ""
+    news = facts.language.sentences(_later_news(facts))
+    account = facts.language.sentences((told or _alone(facts, change), news))
+    return replace(result, account=account, details=details)
+
+
+def _while_running(facts: Facts, result: ResultView, change: ChangeClause | None) -> ResultView:
+    request, progress, language = facts.request, facts.progress, facts.language
+    result = replace(result, table=tuple(table_of(facts)))
+    if request.is_observed and progress.observed_since and progress.observed_until:
+        period = ObservationPeriod(progress.observed_since, progress.observed_until)
+        result = replace(result, observation=period)
+    elif not is_worse_than_before(request):
+        # The message is about what the operator does, and has no other part of the result.
+        return replace(result, account=language.translate(request.status.message or ""))
+    account, has_quoted_cause = _account(facts, change)
+    outlook = _outlook(facts)
+    return replace(
+        result,
+        account=language.sentences((account, language.word(outlook) if outlook else "")),
+        caveats=(language.translate(request.suspension),) if request.suspension else (),
+        details=tuple(details_of(facts, has_quoted_cause=has_quoted_cause)),
+    )
+
+
+def _outlook(facts: Facts) -> Phrase | None:
+    """Say what becomes of the change of a running request if no user acts."""
+    request, failure = facts.request, facts.failure
+    if request.spec.cancelled or request.is_rolling_back:
+        return None
+    if failure is not None:
+        deciding = Phrase("The operator is deciding whether to roll it back.")
+        return deciding if failure.observe or failure.roll_back else None
+    if not is_worse_than_before(request):
+        return Phrase("If it fails, it is rolled back.") if request.has_rollback_left else None
+    if request.has_rollback_left:
+        return Phrase("If it keeps failing, it is rolled back automatically.")
+    return Phrase("It has no automatic rollback. To reverse it, stop it first.")
+
+
+def _account(facts: Facts, change: ChangeClause | None) -> tuple[str, bool]:
+    """Join the cause and what has become of the change. Also return whether it quotes the failure.
+
+    A quoted message can be long, so it comes after the change.
+    """
+    cause, language = cause_clause(facts), facts.language
+    if cause is None:
+        quoted = quoted_cause(facts, facts.failure) if facts.failure else ""
+        return language.sentences((_alone(facts, change), quoted)), bool(quoted)
+    if change is None or change.after_cause is None:
+        sentence = language.word(Phrase("{clause}.").of(clause=cause))
+        return language.sentences((_alone(facts, change), sentence)), False
+    return language.word(change.after_cause.of(cause=cause, change=change.text)), False
+
+
+def _alone(facts: Facts, change: ChangeClause | None) -> str:
+    """Return the clause on the change as a sentence of its own."""
+    text = facts.language.word(Phrase("{clause}.").of(clause=change.text)) if change else ""
+    return text[:1].upper() + text[1:]
+
+
+def _later_news(facts: Facts) -> Iterator[str]:
+    """Yield the evidence of what has happened since the request ended."""
+    request, status = facts.request, facts.request.status
+    if request.undone_by:
+        return
+    reverted = status.condition(ConditionType.REVERTED)
+    if evidence := reverted.message if reverted else request.why_no_help:
+        yield facts.language.translate(evidence)
+    elif status.hold is not None and request.successful:
+        yield facts.language.translate(status.hold.message)
+
+
+def _advice(facts: Facts) -> tuple[Notice, ...]:
+    """Return the stored advice, unless it is about a state that has passed."""
+    result = facts.request.status.result
+    is_reversed = facts.outcome.change in (ChangeState.UNDONE, ChangeState.OVERWRITTEN)
+    if result is None or result.note is None or (facts.has_later_news and is_reversed):
+        return ()
+    return tuple(facts.language.notice(n) for n in result.note.advice if n.reason != UNDO)

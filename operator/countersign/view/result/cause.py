@@ -1,0 +1,86 @@
+"""Why a request has failed, or may fail, in a few words. The details have the evidence."""
+
+from __future__ import annotations
+
+from countersign.api.causes import Cause, Failure, Symptom
+from countersign.evidence.pod_state import (
+    CANNOT_CREATE,
+    CANNOT_PULL,
+    CRASH_LOOP,
+    CRASHING,
+    NOT_READY,
+    UNSCHEDULABLE,
+)
+from countersign.i18n.phrase import Phrase
+from countersign.view.result.facts import Facts, short_name
+
+_FAULTS = {
+    CRASH_LOOP: Phrase("{pods} crashed"),
+    CANNOT_PULL: Phrase("{pods} could not pull their image"),
+    NOT_READY: Phrase("{pods} were not ready"),
+    UNSCHEDULABLE: Phrase("{pods} could not be scheduled"),
+    CANNOT_CREATE: Phrase("{pods} could not be created"),
+}
+_NOT_OF_A_STEP = (
+    *(Cause.STOPPED, Cause.CANCELED_BY_REQUESTER, Cause.ROLLBACK_REQUESTED),
+    *(Cause.TEST_FAILED, Cause.UNTESTED, Cause.PRECONDITION_FAILED),
+)
+"""The messages of these causes need no step number, or would be misread with one."""
+
+
+def cause_clause(facts: Facts) -> Phrase | None:
+    """Return the start of a sentence on the cause; None if only a stored message has it."""
+    if (symptom := facts.symptom) is not None:
+        return _of_url(facts, symptom) if symptom.url_check else _of_pods(facts, symptom)
+    if facts.failure is not None and facts.failure.cause == Cause.UNTRIED:
+        return Phrase("No pod is known to have read the new values")
+    checks = zip(facts.plan.safeguards.checks, facts.progress.checks, strict=False)
+    for check, measured in checks:
+        if measured.state == "Failed":
+            text = Phrase("The metric check {name} failed at {value}")
+            return text.of(name=check.name, value=measured.value)
+    return None
+
+
+def quoted_cause(facts: Facts, failure: Failure) -> str:
+    """Return the stored message of a failure, such as the error of the API server."""
+    text = facts.quoted(failure.harm or failure.explanation)
+    if facts.has_one_step or failure.step is None or failure.may_be(*_NOT_OF_A_STEP):
+        return text
+    where = Phrase("Step {number} failed. {cause}")
+    if failure.wait is not None:
+        where = Phrase("A check after step {number} failed. {cause}")
+    return facts.language.word(where.of(number=failure.step + 1, cause=text))
+
+
+def reason_of(facts: Facts, fault: str) -> str:
+    """Return a fault of pods or requests as a note beside their count, such as ``OOMKilled``."""
+    return facts.language.translate(fault.removeprefix(CRASHING))
+
+
+def _of_url(facts: Facts, symptom: Symptom) -> Phrase:
+    if symptom.fault is None:
+        return Phrase("The URL {name} failed").of(name=symptom.url_check)
+    text = Phrase("The URL {name} failed ({reason})")
+    return text.of(name=symptom.url_check, reason=reason_of(facts, symptom.fault))
+
+
+def _of_pods(facts: Facts, symptom: Symptom) -> Phrase:
+    name, fault = short_name(symptom.workload or ""), symptom.fault
+    has_timed_out = facts.failure is not None and facts.failure.cause == Cause.TIMEOUT
+    # After a timeout, a fault of the old pods is usually what the request was meant to repair.
+    if has_timed_out and not symptom.in_new_pods and fault != CANNOT_CREATE:
+        return Phrase("The rollout did not finish in time")
+    if (symptom.workload or "").startswith("Service ") and fault:
+        text = Phrase("The Service had no ready pod ({reason})")
+        return text.of(reason=reason_of(facts, fault))
+    pods = Phrase("New pods") if symptom.in_new_pods else Phrase("Pods")
+    if len(facts.workloads) > 1:
+        text = Phrase("New pods of {name}") if symptom.in_new_pods else Phrase("Pods of {name}")
+        pods = text.of(name=name)
+    if fault is None:
+        return Phrase("{pods} were missing").of(pods=pods)
+    text = Phrase("{pods} could not start ({reason})")
+    if fault.startswith(CRASHING):
+        text = Phrase("{pods} crashed ({reason})")
+    return _FAULTS.get(fault, text).of(pods=pods, reason=reason_of(facts, fault))

@@ -1,0 +1,173 @@
+"""The limits of what a result says, which everyone is told, and the details behind it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from countersign.api.outcome import ChangeState, Health
+from countersign.api.phase import Phase
+from countersign.api.progress import Recovery, StepProgress
+from countersign.evidence.leftovers import kept_steps, unverified_steps
+from countersign.evidence.verdicts import checks_only_readiness
+from countersign.i18n.phrase import Phrase
+from countersign.operations.model.change import ORPHANED
+from countersign.operations.reverse.secret_owners import may_own_secret
+from countersign.view.result.cause import reason_of
+from countersign.view.result.change import incomplete_rollbacks
+from countersign.view.result.facts import Facts, short_name
+
+
+def caveats_of(facts: Facts) -> Iterator[str]:
+    """Yield what a request that has ended has not checked, and what will still happen."""
+    if facts.request.status.undone_by:
+        return
+    yield from _rollback_errors(facts)
+    yield from map(facts.language.word, _limits(facts))
+
+
+def _limits(facts: Facts) -> Iterator[Phrase]:
+    yield from _doubts(facts) if not facts.has_later_news else ()
+    yield from _lost_gain(facts)
+    yield from _spared_secrets(facts)
+    if _ends_hold(facts):
+        yield Phrase("The hold ends with the request, so syncs revert the fields that it held.")
+    if facts.request.phase is Phase.SUCCEEDED and (
+        retries := len(facts.request.status.attempts[1:])
+    ):
+        text = Phrase("It succeeded after {count} retry.", "It succeeded after {count} retries.")
+        yield text.of(count=retries)
+
+
+def _rollback_errors(facts: Facts) -> Iterator[str]:
+    """Yield the first error of the rollback. The list of the steps has the others."""
+    errors = (e.message for e in facts.progress.rollback_entries if e.state == "Failed")
+    if error := next(filter(None, errors), None):
+        yield facts.quoted(error)
+        return
+    faults = {pods.name: pods.fault for pods in incomplete_rollbacks(facts)}
+    for recovery in facts.progress.recovery or ():
+        if fault := faults.get(recovery.workload):
+            text = Phrase("Other pods are failing ({reason}).")
+            yield facts.language.word(text.of(reason=reason_of(facts, fault)))
+            return
+        if recovery.message and (recovery.recovered is None or recovery.workload in faults):
+            yield facts.quoted(recovery.message)
+            return
+
+
+def _doubts(facts: Facts) -> Iterator[Phrase]:
+    """Yield why the health is unknown, or what it does not rest on."""
+    progress = facts.progress
+    others = (url.started_during for url in progress.url_checks if url.started_during)
+    if progress.possibly_applied and (other := next(others, None)):
+        text = Phrase("A URL was failing during request {name} already, so it may not show harm.")
+        yield text.of(name=other)
+    has_failed_test = any(
+        entry.verified is False and facts.plan.steps[entry.step].is_test for entry in progress.steps
+    )
+    if has_failed_test and progress.rolled_back:
+        yield Phrase("The test was neither repeated nor rolled back.")
+    if progress.kept_by:
+        yield Phrase("{name} ended the observation early.").of(name=progress.kept_by)
+    elif progress.was_kept_early:
+        yield Phrase("The observation was ended early.")
+    elif facts.failure is None and progress.in_effect:
+        yield from _limits_of_success(facts)
+
+
+def _limits_of_success(facts: Facts) -> Iterator[Phrase]:
+    request, plan = facts.request, facts.plan
+    unverified = unverified_steps(plan, facts.progress)
+    is_in_place = facts.outcome.change == ChangeState.APPLIED
+    if not request.verification.enabled:
+        yield Phrase("It was not verified.")
+    elif untried := [short_name(pods.name) for pods in facts.pods if pods.untried and pods.desired]:
+        yield facts.about(Phrase("No pod of {names} is known to run the change yet."), untried)
+    elif unverified and facts.outcome.health in (Health.HEALTHY, None) and is_in_place:
+        text = Phrase(
+            "Step {numbers} could not be verified.", "Steps {numbers} could not be verified."
+        )
+        # A single action stores one verdict for all its objects.
+        is_one = facts.has_one_step or request.is_single_action
+        yield Phrase("It could not be verified.") if is_one else facts.about_steps(text, unverified)
+    elif facts.outcome.health == Health.HEALTHY and is_in_place and checks_only_readiness(plan):
+        yield Phrase("Only readiness was checked.")
+    drains = (step for step in request.changed_steps if step.planned.operation.empties_node)
+    # Older plans were verified without looking at the replacements.
+    are_seen = (s.planned.affects is not None and s.forward and s.forward.verified for s in drains)
+    if not all(are_seen) and not plan.safeguards.observe_seconds and not request.status.helped:
+        yield Phrase("Check that the evicted pods run on other nodes.")
+
+
+def _lost_gain(facts: Facts) -> Iterator[Phrase]:
+    improved = facts.progress.improved or ()
+    lost = [short_name(state.workload) for state in improved if not state.kept_steps]
+    if lost and not incomplete_rollbacks(facts):
+        yield facts.about(Phrase("With the change, {names} had more ready pods."), lost)
+
+
+def _spared_secrets(facts: Facts) -> Iterator[Phrase]:
+    """Report that a rollback or an undo has deleted the owner of a Secret, but not the Secret."""
+    plan, progress = facts.plan, facts.progress
+    deletions = [
+        (entry.reversal.target, entry.reversal.changes)
+        for entry in progress.rollback
+        if entry.changed and entry.reversal
+    ]
+    if facts.request.spec.undoes is not None:
+        deletions += ((plan.steps[at].target, plan.steps[at].changes) for at in progress.in_effect)
+    owners = [
+        target.described
+        for target, changes in deletions
+        if may_own_secret(target) and any(change.field == ORPHANED for change in changes)
+    ]
+    if owners:
+        text = Phrase(
+            "{names} was deleted, but any Secret that it wrote stays, with its values.",
+            "{names} were deleted, but any Secret that they wrote stays, with its values.",
+        )
+        yield facts.about(text, owners)
+
+
+def _ends_hold(facts: Facts) -> bool:
+    """Whether a failure leaves changes applied that only the request's hold has protected."""
+    plan, progress = facts.plan, facts.progress
+    if facts.failure is None or progress.is_kept or facts.request.later_request is not None:
+        return False
+    held = {step.target.uid for step in plan.steps if step.held}
+    applied = {*progress.in_effect} - {*progress.overwritten}
+    return any(plan.steps[index].target.uid in held for index in applied)
+
+
+def details_of(facts: Facts, *, has_quoted_cause: bool) -> Iterator[str]:
+    """Yield the evidence. ``has_quoted_cause`` means that the result has the failure's message."""
+    progress, failure, word = facts.progress, facts.failure, facts.language.word
+    if failure is not None:
+        messages = [text for text in (failure.harm, failure.explanation) if text]
+        yield from map(facts.quoted, messages[has_quoted_cause:])
+    if not facts.has_ended:
+        return
+    reports = (entry.message for entry in progress.steps if _is_worth_reporting(facts, entry))
+    yield from map(facts.quoted, filter(None, (*reports, progress.observation)))
+    if needed := set(kept_steps(facts.plan, progress)) & set(
+        facts.steps_that_are(ChangeState.APPLIED)
+    ):
+        text = Phrase("Step {numbers} is still in use.", "Steps {numbers} are still in use.")
+        yield word(facts.about_steps(text, sorted(needed)))
+    if failure is None and (
+        tests := [at for at in progress.in_effect if facts.plan.steps[at].is_test]
+    ):
+        yield word(facts.about_steps(Phrase("The pod of step {numbers} was not deleted."), tests))
+    records: tuple[StepProgress | Recovery, ...] = (*progress.steps, *(progress.recovery or ()))
+    if deleted := dict.fromkeys(name for record in records for name in record.deleted_pods or ()):
+        names = facts.language.listed(deleted)
+        yield word(Phrase("Stuck pods were deleted: {names}.").of(names=names))
+
+
+def _is_worth_reporting(facts: Facts, entry: StepProgress) -> bool:
+    """Whether the report of a step that has succeeded adds something to the table."""
+    if facts.failure is not None or entry.state != "Succeeded":
+        return False
+    if facts.request.is_single_action and not facts.has_one_step:
+        return False
+    return not entry.verified or (facts.has_one_step and not facts.pods)

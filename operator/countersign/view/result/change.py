@@ -1,0 +1,235 @@
+"""What has become of the change, and what a request has left behind that needs action."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from countersign.api.causes import Cause
+from countersign.api.conditions import ConditionType
+from countersign.api.outcome import ChangeState
+from countersign.evidence.leftovers import command_may_still_run, stopped_workloads
+from countersign.i18n.phrase import Phrase
+from countersign.operations.impact.stops import only_stops_workloads
+from countersign.view.result.facts import Facts, Pods, short_name
+
+
+class ChangeClause(NamedTuple):
+    """A clause such as "the change was rolled back", and how it follows the cause in a sentence."""
+
+    text: Phrase
+    after_cause: Phrase | None = None
+    """A sentence with ``{cause}`` and ``{change}``; None if the change came before the cause."""
+
+
+_SO = Phrase("{cause}, so {change}.")
+_AND = Phrase("{cause}, and {change}.")
+_BUT = Phrase("{cause}, but {change}.")
+
+
+def change_clause(facts: Facts) -> ChangeClause | None:
+    """Say what has become of the change; None if the alarms say all of it."""
+    if (by_request := _by_other_request(facts)) is not None:
+        return ChangeClause(by_request)
+    if facts.request.is_rolling_back:
+        return ChangeClause(Phrase("the change is being rolled back"), _SO)
+    match facts.outcome.change:
+        case ChangeState.ROLLED_BACK:
+            return ChangeClause(Phrase("the change was rolled back"), _SO)
+        case ChangeState.APPLIED:
+            return _in_place(facts)
+        case ChangeState.NONE:
+            return ChangeClause(_unchanged(facts))
+        case state:
+            return None if state == ChangeState.OVERWRITTEN else _in_part(facts)
+
+
+def _by_other_request(facts: Facts) -> Phrase | None:
+    request = facts.request
+    if request.undone_by:
+        text = Phrase("the change was undone by {names}")
+        if not request.status.undone_by:
+            text = Phrase("part of the change was undone by {names}")
+        return facts.about(text, request.undone_by)
+    if request.later_request is None:
+        return None
+    text = Phrase("the change was replaced by request {name}")
+    if facts.outcome.change != ChangeState.OVERWRITTEN:
+        text = Phrase("part of the change was replaced by request {name}")
+    return text.of(name=request.later_request)
+
+
+def _in_place(facts: Facts) -> ChangeClause:
+    progress = facts.progress
+    if progress.kept:
+        return ChangeClause(_kept(facts), _BUT)
+    if not any(step.operation.leaves_a_change for step in facts.plan.steps):
+        is_command = facts.has_one_step and not facts.plan.repeatable
+        done = Phrase("the command has run") if is_command else Phrase("the change was made")
+        return ChangeClause(done)
+    if facts.failure is not None and not progress.was_kept_early:
+        return ChangeClause(Phrase("the change is still in place"), _AND)
+    return ChangeClause(Phrase("the change is in place"))
+
+
+def _kept(facts: Facts) -> Phrase:
+    spared = [workload for workload in facts.progress.improved or () if workload.kept_steps]
+    if url := next((workload.url_check for workload in spared if workload.url_check), None):
+        return Phrase("the change was kept because the URL {name} got better").of(name=url)
+    if any(workload.most_ready for workload in spared):
+        return Phrase("the change was kept because it had helped for a time")
+    if any(workload.ready > workload.ready_before for workload in spared):
+        return Phrase("the change was kept because it has helped")
+    return Phrase("the change was kept because it may still help")
+
+
+def _unchanged(facts: Facts) -> Phrase:
+    if not facts.has_ended:
+        return Phrase("nothing has changed yet")
+    if any(entry.removed for entry in facts.progress.steps):  # What a test did is not known.
+        return Phrase("nothing was changed, except by the test")
+    return Phrase("nothing was changed") if facts.failure else Phrase("nothing had to be changed")
+
+
+def _in_part(facts: Facts) -> ChangeClause | None:
+    """Account for the steps that are not in place. The alarms name those that are, or may be."""
+    if rolled_back := facts.steps_that_are(ChangeState.ROLLED_BACK):
+        text = Phrase("step {numbers} was rolled back", "steps {numbers} were rolled back")
+        return ChangeClause(facts.about_steps(text, rolled_back), _SO)
+    if not facts.has_ended:
+        return ChangeClause(Phrase("part of the change is in place"))
+    not_run = [step.index for step in facts.request.steps if step.state == "NotRun"]
+    if not_run and not facts.has_one_step:
+        text = Phrase("step {numbers} did not run", "steps {numbers} did not run")
+        return ChangeClause(facts.about_steps(text, not_run), _SO)
+    return None
+
+
+def alarms_of(facts: Facts) -> Iterator[Phrase]:
+    """Yield what users must not miss, the most urgent first."""
+    if facts.request.status.undone_by:
+        return
+    yield from _stopped(facts)
+    if outages := facts.progress.outages:
+        text = Phrase(
+            "{names} has lost all its ready pods.", "{names} have lost all their ready pods."
+        )
+        yield facts.about(text, map(short_name, outages))
+    if not facts.has_ended:
+        return
+    yield from _unknown(facts)
+    yield from _unfinished_rollback(facts)
+    yield from _overwritten(facts)
+    yield from _stayed(facts)
+    if facts.request.why_no_help is not None and not _is_reverted_later(facts):
+        yield Phrase("The change did not help.")
+
+
+def _stopped(facts: Facts) -> Iterator[Phrase]:
+    """Yield the workloads without replicas, unless the plan has ended as it was meant to."""
+    names = [short_name(name) for name in stopped_workloads(facts.plan, facts.progress)]
+    if not names or facts.request.undone_by:
+        return
+    if not facts.has_ended and not only_stops_workloads(facts.plan.steps):
+        text = Phrase("{names} is scaled to 0 replicas.", "{names} are scaled to 0 replicas.")
+        yield facts.about(text, names)
+    elif facts.has_ended and facts.failure is not None and not facts.progress.was_kept_early:
+        text = Phrase("{names} was left with 0 replicas.", "{names} were left with 0 replicas.")
+        yield text.of(names=facts.language.listed(names), count=len(names))
+
+
+def _unknown(facts: Facts) -> Iterator[Phrase]:
+    plan, progress, failure = facts.plan, facts.progress, facts.failure
+    unknown = facts.steps_that_are(ChangeState.UNKNOWN)
+    if failure is not None and failure.step is not None and command_may_still_run(plan, progress):
+        unknown = [index for index in unknown if index != failure.step]
+        text = Phrase("The command of step {number} may still be running.")
+        if facts.has_one_step:
+            text = Phrase("The command may still be running.")
+        if (
+            facts.has_one_step
+            and failure.may_be(Cause.COMMAND_UNKNOWN)
+            and not facts.request.output
+        ):
+            text = Phrase("It is unknown whether the command has run, or is still running.")
+        yield text.of(number=failure.step + 1)
+    for index in [
+        at for at in unknown if plan.steps[at].creates_job and at in progress.rolled_back
+    ]:
+        unknown.remove(index)
+        text = Phrase("The Job {name} was deleted, but what it did is not undone.")
+        yield text.of(name=plan.steps[index].target.name)
+    if unknown and facts.has_one_step:
+        is_program = plan.steps[0].runs_program
+        text = Phrase("It is unknown whether the change is in place.")
+        yield Phrase("It is unknown what the command has changed.") if is_program else text
+    elif unknown:
+        text = Phrase(
+            "It is unknown whether step {numbers} is in place.",
+            "It is unknown whether steps {numbers} are in place.",
+        )
+        if all(plan.steps[index].runs_program for index in unknown):
+            text = Phrase(
+                "It is unknown what step {numbers} has changed.",
+                "It is unknown what steps {numbers} have changed.",
+            )
+        yield facts.about_steps(text, unknown)
+
+
+def _unfinished_rollback(facts: Facts) -> Iterator[Phrase]:
+    entries = facts.progress.rollback_entries
+    if any(entry.state == "Failed" and entry.changed for entry in entries):
+        yield Phrase("The old values are back, but their verification failed.")
+    elif any(entry.state == "Failed" for entry in entries):
+        yield Phrase("The rollback failed.")
+    elif any(not entry.has_ended for entry in entries):
+        yield Phrase("The rollback was stopped.")
+    if incomplete := incomplete_rollbacks(facts):
+        text = Phrase("The rollback of {names} is not complete.")
+        yield facts.about(text, (short_name(pods.name) for pods in incomplete))
+
+
+def incomplete_rollbacks(facts: Facts) -> list[Pods]:
+    """Return the workloads that have enough ready pods, but still some with the change.
+
+    Those that lack pods need no alarm, because the health reports them.
+    """
+    recoveries = facts.progress.recovery or ()
+    broken = {recovery.workload for recovery in recoveries if recovery.recovered is False}
+    return [pods for pods in facts.pods if pods.name in broken and pods.ready >= pods.desired > 0]
+
+
+def _is_reverted_later(facts: Facts) -> bool:
+    return facts.request.status.condition(ConditionType.REVERTED) is not None
+
+
+def _overwritten(facts: Facts) -> Iterator[Phrase]:
+    """Yield that a writer without a request has replaced values."""
+    if facts.request.later_request is not None or facts.request.undone_by:
+        return
+    failure = facts.failure
+    is_deleted = failure is not None and failure.cause == Cause.TARGET_DELETED
+    lost = facts.steps_that_are(ChangeState.OVERWRITTEN, ChangeState.PARTIAL)
+    if facts.outcome.change == ChangeState.OVERWRITTEN:
+        text = Phrase("Another writer has overwritten the change.")
+        yield Phrase("The change is no longer in place.") if is_deleted else text
+    elif lost and facts.has_one_step:
+        yield Phrase("Another writer has overwritten part of the change.")
+    elif lost:
+        text = Phrase(
+            "Another writer has overwritten values of step {numbers}.",
+            "Another writer has overwritten values of steps {numbers}.",
+        )
+        yield facts.about_steps(text, lost)
+
+
+def _stayed(facts: Facts) -> Iterator[Phrase]:
+    """Yield the steps that a failure leaves in place, if that is not simply the whole change."""
+    is_mixed = facts.outcome.change in (ChangeState.PARTIAL, ChangeState.UNKNOWN)
+    is_own_failure = facts.failure is not None and facts.request.later_request is None
+    stayed = facts.steps_that_are(ChangeState.APPLIED)
+    if is_mixed and is_own_failure and stayed:
+        text = Phrase("Step {numbers} is still in place.", "Steps {numbers} are still in place.")
+        if set(stayed) <= set(facts.progress.kept):
+            text = Phrase("Step {numbers} was kept.", "Steps {numbers} were kept.")
+        yield facts.about_steps(text, stayed)

@@ -1,0 +1,147 @@
+"""The stored facts of a request that has started, as the parts of its result need them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.causes import Failure, Symptom
+from countersign.api.conditions import ConditionType
+from countersign.api.outcome import ChangeState, Health, RequestOutcome
+from countersign.api.progress import ExecutionProgress
+from countersign.api.workloads import Baseline, FinalPodCounts, WorkloadRecord
+from countersign.cluster.metadata import Workload
+from countersign.evidence.change_state import step_state_of
+from countersign.evidence.changed_workloads import workloads_of
+from countersign.evidence.failure_symptom import symptom_of_pods, symptom_of_url
+from countersign.evidence.health import worse_urls
+from countersign.evidence.outcome import outcome_of
+from countersign.evidence.urls import CheckedUrl, checked_urls
+from countersign.i18n.language import Language
+from countersign.i18n.phrase import Phrase
+from countersign.operations.model.plan import Plan
+from countersign.schema.notices import sentence
+from countersign.view.title import joined, some
+
+Pods = WorkloadRecord | FinalPodCounts
+"""The pods of a workload, with the times in which some were missing."""
+
+
+@dataclass(frozen=True)
+class Facts:
+    """A request with its plan and the record of its execution, and the reader's language."""
+
+    request: ApprovalRequest
+    plan: Plan
+    progress: ExecutionProgress
+    language: Language
+
+    @cached_property
+    def outcome(self) -> RequestOutcome:
+        return outcome_of(self.request)
+
+    @property
+    def failure(self) -> Failure | None:
+        return self.progress.failure
+
+    @property
+    def has_ended(self) -> bool:
+        return self.request.phase.terminal
+
+    @property
+    def has_one_step(self) -> bool:
+        return len(self.plan.steps) == 1
+
+    @property
+    def is_stored_as_text(self) -> bool:
+        """Whether its result has no facts but those in its message, as before 0.8.0."""
+        result = self.request.status.result
+        return self.has_ended and (result is None or result.change is None)
+
+    @property
+    def has_later_news(self) -> bool:
+        """Whether something has happened since it ended that has outdated its measurements."""
+        finished = self.request.status.condition(ConditionType.FINISHED)
+        return finished is not None and self.outcome.observed_at != finished.last_transition_time
+
+    @cached_property
+    def pods(self) -> Sequence[Pods]:
+        """The pods of each workload that was counted at the time of the outcome."""
+        status = self.request.status
+        if not self.has_ended:
+            return status.workloads
+        if self.has_later_news:
+            return status.workloads if self.outcome.health == Health.FAILING else ()
+        if status.result is None or self.is_stored_as_text:
+            return status.workloads
+        return status.result.workloads
+
+    def baseline(self, workload: str) -> Baseline | None:
+        records = self.request.status.workloads
+        return next((record.baseline for record in records if record.name == workload), None)
+
+    @cached_property
+    def urls(self) -> list[CheckedUrl]:
+        """The URL checks, unless their rounds are from before the time of the outcome."""
+        return [] if self.has_later_news else checked_urls(self.plan, self.progress)
+
+    def is_current(self, url: CheckedUrl) -> bool:
+        """Whether the latest round of a URL shows the present state, and not an earlier one."""
+        if self.progress.rollback and self.has_ended:
+            return url.is_after_rollback
+        return url.progress.was_requested_again
+
+    @cached_property
+    def failing_urls(self) -> list[CheckedUrl]:
+        return [url for url in self.urls if url.is_down and self.is_current(url)]
+
+    @cached_property
+    def symptom(self) -> Symptom | None:
+        """What has made it fail or, while it runs without a failure, what may still do so."""
+        if self.failure is not None:
+            return self.failure.symptom
+        if self.has_ended:
+            return None
+        troubled = (record for record in self.request.status.workloads if record.trouble)
+        of_urls = map(symptom_of_url, worse_urls(self.request))
+        return symptom_of_pods(troubled) or next(of_urls, None)
+
+    @cached_property
+    def workloads(self) -> list[str]:
+        """The names of the workloads that it is judged by. A Service can share its pods' name."""
+        recorded = [Workload.parse(record.name) for record in self.request.status.workloads]
+        return list(dict.fromkeys(each.name for each in recorded or workloads_of(self.plan)))
+
+    def steps_that_are(self, *states: ChangeState) -> list[int]:
+        """Return the indexes of the steps whose change is in one of these states."""
+        return [index for index, state in enumerate(self._step_states) if state in states]
+
+    @cached_property
+    def _step_states(self) -> list[ChangeState]:
+        return [step_state_of(self.request, step) for step in self.request.steps]
+
+    # --- Wording ----------------------------------------------------------------------------------
+
+    def about(self, phrase: Phrase, names: Iterable[str]) -> Phrase:
+        """Fill in ``{names}``: one or two names, or the first and the number of the others."""
+        names = list(dict.fromkeys(names))
+        return phrase.of(names=some(names, self.language), count=len(names))
+
+    def about_steps(self, phrase: Phrase, indexes: Sequence[int]) -> Phrase:
+        """Fill in ``{numbers}`` with all these steps: users have to know each one."""
+        numbers = joined([str(index + 1) for index in indexes], self.language)
+        if len(indexes) > 2 and indexes[-1] - indexes[0] == len(indexes) - 1:  # noqa: PLR2004 - a pair
+            span = Phrase("{first} to {last}").of(first=indexes[0] + 1, last=indexes[-1] + 1)
+            numbers = self.language.word(span)
+        return phrase.of(numbers=numbers, count=len(indexes))
+
+    def quoted(self, stored: str) -> str:
+        """Return a stored text of the operator, or an error of Kubernetes, as a sentence."""
+        return self.language.translate(sentence(stored))
+
+
+def short_name(workload: str) -> str:
+    """Return ``web`` for ``Deployment shop/web``."""
+    return Workload.parse(workload).name

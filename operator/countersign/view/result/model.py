@@ -1,0 +1,94 @@
+"""The parts of a result, in the order in which every interface tells them.
+
+All texts are translated, but not escaped: they can contain names and errors from the cluster.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from countersign.schema.notices import Notice
+from countersign.view.model import Tone
+
+
+@dataclass(frozen=True)
+class Cell:
+    """A count such as ``0/3``. ``note`` is its reason or its duration, such as ``OOMKilled``."""
+
+    value: str
+    note: str = ""
+    tone: Tone = ""
+
+    @property
+    def written(self) -> str:
+        return f"{self.value} ({self.note})" if self.note else self.value
+
+
+@dataclass(frozen=True)
+class Measure:
+    """A row of the table: the ready pods of a workload, or the answers of a URL.
+
+    A cell is None if it was not measured. ``worst`` is also None if it was no worse than before.
+    """
+
+    label: str
+    before: Cell | None
+    worst: Cell | None
+    now: Cell | None
+
+
+@dataclass(frozen=True)
+class ObservationPeriod:
+    """The time in which the operator observes a change that is in place."""
+
+    start: datetime
+    end: datetime
+
+    def left(self, now: datetime) -> timedelta:
+        """Return the time until the end, in whole seconds. It is zero once that has passed."""
+        return timedelta(seconds=max(0, round((self.end - now).total_seconds())))
+
+    def elapsed_share(self, now: datetime) -> float:
+        """Return how much of the period has passed, from 0 to 1."""
+        if now >= self.end:
+            return 1.0
+        return max(0.0, (now - self.start) / (self.end - self.start))
+
+
+@dataclass(frozen=True)
+class ResultView:
+    """What users are told about a request that runs or has run. Whatever is empty is not shown."""
+
+    tone: Tone
+    """The color for the health. It is ``warn`` instead of ``good`` if there are ``alarms``."""
+    state: str
+    """The state of production in a sentence. If nothing is measured, that of the change."""
+    alarms: tuple[str, ...] = ()
+    """Sentences about what the request has left behind, or does not know. Never shorten them."""
+    account: str = ""
+    """The cause, and what has become of the change."""
+    next_step: str = ""
+    """A short sentence on what users have to do."""
+    caveats: tuple[str, ...] = ()
+    """Sentences on the limits of what is known, such as that only readiness was checked."""
+    advice: tuple[Notice, ...] = ()
+    table: tuple[Measure, ...] = ()
+    details: tuple[str, ...] = ()
+    """The evidence, with the names of pods and the messages of Kubernetes."""
+    observed_at: datetime | None = None
+    """For a request that has ended: when ``state`` and the last column of ``table`` were true."""
+    observation: ObservationPeriod | None = None
+    """Set while the operator observes the change."""
+
+    @property
+    def heading(self) -> tuple[str, ...]:
+        """The sentences that come first. Only an outage is more urgent than the alarms."""
+        if self.tone == "bad":
+            return self.state, *self.alarms
+        return *self.alarms, self.state
+
+    @property
+    def has_worst(self) -> bool:
+        """Whether the table needs its middle column."""
+        return any(row.worst for row in self.table)

@@ -1,0 +1,81 @@
+"""What users have to do after a request has ended.
+
+It names no command, because that depends on the user: see ``view/offers.py``.
+"""
+
+from __future__ import annotations
+
+from countersign.api.causes import Cause
+from countersign.api.outcome import ChangeState, Health
+from countersign.api.progress import RollbackOutcome
+from countersign.evidence.changed_workloads import changed_workloads
+from countersign.evidence.urls import CheckedUrl
+from countersign.i18n.phrase import Phrase
+from countersign.view.result.change import incomplete_rollbacks
+from countersign.view.result.facts import Facts
+from countersign.view.result.state import was_failing_before
+
+_CHECK = Phrase("Check whether it works.")
+_RESTART = Phrase("Restart its pods, so that they read the change.")
+
+
+def next_step_of(facts: Facts) -> Phrase | None:
+    """Return the next step in a short sentence; None if there is nothing to do."""
+    if facts.request.undone_by:
+        return None
+    if facts.outcome.health == Health.FAILING:
+        return _against_outage(facts)
+    if (url := doubtful_url(facts)) is not None:
+        text = Phrase("The URL {name} failed before too, so check it and the service.")
+        return text.of(name=url.name)
+    return _after_leftovers(facts) or _against_doubt(facts)
+
+
+def doubtful_url(facts: Facts) -> CheckedUrl | None:
+    """Return a URL that may be mistyped. One that worked until another request ran is not."""
+    urls = (url for url in facts.failing_urls if not url.progress.started_during)
+    return next((url for url in urls if url.seems_wrong), None)
+
+
+def is_left_by_failure(facts: Facts) -> bool:
+    """Whether a request has gone wrong, so that no one has decided on what it leaves in place."""
+    request = facts.request
+    has_failed = facts.failure is not None and request.later_request is None
+    return (has_failed and not facts.progress.is_kept) or request.why_no_help is not None
+
+
+def _can_be_undone(facts: Facts) -> bool:
+    is_in_place = facts.outcome.change in (ChangeState.APPLIED, ChangeState.PARTIAL)
+    return is_in_place and bool(facts.request.left_to_undo)
+
+
+def _against_outage(facts: Facts) -> Phrase:
+    if facts.failure is not None and facts.failure.cause == Cause.UNTRIED:
+        again = Phrase("Propose it again with a restart of its pods.")
+        return again if facts.progress.rolled_back else _RESTART
+    if was_failing_before(facts) or facts.progress.kept:
+        return Phrase("It needs another fix.")
+    return (
+        Phrase("It needs an undo or a fix.") if _can_be_undone(facts) else Phrase("Check it now.")
+    )
+
+
+def _after_leftovers(facts: Facts) -> Phrase | None:
+    request = facts.request
+    if request.rollback_outcome is RollbackOutcome.FAILED or incomplete_rollbacks(facts):
+        return Phrase("Check it now.")
+    is_overwritten = facts.outcome.change == ChangeState.OVERWRITTEN and not request.later_request
+    if facts.outcome.change == ChangeState.UNKNOWN or is_overwritten:
+        return Phrase("Check the target before you propose the change again.")
+    if is_left_by_failure(facts) and _can_be_undone(facts):
+        return Phrase("Decide whether to keep or undo the change.")
+    return None
+
+
+def _against_doubt(facts: Facts) -> Phrase | None:
+    if facts.outcome.health != Health.UNKNOWN or facts.request.later_request is not None:
+        return None
+    untried = {pods.name for pods in facts.pods if pods.untried}
+    changes = changed_workloads(facts.plan, facts.progress.in_effect)
+    needs_restart = any(c.needs_restart and c.workload.described in untried for c in changes)
+    return _RESTART if needs_restart else _CHECK

@@ -1,0 +1,101 @@
+"""The state of production in one sentence."""
+
+from __future__ import annotations
+
+from countersign.api.outcome import Health
+from countersign.evidence.health import is_worse_than_before
+from countersign.i18n.phrase import Phrase
+from countersign.view.result.facts import Facts, Pods, short_name
+
+
+def state_of_production(facts: Facts) -> Phrase | None:
+    """Put the health into words; None if nothing is measured, or if an undo has measured it."""
+    if facts.outcome.health is None or facts.request.undone_by:
+        return None
+    if facts.outcome.health == Health.FAILING:
+        return _failing(facts)
+    if not facts.workloads:
+        return _without_workloads(facts)
+    if facts.outcome.health == Health.PROGRESSING:
+        return _in_progress(facts)
+    is_healthy = facts.outcome.health == Health.HEALTHY
+    text = _healthy(facts) if is_healthy else Phrase("The health of {names} is unknown.")
+    return facts.about(text, facts.workloads)
+
+
+def _in_progress(facts: Facts) -> Phrase:
+    symptom = facts.symptom
+    if is_worse_than_before(facts.request):
+        names = [short_name(symptom.workload)] if symptom and symptom.workload else facts.workloads
+        return facts.about(Phrase("{names} may be failing."), names)
+    if lacking := [short_name(pods.name) for pods in _lacking(facts)]:
+        return facts.about(
+            Phrase("{names} is not ready yet.", "{names} are not ready yet."), lacking
+        )
+    return facts.about(Phrase("The health of {names} is not known yet."), facts.workloads)
+
+
+def _healthy(facts: Facts) -> Phrase:
+    if not facts.has_ended:
+        return Phrase("{names} is healthy so far.", "{names} are healthy so far.")
+    if was_failing_before(facts) or (facts.failure is not None and _had_outage(facts)):
+        return Phrase("{names} is healthy again.", "{names} are healthy again.")
+    return Phrase("{names} is healthy.", "{names} are healthy.")
+
+
+def _without_workloads(facts: Facts) -> Phrase:
+    """Describe a request that only URLs, metrics or tests can judge."""
+    if facts.outcome.health == Health.PROGRESSING:
+        return Phrase("The checks have no result yet.")
+    if facts.outcome.health != Health.HEALTHY:
+        return Phrase("It is unknown whether the service works.")
+    if not facts.has_ended:
+        return Phrase("The checks pass so far.")
+    is_tested = facts.urls or not facts.progress.rollback
+    return Phrase("The checks pass.") if is_tested else Phrase("No check is failing anymore.")
+
+
+def _failing(facts: Facts) -> Phrase:
+    """Name what is failing: workloads without pods first, then URLs, then any other workload."""
+    lacking = _lacking(facts)
+    if down := [pods for pods in lacking if not pods.ready_pods]:
+        baselines = [facts.baseline(pods.name) for pods in down]
+        text = Phrase("{names} is down.", "{names} are down.")
+        if all(
+            baseline and baseline.lacks_pods and not baseline.ready_pods for baseline in baselines
+        ):
+            text = Phrase("{names} is still down.", "{names} are still down.")
+        return facts.about(text, (short_name(pods.name) for pods in down))
+    if urls := [url for url in facts.failing_urls if not url.seems_wrong]:
+        text = Phrase("The URL {names} is failing.", "The URLs {names} are failing.")
+        if not any(url.is_worse for url in urls):
+            text = Phrase(
+                "The URL {names} is still failing.", "The URLs {names} are still failing."
+            )
+        return facts.about(text, (url.name for url in urls))
+    if lacking:
+        text = Phrase("{names} is partly down.", "{names} are partly down.")
+        if all(pods.ready_pods >= pods.desired for pods in lacking):
+            text = Phrase("{names} keeps crashing.", "{names} keep crashing.")
+        elif was_failing_before(facts):
+            text = Phrase("{names} is still partly down.", "{names} are still partly down.")
+        return facts.about(text, (short_name(pods.name) for pods in lacking))
+    if not facts.workloads:
+        return Phrase("A check is failing.")
+    return facts.about(Phrase("{names} is failing.", "{names} are failing."), facts.workloads)
+
+
+def _lacking(facts: Facts) -> list[Pods]:
+    """Return the workloads that lack serving pods. A Service without any wants none."""
+    return [pods for pods in facts.pods if pods.ready < (pods.desired or bool(pods.fault))]
+
+
+def was_failing_before(facts: Facts) -> bool:
+    lacked_pods = any(record.lacked_pods for record in facts.request.status.workloads)
+    return lacked_pods or any(url.was_down and not url.seems_wrong for url in facts.urls)
+
+
+def _had_outage(facts: Facts) -> bool:
+    """Whether users were affected in between, as opposed to only new pods that never served."""
+    has_lost_pods = any(pods.missing_pods for pods in facts.pods)
+    return has_lost_pods or any(url.worst_failures is not None for url in facts.urls)

@@ -1,0 +1,113 @@
+"""The numbers of a result: ready pods and answers of URLs before, at their worst, and now."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from datetime import timedelta
+
+from countersign.api.duration import format_duration
+from countersign.cluster.metadata import Workload
+from countersign.evidence.urls import CheckedUrl
+from countersign.i18n.phrase import Phrase
+from countersign.operations.model.checks import ROUND_SIZE
+from countersign.view.model import Tone
+from countersign.view.result.cause import reason_of
+from countersign.view.result.facts import Facts, Pods, short_name
+from countersign.view.result.model import Cell, Measure
+
+MEASURABLE = timedelta(seconds=5)
+"""Polls cannot measure a shorter time."""
+
+
+def table_of(facts: Facts) -> Iterator[Measure]:
+    """Yield a row for each workload and URL that has something to show."""
+    names = Counter(short_name(pods.name) for pods in facts.pods)
+    for pods in facts.pods:
+        workload = Workload.parse(pods.name)
+        name = workload.name if names[workload.name] == 1 else f"{workload.kind} {workload.name}"
+        label = Phrase("Pods of {name}").of(name=name)
+        yield _of_pods(
+            facts,
+            pods,
+            Phrase("Ready pods") if len(facts.workloads) == len(facts.pods) == 1 else label,
+        )
+    yield from (_of_url(facts, url) for url in facts.urls)
+
+
+def shortage_of(facts: Facts, pods: Pods) -> timedelta:
+    """Return for how long a workload has had fewer ready pods than earlier."""
+    missing, now = pods.missing_pods, facts.outcome.observed_at
+    return timedelta(seconds=missing.seconds_until(now) if missing and now else 0)
+
+
+def outage_of(facts: Facts, url: CheckedUrl) -> timedelta:
+    """Return for about how long a URL has been worse than before."""
+    rounds = url.progress.rounds
+    return url.worse_until(facts.outcome.observed_at or rounds[-1].at)
+
+
+def _of_pods(facts: Facts, pods: Pods, label: Phrase) -> Measure:
+    before = worst = None
+    if (baseline := facts.baseline(pods.name)) is not None:
+        before = Cell(f"{baseline.ready_pods}/{baseline.desired}", _note(facts, baseline.fault))
+    missing = pods.missing_pods
+    if missing is not None and (baseline is None or missing.fewest_ready < baseline.ready_pods):
+        fewest = f"{missing.fewest_ready}/{pods.desired}"
+        worst = Cell(fewest, _lasting(facts, shortage_of(facts, pods)), "bad")
+    note, tone = _note(facts, pods.fault), _tone_of_pods(facts, pods)
+    if pods.crashed_recently:
+        crashed = Phrase("{count} crashed recently").of(count=pods.crashed_recently)
+        note = facts.language.labeled(facts.language.word(crashed), note)
+    elif pods.fault and pods.ready >= pods.desired > 0:
+        note = ""  # The pods with the fault are extra ones of a rollout, and not among these.
+    now = Cell(f"{pods.ready_pods}/{pods.desired}", note, tone)
+    return Measure(facts.language.word(label), before, worst, now)
+
+
+def _tone_of_pods(facts: Facts, pods: Pods) -> Tone:
+    if pods.ready >= pods.desired > 0:
+        return "good"
+    if pods.ready_pods >= pods.desired > 0:
+        return "warn"
+    return "bad" if pods.fault or (facts.has_ended and pods.desired) else ""
+
+
+def _of_url(facts: Facts, url: CheckedUrl) -> Measure:
+    progress, worst, now = url.progress, None, None
+    before = Cell(_answers(progress.baseline), _note(facts, progress.baseline_error))
+    if url.worst_failures is not None:
+        worst = Cell(_answers(url.worst_failures), _lasting(facts, outage_of(facts, url)), "bad")
+    if facts.is_current(url):
+        tone: Tone = "warn" if url.seems_wrong else "bad" if url.is_down else "good"
+        now = Cell(_answers(progress.latest), _note(facts, progress.error), tone)
+    label = Phrase("URL {name}").of(name=url.name)
+    return Measure(facts.language.word(label), before, worst, now)
+
+
+def _answers(failures: int) -> str:
+    return f"{ROUND_SIZE - failures}/{ROUND_SIZE}"
+
+
+def _note(facts: Facts, fault: str | None) -> str:
+    return reason_of(facts, fault) if fault else ""
+
+
+def _lasting(facts: Facts, duration: timedelta) -> str:
+    text = Phrase("for about {duration}").of(duration=format_duration(duration))
+    return facts.language.word(text) if duration >= MEASURABLE else ""
+
+
+def outage_in_between(facts: Facts) -> Phrase | None:
+    """Report the longest outage that is over, for readers who do not get the table."""
+    urls = [url for url in facts.urls if url.worst_failures is not None and not url.is_down]
+    if urls:
+        url = max(urls, key=lambda url: outage_of(facts, url))
+        text = Phrase("The URL {name} failed for about {duration} in between.")
+        return text.of(name=url.name, duration=format_duration(outage_of(facts, url)))
+    whole = [pods for pods in facts.pods if pods.ready_pods >= pods.desired]
+    pods = max(whole, key=lambda pods: shortage_of(facts, pods), default=None)
+    if pods is None or shortage_of(facts, pods) < MEASURABLE:
+        return None
+    text = Phrase("Pods of {name} were unavailable for about {duration}.")
+    return text.of(name=short_name(pods.name), duration=format_duration(shortage_of(facts, pods)))
