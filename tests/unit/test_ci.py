@@ -19,10 +19,13 @@ from tests.unit.test_make import PROJECT, WITH_A_TARGET
 
 EVERY_COMMIT = {
     *("lint", "lint-workflows", "site", "release-files", "test", "test-rest", "test-stored"),
-    *("test-chaos", "test-browser", "test-chart", "test-alerts"),
+    *("test-chaos", "test-browser"),
 }
 SHORT = {"test-twin-short", "test-oldest-short"}
-IN_TURN = {"test-image", "test-node", "test-argocd", "test-releases"}
+IN_TURN = {
+    *("test-image", "test-node", "test-argocd", "test-releases", "test-chart", "test-alerts"),
+    *SHORT,
+}
 _NEEDED = "pgbouncer jq chromium chromium-headless-shell podman mmdebstrap newuidmap iptables ip"
 
 
@@ -58,25 +61,26 @@ def ci(tmp_path, monkeypatch):
     return Ci(tmp_path)
 
 
-def test_the_commit_gives_one_suite_the_turn_and_the_others_are_named_as_left_out(ci):
+def test_the_commit_gives_two_suites_the_turn_and_the_others_are_named_as_left_out(ci):
     turns = set()
     for commit in ("08", "09", "0a", "ff"):
         ci.at_commit(commit)
         run = ci.run()
         assert run.returncode == 0
-        [turn] = results(run.stdout).keys() & IN_TURN
-        assert results(run.stdout) == dict.fromkeys({*EVERY_COMMIT, *SHORT, turn}, "passed")
+        turn = results(run.stdout).keys() & IN_TURN
+        assert len(turn) == 2
+        assert results(run.stdout) == dict.fromkeys({*EVERY_COMMIT, *turn}, "passed")
         left_out = run.stdout.partition("Left out:")[2]
-        for suite in (*IN_TURN - {turn}, "test-twin", "test-delivery", "test-kind"):
+        for suite in (*IN_TURN - turn, "test-twin", "test-delivery", "test-kind"):
             assert f"{suite}: " in left_out
-        turns.add(turn)
+        turns |= turn
     assert turns == IN_TURN
 
 
 def test_all_runs_every_suite_once_and_github_has_a_job_for_each(ci):
     started = re.findall(r"(?m)^(\S+): started$", ci.run("--all").stdout)
     targets = itertools.chain(*WITH_A_TARGET.values())
-    assert sorted(started) == sorted({*EVERY_COMMIT, *IN_TURN, *targets, "test-oldest"})
+    assert sorted(started) == sorted({*EVERY_COMMIT, *IN_TURN - SHORT, *targets, "test-oldest"})
     assert sorted(json.loads(ci.run("--list").stdout)) == sorted(started)
     makefile = (PROJECT / "Makefile").read_text("utf-8")
     assert [suite for suite in (*started, *SHORT) if f"\n{suite}:" not in makefile] == []
@@ -109,7 +113,7 @@ def test_it_continues_after_failures_and_ends_with_their_list(ci):
     run = ci.run()
     assert run.returncode == 1
     table = results(run.stdout)
-    assert table.keys() >= EVERY_COMMIT | SHORT
+    assert table.keys() >= EVERY_COMMIT
     assert [suite for suite, result in table.items() if result != "passed"] == list(failing)
     ending = run.stdout.partition("Left out:")[2]
     assert re.findall(r"FAILED (.*)", ending) == [f"{name}.py::test_a[x y]" for name in failing]
