@@ -173,7 +173,9 @@ digest: {.status.plan.digest}
             Run(
                 "kubectl --context=alice events --for approvalrequest/restart-web",
                 shows=(
-                    r"Normal +Succeeded +ApprovalRequest/restart-web +Approved by alice. Restart",
+                    r"Normal +Planned +ApprovalRequest/restart-web +Restart",
+                    r"ApprovalRequest/restart-web +Approved by alice",
+                    r"Normal +Succeeded +ApprovalRequest/restart-web +web is healthy",
                 ),
             ),
             Say("The request also has its own timeline."),
@@ -192,7 +194,7 @@ kubectl --context=admin -n countersign-system get configmaps \\
   jq -r '.content // empty'""",
                 shows=(
                     r"\*\*Command\*\*: `kubectl rollout restart deployment/web`",
-                    r"\*\*Result\*\*: .*done",
+                    r"\*\*Result\*\*: web is healthy",
                     "\\*\\*(Signed|Approved) by\\*\\*: alice",
                 ),
             ),
@@ -267,7 +269,7 @@ kubectl --context=agent get approval clever \\
                 shows=(
                     "^agent: I have proposed this: Scale Deployment shop/web from 3 to 4 replicas",
                     "^alice: I have pressed Approve on http://.*/requests/shop/scale-web-",
-                    "^agent: Succeeded. .* 4 of 4 replicas are available",
+                    "^agent: Succeeded. web is healthy. The change is in place",
                 ),
             ),
         ),

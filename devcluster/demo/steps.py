@@ -22,7 +22,7 @@ kubectl countersign propose --context=agent --name=old-release --wait \\
 )
 WAIT_FOR_WRONG_FIX: Final = Run(
     "kubectl countersign wait old-release --context=agent",
-    shows=("exit code 1", "[Rr]olled back", "still unhealthy"),
+    shows=(r"\Acheckout is still down", "exit code 1.*rolled back", r"Ready pods +0/3"),
     fails=True,
 )
 SHOW_IMAGE: Final = Run(
@@ -58,7 +58,8 @@ EOF""",
     SHOW_RIGHT_FIX,
 )
 WAIT_FOR_RIGHT_FIX: Final = Run(
-    "kubectl countersign wait more-memory --context=agent", shows=("Succeeded",)
+    "kubectl countersign wait more-memory --context=agent",
+    shows=("^checkout is healthy again", r"Ready pods +0/3 \(OOMKilled\) +3/3", "Succeeded"),
 )
 
 
@@ -122,15 +123,16 @@ kubectl patch approval more-memory --context=alice --type=merge \\
                 shows=("old-release +Failed", "more-memory +Succeeded"),
             ),
             Run(
-                "kubectl events --for approval/more-memory --context=alice",
-                shows=("Normal +Succeeded +ApprovalRequest/more-memory +Approved by alice",),
+                "kubectl events --for approval/more-memory --context=alice \\\n"
+                "  -o jsonpath='{range .items[*]}{.reason}{\"\\n\"}{end}'",
+                shows=("^Planned$", "^QuorumReached$", "^Succeeded$"),
             ),
             Run(
-                "kubectl countersign search --show shop/more-memory --context=alice",
-                shows=("limits=memory=512Mi", "Result.*3 of 3 replicas", "Approved by.*alice"),
+                "kubectl countersign search checkout --context=alice",
+                shows=("success +shop .*set resources", "failure +shop .*set image"),
             ),
         ),
-        "The status, an Event and the knowledge base have the result.",
+        "The status, the Events and the knowledge base have the whole story.",
     ),
 )
 

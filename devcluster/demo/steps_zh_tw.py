@@ -99,7 +99,7 @@ EOF""",
                     "kubectl --context=alice wait approval/restart-web --for=condition=Finished",
                     shows=("condition met",),
                 ),
-                Hear("已執行：成功", shows=("完成；可用副本 3/3",)),
+                Hear("web 運作正常", shows=("就緒的 Pod 3/3",)),
                 Run(
                     "kubectl --context=alice wait incident/inc-2031 "
                     "--for=jsonpath='{.status.phase}'=Resolved",
@@ -133,7 +133,7 @@ kubectl --context=alice get approval restart-web -o jsonpath='
                     """\
 kubectl countersign search --context=admin --show $(
   kubectl get approval restart-web -o jsonpath='{.metadata.uid}')""",
-                    shows=("執行結果.*完成；可用副本 3/3", "簽核者.*alice"),
+                    shows=("執行結果.*web 運作正常", "簽核者.*alice"),
                 ),
             ),
             "誰提案、誰簽核、做了什麼、結果如何，都留下紀錄。",
@@ -147,7 +147,7 @@ kubectl countersign search --context=admin --show $(
                 steps.approve("old-release"),
                 Say("但新版已遷移資料庫，舊版也會當機。operator 會等三次重啟，約 30 秒。"),
                 steps.WAIT_FOR_WRONG_FIX,
-                Hear("已執行：失敗", shows=("old-release",)),
+                Hear("checkout 仍然中斷", shows=("變更已回復", "old-release")),
                 steps.SHOW_IMAGE,
             ),
             "operator 已回復變更並指出原因，不需要再次簽核。",
