@@ -173,7 +173,9 @@ digest: {.status.plan.digest}
             Run(
                 "kubectl --context=alice events --for approvalrequest/restart-web",
                 shows=(
-                    r"Normal +Succeeded +ApprovalRequest/restart-web +Approved by alice. Restart",
+                    r"Normal +Planned +ApprovalRequest/restart-web +Risk: medium. Restart",
+                    r"Normal +Approved +ApprovalRequest/restart-web +Approved by alice",
+                    r"Normal +Succeeded +ApprovalRequest/restart-web",
                 ),
             ),
             Say("The request also has its own timeline."),

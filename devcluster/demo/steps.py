@@ -123,7 +123,11 @@ kubectl patch approval more-memory --context=alice --type=merge \\
             ),
             Run(
                 "kubectl events --for approval/more-memory --context=alice",
-                shows=("Normal +Succeeded +ApprovalRequest/more-memory +Approved by alice",),
+                shows=(
+                    "Normal +Planned +ApprovalRequest/more-memory +Risk: medium",
+                    "Normal +Approved +ApprovalRequest/more-memory +Approved by alice",
+                    "Normal +Succeeded +ApprovalRequest/more-memory",
+                ),
             ),
             Run(
                 "kubectl countersign search --show shop/more-memory --context=alice",

@@ -54,8 +54,7 @@ def test_one_denial_decides(web: Team) -> None:
     assert "not on a Friday" in approved["message"]
     with pytest.raises(RejectedError, match="has been decided"):
         web.sign("r", user="dave")
-    [event] = eventually(lambda: web.events("r"), what="an Event")  # It follows the status.
-    assert event["reason"] == "Denied"
+    web.assert_events("r", "Planned", "Denied")
     assert untouched(web)
 
 
@@ -64,9 +63,8 @@ def test_a_forged_phase_approves_nothing_and_users_can_still_sign(web: Team) -> 
     web.planned("r")
     by_hand = json.dumps({"status": {"phase": "Approved"}})
     web.kubectl("patch", "approval", "r", "--subresource=status", "--type=merge", "-p", by_hand)
-    [event] = eventually(lambda: web.events("r"), what="an Event")
-    assert event["reason"] == "NotApproved"
-    assert "To approve it, run" in event["note"]
+    web.assert_events("r", "Planned", "NotApproved")
+    assert "To approve it, run" in web.events("r")[-1]["note"]
     web.when("r", lambda status: status["phase"] == "Pending")
     assert untouched(web)
     web.sign("r")

@@ -53,7 +53,7 @@ def test_a_rollout_that_does_not_end_in_time_has_failed(team: Team) -> None:
     assert condition(status, "Recorded")["status"] == "True"
     assert status["result"]["changed"] is True
     team.assert_event("r", "Failed")
-    assert team.reasons("r") == ["Failed"]
+    team.assert_events("r", "Planned", "Approved", "Failed")
 
 
 def test_an_outcome_is_not_awaited_if_verification_is_off(team: Team) -> None:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
 from tests.support.cluster.audit_trail import AuditTrail, assert_cost, now, once_logged
@@ -31,8 +33,9 @@ def test_a_signed_restart_runs_once_and_can_be_read_with_kubectl(team: Team) -> 
     assert team.revisions("web") == 2
     stamp = team.get("deployment", "web")["metadata"]["annotations"]["countersign.dev/executed"]
     assert stamp == done["metadata"]["uid"]
-    team.assert_event("restart", "Succeeded")
-    assert team.reasons("restart") == ["Succeeded"]
+    team.assert_events("restart", "Planned", "Approved", "Succeeded")
+    described = team.kubectl("describe", "approval/restart").stdout.rpartition("\nEvents:")[2]
+    assert re.findall(r"Normal +(\w+)", described) == ["Planned", "Approved", "Succeeded"]
     table = team.kubectl("get", "approvals").stdout
     assert table.split("\n")[0].split() == [
         "NAME", "PHASE", "OPERATION", "TARGET", "RISK", "SIGNED", "REQUESTED-BY", "AGE",
@@ -73,10 +76,10 @@ def test_the_knowledge_entry_is_in_a_config_map_under_the_requests_uid(team: Tea
 @pytest.mark.parametrize(
     ("action", "requests", "on_the_target"),
     [
-        ("kubectl label deployment/web a=b", 11, ["get", "patch", "get", "patch"]),
+        ("kubectl label deployment/web a=b", 13, ["get", "patch", "get", "patch"]),
         (
             "kubectl rollout restart deployment/web",
-            21,  # Six of them list the other workloads, before and after the restart.
+            23,  # Six of them list the other workloads, before and after the restart.
             ["get", "patch", "get", "list", "patch", "watch", "list"],
         ),
     ],
@@ -112,6 +115,7 @@ def test_each_signature_below_the_quorum_costs_one_status_write(
     team.propose("two", action=action, requiredSignatures=2)
     planned = team.planned("two")
     assert planned["signed"] == "0/2"
+    team.assert_event("two", "Planned")
     since = now()
     team.sign("two", user="alice", plan=planned["plan"]["digest"])
     assert condition(team.request("two")["status"], "Approved")["status"] == "False"

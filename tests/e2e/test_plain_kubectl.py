@@ -47,11 +47,11 @@ def test_two_users_approve_an_applied_request_at_the_same_time(applied: Team) ->
         warnings = list(pool.map(lambda user: apply_approval(applied, user), ("alice", "bob")))
     assert warnings == ["", ""]
     status = applied.ended("fix")
-    applied.assert_event("fix", "Succeeded")
-    [event] = applied.events("fix")
+    applied.assert_events("fix", "Planned", "Approved", "Succeeded")
+    _, approval, result = applied.events("fix")
     approvers = ", ".join(status["approval"]["signers"])
-    assert (event["reason"], sorted(approvers.split(", "))) == ("Succeeded", ["alice", "bob"])
-    assert event["note"] == f"Approved by {approvers}. {status['message']}"
+    assert sorted(approvers.split(", ")) == ["alice", "bob"]
+    assert (approval["note"], result["note"]) == (f"Approved by {approvers}.", status["message"])
     metadata = applied.request("fix")["metadata"]
     assert metadata["labels"] == {"team_name": "shop"}
     assert is_managed(metadata)

@@ -546,7 +546,7 @@ def test_policies_cost_no_request_of_the_operator_to_the_api_server(
     propose(web)
     web.sign("r")
     assert web.ended("r")["phase"] == "Succeeded"
-    assert_cost(audit.for_requests_in(web.namespace, since=since), 21)
+    assert_cost(audit.for_requests_in(web.namespace, since=since), 23)
 
 
 def test_deadlines_and_limits_are_found_again_after_a_restart(

@@ -25,6 +25,11 @@ class EventDraft:
     type: Literal["Normal", "Warning"]
     reason: str
     note: str
+    time: datetime | None = None
+    """When a request that has not ended made the transition. Other Events get the time of posting.
+
+    It is part of the name, so only set it for an Event that is posted once, after a status write.
+    """
 
 
 class Noted(Protocol):
@@ -35,8 +40,13 @@ class Noted(Protocol):
 
 
 def event_name(request: Noted, event_draft: EventDraft) -> str:
-    """Return ``<request>-<first 8 characters of its UID>-<step>``."""
-    suffix = f"-{request.metadata.uid[:8]}-{event_draft.step}"
+    """Return ``<request>-<first 8 characters of its UID>[-<time>]-<step>``.
+
+    ``kubectl describe`` sorts by ``lastTimestamp``, which this API does not allow, and so lists
+    Events by name. The time is in hexadecimal microseconds, which sort before the step ``end``.
+    """
+    time = f"-{round(event_draft.time.timestamp() * 1e6):x}" if event_draft.time else ""
+    suffix = f"-{request.metadata.uid[:8]}{time}-{event_draft.step}"
     return request.metadata.name[: _NAME_LIMIT - len(suffix)].rstrip("-.") + suffix
 
 
@@ -61,7 +71,7 @@ def event_regarding(
         "apiVersion": "events.k8s.io/v1",
         "kind": "Event",
         "metadata": {"name": name, "namespace": regarding["namespace"]},
-        "eventTime": format_time(now),
+        "eventTime": format_time(event_draft.time or now),
         "type": event_draft.type,
         "reason": event_draft.reason,
         "action": event_draft.reason,

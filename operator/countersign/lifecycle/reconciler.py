@@ -11,7 +11,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from functools import cache, partial
 
@@ -186,9 +186,17 @@ class Reconciler:
                 log.warning("outcome could not be written", error=str(error))
                 return Reconciled(unwritten=Unwritten(request, request.with_status(status)))
         self._outbox.messages.send(saved)
-        await self._outbox.post_events(saved, *transition.events)
+        await self._post_events(saved, transition)
         log.info("request status updated", to=str(saved.phase), message=saved.status.message)
         return Reconciled(saved)
+
+    async def _post_events(self, saved: ApprovalRequest, transition: Transition) -> None:
+        for event in transition.background_events:
+            self._outbox.post_in_background(saved, event)
+        # With a time, an Event such as Stale is listed between the plans, and not after the result.
+        time = None if saved.phase.terminal else self._clock.now()
+        events = (replace(event, time=time) for event in transition.events)
+        await self._outbox.post_events(saved, *events)
 
     def deleted(self, last: ApprovalRequest | None, unwritten: Unwritten | None) -> None:
         """Do the follow-up tasks of a request that was deleted, such as its knowledge entry.

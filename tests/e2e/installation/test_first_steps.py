@@ -206,7 +206,7 @@ def test_the_tutorial_without_the_plugin_leads_to_the_status_the_event_and_the_k
     wait_for_permission(cluster, "demo", "--as=bob")
     printed = typed([*propose, *approve, *read_status], folder, env)
     team.ended("scale")  # The knowledge entry and the Event can follow the result.
-    team.assert_event("scale", "Succeeded")
+    team.assert_events("scale", "Planned", "Approved", "Succeeded")
     printed += typed([*chain(*read_records)], folder, env)
 
     assert_shows_real_output(PLAIN_KUBECTL, printed)

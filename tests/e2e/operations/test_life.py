@@ -37,9 +37,8 @@ def assert_readable(case: Case, team: Team, status: JsonObject) -> None:
 
 
 def assert_remembered(team: Team, request: str) -> None:
-    """One Event, and one knowledge entry that can be found."""
-    team.assert_event(request, "Succeeded")
-    assert team.reasons(request) == ["Succeeded"]
+    """Three Events, and one knowledge entry that can be found."""
+    team.assert_events(request, "Planned", "Approved", "Succeeded")
     uid = team.request(request)["metadata"]["uid"]
     entry = team.knowledge(uid)
     assert entry["request"] == request

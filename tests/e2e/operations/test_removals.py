@@ -85,7 +85,7 @@ def test_a_deletion_costs_few_requests_to_the_api_server(team: Team, audit: Audi
     since = now()
     status = team.executed(REQUEST, action="kubectl delete pod lone")
     assert status["phase"] == "Succeeded", status["message"]
-    assert_cost(audit.for_requests_in(team.namespace, since=since), 14 + 1)
+    assert_cost(audit.for_requests_in(team.namespace, since=since), 16 + 1)
 
 
 def test_a_deletion_ignores_the_disruption_budget_but_the_plan_names_it(team: Team) -> None:

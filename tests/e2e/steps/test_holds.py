@@ -172,7 +172,7 @@ def test_the_later_check_accepts_held_and_superseded_changes_and_a_hold_expires(
         team.assert_event(name, f"Hold{state}")
         assert team.wide_row(name)["HOLD"] == state
     team.assert_event("kept", "Succeeded")
-    assert team.reasons("kept") == ["Succeeded"]
+    team.assert_events("kept", "Planned", "Approved", "Succeeded")
 
 
 def test_policies_limit_holds(team: Team) -> None:

@@ -338,6 +338,12 @@ class Team:
         """Wait for an Event with this reason, which is posted after the status that it is about."""
         eventually(lambda: reason in self.reasons(request), what=f"an Event {reason}")
 
+    def assert_events(self, request: str, *reasons: str) -> None:
+        """Wait for the Events with these reasons, and assert that they are all, in this order."""
+        for reason in reasons:
+            self.assert_event(request, reason)
+        assert self.reasons(request) == list(reasons), self.reasons(request)
+
     def wide_row(self, request: str) -> dict[str, str]:
         """The cells of a request in ``kubectl get -o wide``, by heading."""
         headings, row = self.kubectl("get", "approval", request, "-o", "wide").stdout.splitlines()

@@ -167,6 +167,7 @@ class ReconcilerHarness:
         """Take the next step, which for an approved request is an attempt."""
         before, posted = self.request, len(self.status_writer.posted)
         result = await self.reconciler.execute(before, Stop())
+        await self.outbox.until_posted()
         saved, events = result.saved, tuple(self.status_writer.posted[posted:])
         if saved is None:
             return Step(events=events, requeue_at=result.requeue_at)
@@ -188,6 +189,7 @@ class ReconcilerHarness:
         self.journal.clear()
         self.cluster.calls.clear()
         self.status_writer.saved.clear()
+        self.status_writer.posted.clear()
 
     async def crash_after(self, seconds: float) -> None:
         """Start an attempt, and replace the process after some seconds."""

@@ -346,7 +346,7 @@ async def test_a_complete_request_does_not_count_as_deleted(fails: bool) -> None
     harness.cluster.faults["patch"].append(forbidden() if fails else None)
     await harness.carried_out()
     assert harness.request.status.completed_on is not None
-    assert len(harness.events()) == 1
+    assert [step for step, _, _ in harness.events()] == ["planned-1", "approved-1", "end"]
     [earlier] = harness.policy_cache.snapshot().past
     assert earlier.failed == fails
     assert earlier.last_active == after(0)  # A cooldown begins at the end.
@@ -398,7 +398,7 @@ async def test_the_outcome_of_a_request_deleted_during_its_execution_is_recorded
     assert harness.replicas == 5
     assert (await harness.entry()) is not None
     assert [message.step for message in notifier.messages][-1] == "executed"
-    assert harness.events() == [("end", "Normal", "Succeeded")]
+    assert harness.events()[2:] == [("end", "Normal", "Succeeded")]
     assert harness.controller._entries == {}
 
 
@@ -445,7 +445,7 @@ async def test_no_event_announces_a_retry_of_a_request_that_is_deleted_meanwhile
 
     harness.cluster.faults["patch"].append(vanish)
     await harness.sign_it()
-    assert harness.events() == []
+    assert [reason for _, _, reason in harness.events()] == ["Planned", "Approved"]
     assert await harness.entry() is not None
 
 

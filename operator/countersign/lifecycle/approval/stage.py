@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 from countersign.api.approval_request import ApprovalRequest
@@ -122,8 +123,14 @@ class ApprovalStage:
             return Transition(transitions.planning_later(request, str(error), RETRY_AFTER, now))
         self._meter.decided("Planned")
         status = transitions.planned(request, plan, risk, context, now)
-        planned = request.with_status(status)
-        if request.spec.dry_run:
+        transition = await self._after_plan(request.with_status(status), plan, context, now)
+        return replace(transition, background_events=(transitions.planned_event(plan, risk, now),))
+
+    async def _after_plan(
+        self, planned: ApprovalRequest, plan: Plan, context: PolicyContext, now: datetime
+    ) -> Transition:
+        """Return the status in which a new plan is first written."""
+        if planned.spec.dry_run:
             # In the same write, so that a dry run never appears to wait for approval.
             status = transitions.ended_unapproved(planned, FinishDryRun(), now)
             return self._end_unapproved(status, str(status.phase))
@@ -134,7 +141,7 @@ class ApprovalStage:
         if not waits_for_approvers(next_decision):
             return Transition(transitions.deciding(planned, plan, now))
         approvers = await self._decider.approvers.find(next_decision, _PLAN_DELAY_SECONDS)
-        return Transition(status.model_copy(update={"approvers": approvers}))
+        return Transition(planned.status.model_copy(update={"approvers": approvers}))
 
     async def _permitted_plan(
         self, request: ApprovalRequest, wanted: list[Wanted], revision: int, now: datetime
@@ -210,17 +217,14 @@ class ApprovalStage:
         return Transition(status, events=(event_draft("end", reason, status, well=well),))
 
     def _approve(self, request: ApprovalRequest, approve: Approve, now: datetime) -> Transition:
-        """Return the status Approved. Unusual approvals, such as automatic ones, get an Event."""
         self._meter.decided("Approved")
         status = transitions.approved(request, approve, now)
         self._decider.policies.approved(request, status)
-        mode = approve.approval.mode
-        if mode is ApprovalMode.SIGNATURES and not approve.policy_changes:
-            return Transition(status)
-        revision = approve.assessment.plan.revision
-        reason, well = transitions.APPROVED_REASONS[mode], mode is not ApprovalMode.BREAK_GLASS
-        event = event_draft(f"approved-{revision}", reason, status, well=well)
-        return Transition(status, events=(event,), automatic=mode is ApprovalMode.AUTOMATIC)
+        return Transition(
+            status,
+            automatic=approve.approval.mode is ApprovalMode.AUTOMATIC,
+            background_events=(transitions.approved_event(approve, status),),
+        )
 
     # --- Right before a step -------------------------------------------------------------------
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any, Literal
 
@@ -30,16 +30,14 @@ from countersign.schema.resources import DECIDING, SIGNATURES_MISSING
 from countersign.text.untrusted import clip
 from countersign.timing import backoff
 
-APPROVED_REASONS = {
+_APPROVED_REASONS = {
     ApprovalMode.SIGNATURES: "QuorumReached",
     ApprovalMode.AUTOMATIC: "AutoApproved",
     ApprovalMode.BREAK_GLASS: "BreakGlass",
 }
-"""Reasons of the condition Approved, and of its Events."""
+"""Reasons of the condition Approved."""
 _NO_CHANGE_NOW = " Nothing would change now: cancel the request unless it is meant to run later."
 _TARGET_LIMIT = 512
-_APPROVAL_LIMIT = 300
-"""The most characters about the approval in an Event, which also needs room for the result."""
 _PLANS_WITHOUT_DELAY = 3
 _MAX_PLAN_DELAY = 3600.0
 """Seconds."""
@@ -59,20 +57,30 @@ class Transition:
     automatic: bool = False
     saved: ApprovalRequest | None = None
     """The latest version of the request, if the step itself has written one."""
+    background_events: tuple[EventDraft, ...] = ()
+    """Events that nothing waits for, because they are on the way to an execution."""
 
 
 def event_draft(
     step: str, reason: str, status: ApprovalRequestStatus, *, well: bool = False
 ) -> EventDraft:
-    """An Event with the message of a status; ``step`` makes its name unique.
-
-    The Event of a result starts with who approved the request.
-    """
+    """An Event with the message of a status; ``step`` makes its name unique."""
     type_: Literal["Normal", "Warning"] = "Normal" if well else "Warning"
-    note, approved = status.message or reason, status.condition(ConditionType.APPROVED)
-    if status.result is not None and approved is not None and approved.status == "True":
-        note = f"{clip(approved.message, _APPROVAL_LIMIT).removesuffix('.')}. {note}"
-    return EventDraft(step=step, type=type_, reason=reason, note=note)
+    return EventDraft(step=step, type=type_, reason=reason, note=status.message or reason)
+
+
+def planned_event(plan: Plan, risk: Risk, now: datetime) -> EventDraft:
+    """The Event of a new plan. The risk is first, because a long summary is cut."""
+    note = f"Risk: {risk}. {plan.summary.removesuffix('.')}."
+    return EventDraft(f"planned-{plan.revision}", "Normal", "Planned", note, time=now)
+
+
+def approved_event(approve: Approve, status: ApprovalRequestStatus) -> EventDraft:
+    """The Event of an approval, with the message of the status that records it."""
+    mode, step = approve.approval.mode, f"approved-{approve.assessment.plan.revision}"
+    reason = "Approved" if mode is ApprovalMode.SIGNATURES else _APPROVED_REASONS[mode]
+    event = event_draft(step, reason, status, well=mode is not ApprovalMode.BREAK_GLASS)
+    return replace(event, time=status.approved_at)
 
 
 # --- Planning -------------------------------------------------------------------------------------
@@ -274,7 +282,7 @@ def approved(request: ApprovalRequest, approve: Approve, now: datetime) -> Appro
                 actor=approval.signers,
                 role="signer",
             )
-    draft.set(ConditionType.APPROVED, "True", APPROVED_REASONS[approval.mode], message)
+    draft.set(ConditionType.APPROVED, "True", _APPROVED_REASONS[approval.mode], message)
     draft.fields |= {"approved_at": now, "approval": approval, "next_attempt_at": None}
     draft.fields |= _assessed_fields(approve.assessment) | _timing_fields(approve.assessment)
     if approval.mode is ApprovalMode.AUTOMATIC:

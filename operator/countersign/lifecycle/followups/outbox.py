@@ -46,6 +46,10 @@ _TIMER_TOLERANCE = timedelta(milliseconds=500)
 _FIRST_PREVIEW, _PREVIEW_INTERVAL = timedelta(seconds=10), timedelta(seconds=30)
 _MAX_DELETED = 1000
 """Maximum number of deleted requests in memory. Each has about ten kilobytes."""
+MAX_UNPOSTED = 1000
+"""Maximum number of Events that wait in the background. Each keeps its request in memory."""
+PARALLEL_POSTS = 8
+"""Events in the background leave most connections to the API server to executions."""
 
 
 class StatusWriter(Protocol):
@@ -87,6 +91,8 @@ class Outbox:
         self._looks: dict[str, EarlierLooks] = {}
         self._deleted: dict[str, asyncio.Task[None]] = {}
         self._releases: set[asyncio.Task[None]] = set()
+        self._unposted: set[asyncio.Task[None]] = set()
+        self._post_slots = asyncio.Semaphore(PARALLEL_POSTS)
 
     # --- Tasks after an execution -------------------------------------------------------------
 
@@ -267,6 +273,31 @@ class Outbox:
                 self._meter.failed_task("event")
                 log.warning("event could not be posted", step=event_draft.step, error=str(error))
 
+    def post_in_background(self, request: ApprovalRequest, event: EventDraft) -> None:
+        """Post an Event without waiting for it. It is dropped if too many are waiting."""
+        if len(self._unposted) >= MAX_UNPOSTED:
+            self._meter.failed_task("event")
+            log.warning("too many events are waiting; one is dropped", step=event.step)
+            return
+        task = asyncio.create_task(self._post_in_turn(request, event), name=f"event {event.step}")
+        self._unposted.add(task)
+        task.add_done_callback(self._unposted.discard)
+
+    async def _post_in_turn(self, request: ApprovalRequest, event: EventDraft) -> None:
+        async with self._post_slots:
+            await self.post_events(request, event)
+
+    async def until_posted(self, seconds: float | None = None) -> None:
+        """Wait for the Events in the background. After ``seconds``, the rest is dropped."""
+        if not self._unposted:
+            return
+        _, late = await asyncio.wait(self._unposted, timeout=seconds)
+        if late:
+            log.warning("failed to post some events in time", count=len(late))
+        for task in late:
+            task.cancel()
+        await asyncio.gather(*late, return_exceptions=True)
+
     def forget(self, uid: str) -> None:
         """Remove a request that was deleted or is finished."""
         self.messages.forget(uid)
@@ -275,13 +306,16 @@ class Outbox:
         self._looks.pop(uid, None)
 
     async def flush(self, seconds: float) -> None:
-        """Write the results of messages before the process ends. Nothing is reconciled anymore."""
+        """Post Events and write the results of messages, when nothing is reconciled anymore."""
         if self._deleted:
             log.warning("tasks of deleted requests are lost", requests=len(self._deleted))
         tasks = [*self._deleted.values(), *self._releases]
         for task in tasks:
             task.cancel()
         await asyncio.gather(*tasks, return_exceptions=True)
+        await asyncio.gather(self.until_posted(seconds), self._write_all_results(seconds))
+
+    async def _write_all_results(self, seconds: float) -> None:
         writes = map(self._write_results, self.messages.unwritten())
         try:
             async with asyncio.timeout(seconds):

@@ -108,10 +108,11 @@ async def test_a_request_that_users_approve_is_not_marked_as_original() -> None:
     assert harness.request.metadata.original is None
 
 
-async def test_an_approval_by_a_quorum_has_no_event() -> None:
+async def test_an_approval_by_a_quorum_has_an_event() -> None:
     harness = await planned()
     harness.sign("alice")
-    assert (await harness.reconcile()).events == ()
+    await harness.reconcile()
+    assert harness.events()[-1] == ("approved-1", "Normal", "Approved")
 
 
 RELEASED = {

@@ -166,7 +166,7 @@ async def test_a_phase_that_someone_sets_approves_nothing() -> None:
     assert harness.phase is Phase.SUCCEEDED
 
 
-async def test_a_successful_request_takes_at_most_twelve_requests() -> None:
+async def test_a_successful_request_takes_at_most_fourteen_requests() -> None:
     """Three writes of the status, an Event, the knowledge entry, a question about who can approve,
     and requests about the target."""
     harness = ReconcilerHarness(
@@ -183,12 +183,13 @@ async def test_a_successful_request_takes_at_most_twelve_requests() -> None:
         "patch",
     ]  # The select finds autoscalers.
     writes = ["effect", "knowledge", "event end", "status Succeeded"]
-    assert harness.journal == ["status Pending", "status Approved", *writes]
+    before = ["status Pending", "event planned-1", "status Approved", "event approved-1"]
+    assert harness.journal == [*before, *writes]
     assert harness.cluster.accounts_checked == 2  # For the plan, and right before the effect.
     others = [each for each in harness.journal if each != "effect"]
     assert harness.access.asked == ["sre"]
     asked = len(harness.cluster.calls) + harness.cluster.accounts_checked + 1
-    assert len(others) + asked <= 12
+    assert len(others) + asked <= 14
     assert harness.incident_repository.server.calls == []
     assert (await harness.reconcile()).status is None
 

@@ -63,7 +63,7 @@ async def test_a_new_request_gets_a_plan_that_users_can_approve() -> None:
     assert [(each.before, each.after) for each in step_.changes] == [("3", "5")]
     assert harness.request.status.undo == operation(replicas=3)
     assert harness.request.status.risk_level is Risk.MEDIUM
-    assert (step.events, step.requeue_at) == ((), None)
+    assert (harness.events(), step.requeue_at) == ([("planned-1", "Normal", "Planned")], None)
 
 
 async def test_planning_takes_one_read_and_one_dry_run_as_the_service_account() -> None:
@@ -472,9 +472,10 @@ async def test_a_quorum_approves_the_request_in_one_write() -> None:
     step = await harness.reconcile()
     assert (harness.phase, harness.condition("Approved")) == (Phase.APPROVED, "True/QuorumReached")
     assert harness.request.status.approved_at == after(5)
-    assert step.events == ()
+    assert [event.reason for event in step.events] == ["Approved"]
     assert harness.cluster.calls == []
-    assert harness.journal == ["status Pending", "status Approved"]
+    assert harness.journal[-2:] == ["status Approved", "event approved-1"]
+    assert len(harness.status_writer.saved) == 2
 
 
 async def test_a_signature_below_the_quorum_is_only_counted() -> None:
@@ -514,7 +515,7 @@ async def test_a_request_that_ends_without_an_execution_is_final(what: str) -> N
         harness.request = signed(harness.request, *entries)
         await harness.pass_time(seconds)
         step = await harness.reconcile()
-    [event_draft] = step.events
+    [event_draft] = (event for event in step.events if event.reason != "Planned")
     assert event_draft.type == type_
     assert harness.phase is phase
     assert ("decided", str(phase)) in harness.meter.counted
