@@ -254,12 +254,12 @@ def test_there_is_a_knowledge_entry(record: Record, case: Case) -> None:
     request = record.request(case)
     uid = request["metadata"]["uid"]
     entry = record.entry(uid)
-    alert, category, services = "", "general", "not linked"
+    alert, category, services = "", "general", ""
     if case.incident != "none":
         alert, category, services = "TooManyConnections", "saturation", "checkout, cart"
     mode = "Automatic" if case.automatic else "Human-approved"
     subject = f"{alert}: {case.action[:50]}" if alert else case.action[:50]
-    assert entry["title"] == f"[{mode} repair] {subject}"
+    assert entry["title"].startswith(f"[{mode} repair] {subject}")
     outcome = ["success"] if case.success else ["failure"]
     failed = [] if case.success else ["execution_failed"]
     assert entry["tags"] == [case.mode, *outcome, category, "execution", *failed]
@@ -270,15 +270,15 @@ def test_there_is_a_knowledge_entry(record: Record, case: Case) -> None:
     content = entry["content"]
     assert content.startswith(f"# {'✅' if case.success else '❌'} {mode} repair")
     for label, value in (
-        ("Alert name", alert or "none"),
+        ("Alert name", alert),
         ("Category", category),
         ("Affected services", services),
         ("Command", f"`{case.action}`"),
         ("Risk level", "medium"),
         ("Path", "automatic" if case.automatic else "approved manually"),
-        ("Incident ID", case.incident_name if alert else "none"),
+        ("Incident ID", case.incident_name if alert else ""),
     ):
-        assert f"- **{label}**: {value}\n" in content
+        assert f"- **{label}**: {value}\n" in content if value else label not in content
     assert uid in content
     assert (re.search(r"\*\*Result\*\*: failed: ", content) is None) is case.success
     assert content.endswith(case.description)

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import re
+import unicodedata
 from collections.abc import Iterable, Iterator
 from datetime import datetime
+from itertools import takewhile
 from typing import Literal
 
 from countersign.api.approval_request import ApprovalRequest
@@ -17,13 +19,15 @@ from countersign.i18n.phrase import Phrase
 from countersign.incidents.anomalies import alert_of, anomaly_key
 from countersign.incidents.status import disposition_of, is_automatic
 from countersign.stores.records import LISTED_COMMAND, NOT_EXECUTED, Execution, KnowledgeEntry
-from countersign.text.untrusted import clip, one_line, visible
+from countersign.text.untrusted import clip_words, one_line, visible
 from countersign.view.outcome import outcome_sentence
 from countersign.view.sections import sections_of
 from countersign.view.state import revert_of
 from countersign.view.steps import reported_steps, step_line
 
 _TITLE_LIMIT = 50
+_LONGEST_ENDING = 63
+"""Characters by which a title can exceed its limit to finish a word, such as a Service's name."""
 _COMMAND_LIMIT = 200
 _RESULT_LIMIT = 500
 _CATEGORY_LIMIT = 128
@@ -51,15 +55,15 @@ def knowledge_entry(
     incident_name = request.spec.incident or incident_name
     heading = _joined(f"{_SYMBOLS[_verdict(request)]} {mode}", alert)
     rows = [
-        ("Alert name", alert or translate("none")),
+        ("Alert name", alert),
         ("Category", category),
         ("Affected services", _services(incident, language)),
         ("Command", _as_code(action)),
-        ("Result", translate(one_line(_result(request)))[:_RESULT_LIMIT]),
-        ("Risk level", translate(str(request.status.risk_level or "unknown"))),
+        ("Result", clip_words(translate(one_line(_result(request))), _RESULT_LIMIT)),
+        ("Risk level", translate(str(request.status.risk_level or ""))),
         ("Path", translate(_approval_path(request))),
         ("Approved by", _signers(request, language)),
-        ("Incident ID", one_line(incident_name or "") or translate("none")),
+        ("Incident ID", one_line(incident_name or "")),
         ("Approval ID", f"{request.key} ({request.metadata.uid})"),
     ]
     if outcome := outcome_sentence(request, language):
@@ -67,12 +71,12 @@ def knowledge_entry(
     if links := request.spec.links:
         shown = language.listed(f"{each.name} `{each.url}`" for each in links)
         rows.append(("Requester's links", shown))
-    description = visible(request.spec.description or "") or translate("no description")
-    blocks = (_markdown(heading, rows, {}, language), *_steps(request, language))
+    description = _sections({"Description": visible(request.spec.description or "")}, language)
+    blocks = (*_head(heading, rows, language), *_steps(request, language), *description)
     return KnowledgeEntry(
         id=request.metadata.uid,
-        title=f"[{mode}] {_joined(alert, one_line(action)[:_TITLE_LIMIT])}",
-        content="\n\n".join((*blocks, f"## {translate('Description')}", description)),
+        title=_title(mode, alert, action),
+        content="\n\n".join(blocks),
         category=category,
         tags=_tags(request, category),
         related_incident=incident_name,
@@ -91,7 +95,7 @@ def _steps(request: ApprovalRequest, language: Language) -> Iterator[str]:
     sections += ((each.title, each.lines) for each in sections_of(request, language))
     for title, lines in sections:
         yield f"## {title}"
-        yield "\n".join(f"- {clip(each, _RESULT_LIMIT)}" for each in lines)
+        yield "\n".join(f"- {clip_words(each, _RESULT_LIMIT)}" for each in lines)
 
 
 def _failed_in_planning(request: ApprovalRequest) -> bool:
@@ -142,33 +146,29 @@ def incident_entry(
     kind, translate = latest.disposition if latest else "human_approved", language.translate
     held = outcome is None or outcome.execution_success
     title = translate("Resolved incident" if held else "Reopened incident")
-    summary = one_line(incident.spec.summary) or translate("no description")
+    summary = one_line(incident.spec.summary)
     repairs = (
         f"{'/'.join(filter(None, (each.namespace, each.request)))} ({translate(each.disposition)})"
         for each in status.dispositions
     )
     rows = [
-        ("Alert name", alert or translate("none")),
+        ("Alert name", alert),
         ("Category", category),
         ("Affected services", _services(incident, language)),
-        ("Repaired by", language.listed(repairs) or translate("nobody")),
-        (
-            "Effectiveness",
-            f"{outcome.effectiveness_score}/5" if outcome else translate("not rated"),
-        ),
+        ("Repaired by", language.listed(repairs)),
+        ("Effectiveness", f"{outcome.effectiveness_score}/5" if outcome else ""),
         ("Incident ID", f"{metadata.namespace}/{metadata.name}"),
     ]
-    learned = (outcome.learning_notes if outcome else "") or translate("no description")
+    learned = outcome.learning_notes if outcome else ""
     sections = {
         "Description": summary,
         "What repaired it" if held else "What did not help": learned,
     }
+    heading = _joined(f"{'✅' if held else '❌'} {title}", alert)
     return KnowledgeEntry(
         id=metadata.uid,
-        title=f"[{title}] {_joined(alert, summary[:_TITLE_LIMIT])}",
-        content=_markdown(
-            _joined(f"{'✅' if held else '❌'} {title}", alert), rows, sections, language
-        ),
+        title=_title(title, alert, summary),
+        content="\n\n".join((*_head(heading, rows, language), *_sections(sections, language))),
         category=category,
         tags=(kind, "success" if held else "failure", category, "incident"),
         related_incident=metadata.name,
@@ -220,14 +220,43 @@ def finished_at(request: ApprovalRequest) -> datetime | None:
 # --- Parts of a text ------------------------------------------------------------------------------
 
 
-def _markdown(
-    heading: str, rows: Iterable[tuple[str, str]], sections: dict[str, str], language: Language
-) -> str:
-    """Labels and titles are in English. Values are already translated."""
-    translate = language.translate
-    table = "\n".join(f"- **{translate(label)}**: {value}" for label, value in rows)
-    parts = (part for title, text in sections.items() for part in (f"## {translate(title)}", text))
-    return "\n\n".join((f"# {heading}", table, *parts))
+def _title(mode: str, alert: str, subject: str) -> str:
+    return f"[{mode}] {_joined(alert, _beginning(subject))}".rstrip()
+
+
+def _beginning(text: str) -> str:
+    """Return the beginning of a text for a title. An ellipsis marks a cut.
+
+    The word at the limit is finished and not dropped, because in a command it is often the target.
+    """
+    line = one_line(text)
+    rest_of_word = sum(1 for _ in takewhile(_is_in_word, line[_TITLE_LIMIT - 1 :]))
+    if rest_of_word > _LONGEST_ENDING:
+        return clip_words(line, _TITLE_LIMIT)
+    end = _TITLE_LIMIT - 1 + max(rest_of_word, 1)
+    if end >= len(line):
+        return line
+    is_at_space = " " in line[end - 1 : end + 1]
+    return line[:end].rstrip() + (" …" if is_at_space else "…")
+
+
+def _is_in_word(character: str) -> bool:
+    """Chinese has no spaces, so each wide character counts as a word of its own."""
+    return character != " " and unicodedata.east_asian_width(character) not in ("W", "F")
+
+
+def _head(heading: str, rows: Iterable[tuple[str, str]], language: Language) -> tuple[str, str]:
+    """The heading, and the rows that have a value. Values are already translated, labels not."""
+    lines = (f"- **{language.translate(label)}**: {value}" for label, value in rows if value)
+    return f"# {heading}", "\n".join(lines)
+
+
+def _sections(texts: dict[str, str], language: Language) -> Iterator[str]:
+    """The Markdown blocks of the texts that are not empty, each below its translated title."""
+    for title, text in texts.items():
+        if text:
+            yield f"## {language.translate(title)}"
+            yield text
 
 
 def _joined(*texts: str) -> str:
@@ -238,19 +267,19 @@ def _joined(*texts: str) -> str:
 def _alert_and_category(incident: Incident | None) -> tuple[str, str]:
     if incident is None:
         return "", "general"
-    category = clip(incident.spec.alert_category or "", _CATEGORY_LIMIT)
+    category = clip_words(incident.spec.alert_category or "", _CATEGORY_LIMIT)
     return alert_of(incident.spec), category or "general"
 
 
 def _services(incident: Incident | None, language: Language) -> str:
     services = incident.spec.affected_services if incident is not None else ()
-    names = filter(None, (clip(each, _SERVICE_LIMIT) for each in services))
-    return one_line(language.listed(names)) or language.translate("not linked")
+    names = filter(None, (clip_words(each, _SERVICE_LIMIT) for each in services))
+    return one_line(language.listed(names))
 
 
 def _signers(request: ApprovalRequest, language: Language) -> str:
     signers = request.status.approval.signers if request.status.approval else ()
-    return one_line(language.listed(signers)) or language.translate("nobody")
+    return one_line(language.listed(signers))
 
 
 def _result(request: ApprovalRequest) -> str:
@@ -277,7 +306,8 @@ def _approval_path(request: ApprovalRequest) -> str:
 
 def _as_code(action: str) -> str:
     """Return a Markdown code span. Its fence is longer than any run of backticks in the text."""
-    text = one_line(action)[:_COMMAND_LIMIT]
+    if not (text := clip_words(action, _COMMAND_LIMIT)):
+        return ""
     fence = "`" * (max((len(run) for run in re.findall(r"`+", text)), default=0) + 1)
     padding = " " if "`" in text else ""
     return f"{fence}{padding}{text}{padding}{fence}"

@@ -17,6 +17,7 @@ from countersign.i18n.language import ENGLISH, Language, Locale
 from countersign.incidents.anomalies import anomaly_key
 from countersign.incidents.knowledge import execution_record, knowledge_entry
 from countersign.stores.records import KnowledgeEntry
+from countersign.text.untrusted import clip
 from tests.support.for_each import for_each
 from tests.support.harnesses.operation import on
 from tests.support.objects.builders import (
@@ -71,6 +72,10 @@ def approved_by(second: str) -> ApprovalRequest:
 def row(entry: KnowledgeEntry, label: str) -> str:
     [value] = re.findall(rf"^- \*\*{label}\*\*: (.*)$", entry.content, re.MULTILINE)
     return str(value)
+
+
+def labels(entry: KnowledgeEntry) -> list[str]:
+    return re.findall(r"^- \*\*(.*?)\*\*: ", entry.content, re.MULTILINE)
 
 
 def code_of(entry: KnowledgeEntry) -> str:
@@ -154,20 +159,43 @@ def test_the_tags_of_a_success_and_of_a_failure() -> None:
     )
 
 
-def test_without_an_alert_the_title_is_the_beginning_of_the_action() -> None:
-    action = "kubectl rollout restart deployment/" + "w" * 100
-    assert entry_of(action=action).title == f"[Human-approved repair] {action[:50]}"
+LIMITS = "kubectl set resources deployment/checkout --limits=memory=512Mi"
+LONG_NAME = "kubectl rollout restart deployment/payment-gateway-service"
 
 
-def test_the_content_has_every_field() -> None:
+@for_each(
+    ("action", "beginning"),
+    [
+        (LIMITS, LIMITS),
+        (f"{LIMITS} --containers=app", f"{LIMITS} …"),
+        (f"{LONG_NAME} -n shop", f"{LONG_NAME} …"),
+        (f"{'a' * 50} b", f"{'a' * 50} …"),
+        (f"{'a' * 49} bcd", f"{'a' * 49} …"),
+        ("重啟" * 40, "重啟" * 25 + "…"),
+        ("重啟" * 24 + "checkout服務", "重啟" * 24 + "checkout…"),
+        (f"kubectl annotate deployment/web a={'w' * 200}", "kubectl annotate deployment/web …"),
+        ("w" * 200, "w" * 49 + "…"),
+    ],
+)
+def test_without_an_alert_the_title_is_the_beginning_of_the_action_in_whole_words(
+    action: str, beginning: str
+) -> None:
+    assert entry_of(action=action).title == f"[Human-approved repair] {beginning}"
+
+
+def test_a_long_command_and_a_long_result_are_cut_between_words() -> None:
+    entry = failure_of("forbidden " * 100, action="kubectl " + "argument " * 100)
+    assert code_of(entry).endswith(" argument …")
+    assert row(entry, "Result").endswith(" forbidden …")
+
+
+def test_the_content_has_every_field_with_a_value() -> None:
     entry = entry_of(incident="INC-42", description="Memory leak since Monday.")
     assert entry.content == "\n".join(
         [
             "# ✅ Human-approved repair",
             "",
-            "- **Alert name**: none",
             "- **Category**: general",
-            "- **Affected services**: not linked",
             f"- **Command**: `{RESTART_WEB}`",
             "- **Result**: Restart Deployment shop/web: done.",
             "- **Risk level**: medium",
@@ -188,12 +216,10 @@ def test_links_are_kept_as_text() -> None:
     assert row(entry_of(links=links), "Requester's links") == "runbook `https://wiki.example/web`"
 
 
-def test_unknown_fields_have_a_placeholder() -> None:
+def test_empty_fields_are_omitted() -> None:
     unsigned = entry_for(request())
-    assert row(unsigned, "Approved by") == "nobody"
-    assert row(unsigned, "Risk level") == "unknown"
-    assert row(unsigned, "Incident ID") == "none"
-    assert unsigned.content.endswith("## Description\n\nno description")
+    assert labels(unsigned) == ["Category", "Command", "Result", "Path", "Approval ID"]
+    assert "## Description" not in unsigned.content
 
 
 def test_a_failure_reports_why() -> None:
@@ -203,9 +229,9 @@ def test_a_failure_reports_why() -> None:
     assert row(failure_of(""), "Result") == "failed: unknown reason"
 
 
-def test_the_command_is_its_first_200_characters_as_code() -> None:
+def test_the_command_has_at_most_200_characters_as_code() -> None:
     action = "kubectl " + "x" * 400
-    assert code_of(entry_of(action=action)) == action[:200]
+    assert code_of(entry_of(action=action)) == action[:199] + "…"
 
 
 HOSTILE = {
@@ -213,20 +239,20 @@ HOSTILE = {
     "a fence": "kubectl ``` rm -rf",
     "backticks at both ends": "`kubectl`",
     "nothing but backticks": "`````",
-    "a backtick at the cut": "k" * 199 + "`" * 50,
+    "a backtick at the cut": "k" * 198 + "`" * 50,
     "runs of every length": "` `` ``` ```` `````",
 }
 
 
 @for_each("what", HOSTILE)
 def test_backticks_in_a_command_cannot_end_its_code_span(what: str) -> None:
-    assert code_of(entry_of(action=HOSTILE[what])) == HOSTILE[what][:200]
+    assert code_of(entry_of(action=HOSTILE[what])) == clip(HOSTILE[what], 200)
 
 
 @examples(60)
 @given(st.text(alphabet="`a", min_size=1, max_size=260))
 def test_any_number_of_backticks_stays_inside_the_code_span(action: str) -> None:
-    assert code_of(entry_of(action=action)) == action[:200]
+    assert code_of(entry_of(action=action)) == clip(action, 200)
 
 
 INVISIBLE = {
@@ -264,11 +290,11 @@ def test_texts_of_an_incident_cannot_add_a_line() -> None:
         assert text.isprintable()
 
 
-def test_an_incident_without_details_gets_default_texts() -> None:
+def test_an_incident_without_details_has_only_the_default_category() -> None:
     bare = incident(signals=[], alert_category=None, affected_services=[])
     entry = entry_for(succeeded(approved()), incident=bare)
-    assert (row(entry, "Alert name"), entry.category) == ("none", "general")
-    assert row(entry, "Affected services") == "not linked"
+    assert (row(entry, "Category"), entry.category) == ("general", "general")
+    assert {"Alert name", "Affected services"}.isdisjoint(labels(entry))
 
 
 @for_each("what", INVISIBLE)

@@ -225,6 +225,21 @@ def test_the_entry_of_an_incident_has_its_uid() -> None:
     )
 
 
+def test_the_entry_of_an_incident_omits_empty_fields() -> None:
+    bare = incident(signals=[], alert_category=None, affected_services=[], summary=" ")
+    entry = incident_entry(bare, START)
+    assert entry.title == "[Resolved incident]"
+    assert entry.content == (
+        "# ✅ Resolved incident\n\n- **Category**: general\n- **Incident ID**: shop/inc-2031"
+    )
+
+
+def test_the_title_of_an_incident_ends_with_a_whole_word() -> None:
+    summary = "All pods of checkout have been restarting continuously since the release"
+    entry = incident_entry(incident(summary=summary), START)
+    assert entry.title.endswith(": All pods of checkout have been restarting continuously …")
+
+
 def test_the_entry_of_an_incident_is_in_the_language_of_the_team() -> None:
     entry = incident_entry(repaired(incident()), START, Language(Locale.ZH_TW))
     assert entry.title == "[已解決事件] KubePodCrashLooping: web crash-loops"
