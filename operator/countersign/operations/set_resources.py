@@ -15,6 +15,7 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.field_titles import quantities_title
 from countersign.operations.bases.pod_template import (
     WORKLOADS,
     Container,
@@ -165,13 +166,7 @@ class SetResources(TemplateOperation):
         return f"Set resources of {scope}: {quantities}"
 
     def title(self, planned: PlannedChange) -> Phrase:
-        if len(planned.changes) != 1:
-            return self.headline
-        [change] = planned.changes
-        key = change.field.rpartition(".resources.")[2]
-        if change.after is None:
-            return Phrase("Remove {key} from {name}").of(key=key)
-        return Phrase("Set {key} of {name} to {value}").of(key=key, value=change.after)
+        return quantities_title(planned.changes) or self.headline
 
 
 def _wanted(operation: SetResources) -> Iterator[tuple[str, str, str]]:

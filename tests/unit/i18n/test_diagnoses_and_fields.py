@@ -65,7 +65,7 @@ def test_a_diagnosis_keeps_only_the_words_of_kubernetes_in_english(
         (CUT, "記憶體上限 512Mi → 64Mi"),
         (
             patch(*(pod(resources={"requests": {"cpu": size}}) for size in ("1m", "2m"))),
-            "cpu 需求量 1m → 2m",
+            "CPU 需求量 1m → 2m",
         ),
         (patch(pod(), pod(image="web:2")), "映像檔標籤 1 → 2"),
         (patch(pod(), pod(image="db:2")), "映像檔 web:1 → db:2"),

@@ -52,7 +52,7 @@ CUT = patch(*(pod(resources={"limits": {"memory": size}}) for size in ("512Mi", 
         ),
         (patch(env(A="a"), env()), ["env A removed (was a)"]),
         (patch(env(), env(PASSWORD="hunter2-hunter2")), ["env PASSWORD set to (hidden)"]),
-        (patch(pod(livenessProbe=PROBE), pod()), ["livenessProbe removed"]),
+        (patch(pod(livenessProbe=PROBE), pod()), ["liveness probe removed"]),
         (patch(pod(SIDECAR), pod()), ["container log removed"]),
         (patch(pod(), pod(SIDECAR)), ["container log added: image log:1"]),
         (

@@ -1,5 +1,6 @@
 """What the view reports about a request, and what it admits that it does not know."""
 
+from countersign.i18n.language import Language, Locale
 from countersign.view.approvals import actor
 from countersign.view.request import view_of
 from tests.support.for_each import for_each
@@ -35,8 +36,11 @@ def scale(name, before, after):
     return step("Scale", name, with_={"replicas": after}, changes=changes)
 
 
-def memory(after):
-    changes = [{"field": f"{WEB}.resources.limits.memory", "before": "1Gi", "after": after}]
+def quantity(key, before, after, container=WEB):
+    return {"field": f"{container}.resources.{key}", "before": before, "after": after}
+
+
+def resources(*changes):
     return step("SetResources", with_={"limits": {"memory": "2Gi"}}, changes=changes)
 
 
@@ -57,11 +61,12 @@ def memory(after):
         ([set_env(variables("A"))], "Set A of web"),
         ([set_env(variables("A", after=None))], "Remove A from web"),
         ([patch({"field": "data[a.conf]", "after": "{name}"})], "Change a.conf of web"),
-        ([patch({"field": "spec.nodeSelector.no", "after": "a"})], "Change nodeSelector.no of web"),
+        (
+            [patch({"field": "spec.nodeSelector.no", "after": "a"})],
+            "Change node selector no of web",
+        ),
         ([patch({"field": f"{WEB}.tty", "after": "true"})], "Change tty of web"),
         ([patch({"field": "data[{name}]", "before": "1"})], "Remove {name} from web"),
-        ([memory("2Gi")], "Set limits.memory of web to 2Gi"),
-        ([memory(None)], "Remove limits.memory from web"),
         ([image("registry.example/web:2")], "Update the image of web to 2"),
         (
             [image(f"registry.example/web@sha256:{'12' * 32}")],
@@ -73,6 +78,82 @@ def memory(after):
 )
 def test_the_title_names_what_is_done(steps, title):
     assert view_of(with_steps(*steps)).title == title
+
+
+MORE_MEMORY = quantity("limits.memory", "512Mi", "1Gi")
+MORE_CPU = quantity("limits.cpu", "500m", "1")
+PROXY = "spec.template.spec.containers[proxy]"
+
+
+@for_each(
+    ("changes", "title"),
+    [
+        ([], "Set the resources of web"),
+        ([MORE_MEMORY], "Raise the memory limit of web to 1Gi"),
+        ([quantity("requests.memory", "1Gi", "1G")], "Lower the memory request of web to 1G"),
+        ([quantity("requests.cpu", "1", "900m")], "Lower the CPU request of web to 900m"),
+        ([quantity("limits.cpu", None, "2")], "Set the CPU limit of web to 2"),
+        ([quantity("limits.cpu", "much", "2")], "Set the CPU limit of web to 2"),
+        ([quantity("limits.cpu", "2", "0")], "Set the CPU limit of web to 0"),
+        ([quantity("limits[a.io/gpu]", "1", "2")], "Raise the a.io/gpu limit of web to 2"),
+        ([quantity("limits.memory", "1Gi", None)], "Remove the memory limit of web"),
+        ([MORE_CPU, MORE_MEMORY], "Raise the CPU limit and memory limit of web"),
+        (
+            [MORE_MEMORY, quantity("requests.memory", "1Mi", "1Gi")],
+            "Raise the memory limit and memory request of web to 1Gi",
+        ),
+        (
+            [MORE_MEMORY, quantity("requests.cpu", "2", "1")],
+            "Set the memory limit and CPU request of web",
+        ),
+        (
+            [MORE_CPU, quantity("limits.memory", "1Gi", None)],
+            "Change the CPU limit and memory limit of web",
+        ),
+        (
+            [MORE_CPU, MORE_MEMORY, quantity("requests.cpu", "1m", "2m")],
+            "Raise the resources of web",
+        ),
+        (
+            [MORE_MEMORY, quantity("limits.memory", "1Mi", "1Gi", PROXY)],
+            "Raise the memory limit of web to 1Gi",
+        ),
+        (
+            [MORE_MEMORY, quantity("limits.memory", "2Gi", "1Gi", PROXY)],
+            "Set the memory limit of web to 1Gi",
+        ),
+    ],
+)
+def test_the_title_names_quantities_and_their_direction_if_it_is_known(changes, title):
+    assert view_of(with_steps(resources(*changes))).title == title
+
+
+@for_each(
+    ("field", "before", "after", "title"),
+    [
+        (f"{WEB}.resources.limits.cpu", '"1"', '"2"', "Raise the CPU limit of web to 2"),
+        (f"{WEB}.resources.limits.cpu", '"1"', '"a b"', "Change the CPU limit of web"),
+        ("spec.resources.requests.storage", "1", "2", "Raise the storage request of web to 2"),
+        (f"{WEB}.image", "a", "b", "Change the image of web"),
+        (f"{WEB}.env[A].value", "a", "b", "Change env A of web"),
+        (f"{WEB}.readinessProbe.httpGet.path", "a", "b", "Change the readiness probe path of web"),
+        (f"{WEB}.startupProbe.timeoutSeconds", "1", "2", "Change the startup probe timeout of web"),
+        (f"{WEB}.securityContext.runAsUser", "1", "2", "Change runAsUser of web"),
+        ("spec.template.spec.serviceAccountName", "a", None, "Remove the service account of web"),
+        ("spec.template.metadata.labels.tier", "a", None, "Remove pod label tier from web"),
+        ("spec.maxReplicas", "1", "2", "Change the maximum replicas of web"),
+        ("spec.strategy.type", "a", "b", "Change the update strategy of web"),
+        ("spec.other.thing", "a", "b", "Change other.thing of web"),
+    ],
+)
+def test_the_title_of_a_patch_names_a_well_known_field_in_words(field, before, after, title):
+    change = {"field": field, "before": before, "after": after}
+    assert view_of(with_steps(patch(change))).title == title
+
+
+def test_a_title_about_a_quantity_is_translated():
+    view = view_of(with_steps(resources(MORE_MEMORY)), Language(Locale.ZH_TW))
+    assert view.title == "將 web 的記憶體上限調高為 1Gi"
 
 
 def lost(count):

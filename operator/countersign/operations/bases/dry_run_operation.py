@@ -25,6 +25,7 @@ from countersign.operations.bases.dry_run_changes import (
     changes_between,
     without_placeholders,
 )
+from countersign.operations.bases.field_titles import field_title, quantities_title
 from countersign.operations.bases.hold_marks import write
 from countersign.operations.bases.patch_operation import DRY_RUN, TRIES
 from countersign.operations.bases.stamp import (
@@ -37,7 +38,7 @@ from countersign.operations.bases.stamp import (
     stamps_on,
 )
 from countersign.operations.model import affected_pods as affected
-from countersign.operations.model import phrases, risk
+from countersign.operations.model import risk
 from countersign.operations.model.affected_pods import (
     NO_PODS,
     POD_CONTROLLERS,
@@ -258,13 +259,11 @@ class DryRunOperation(Operation):
         changes = planned.changes
         if planned.target.uid is None:
             return Phrase("Create {kind} {name}").of(kind=planned.target.kind)
+        if title := quantities_title(changes):
+            return title
         if len(changes) > 1:
             return Phrase("Change {count} fields of {name}").of(count=len(changes))
-        if not changes:
-            return self.headline
-        if changes[0].after is None:
-            return Phrase("Remove {key} from {name}").of(key=phrases.last_key(changes[0]))
-        return Phrase("Change {key} of {name}").of(key=phrases.last_key(changes[0]))
+        return field_title(changes[0]) if changes else self.headline
 
 
 async def _read(api: Api, path: ObjectPath, *, may_be_absent: bool) -> JsonObject | None:

@@ -15,6 +15,7 @@ from os.path import commonprefix
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import DangerousChange
+from countersign.operations.model.field_labels import CONTAINER, label_of, short_path
 from countersign.operations.objects.quantities import amount
 from countersign.operations.objects.secrets import HIDDEN
 from countersign.text.untrusted import clip_words, escape
@@ -25,31 +26,9 @@ LONGEST_COMMAND = 200
 UNSHOWN_COMMAND = Phrase("a command that is not shown here: read it")
 REMOVED = Phrase("{field} removed")
 _WIDTH, _CONTEXT = 80, 20
-CONTAINER = re.compile(r"spec\.[\w.]*?(\w*[cC]ontainer)s\[([^\]]*)\](?=\.)")
-_NAMES = (
-    (r"image", Phrase("image")),
-    (r"replicas", Phrase("replicas")),
-    (r"resources\.limits\.memory", Phrase("memory limit")),
-    (r"resources\.requests\.memory", Phrase("memory request")),
-    (r"resources\.limits[.\[](.*?)\]?", Phrase("{key} limit")),
-    (r"resources\.requests[.\[](.*?)\]?", Phrase("{key} request")),
-    (r"env\[(.*)\](?:\.value|\.valueFrom\.(.*))?", Phrase("env {key}")),
-    (r"metadata\.labels[.\[](.*?)\]?", Phrase("label {key}")),
-    (r"metadata\.annotations[.\[](.*?)\]?", Phrase("annotation {key}")),
-    (r"template\.metadata\.labels[.\[](.*?)\]?", Phrase("pod label {key}")),
-    (
-        r"template\.metadata\.annotations\[(sealedsecrets\.bitnami\.com/.*)\]",
-        Phrase("Secret annotation {key}"),
-    ),
-    (r"template\.metadata\.annotations[.\[](.*?)\]?", Phrase("pod annotation {key}")),
-    (r"(?:data|binaryData|stringData)[.\[]([^\[\]]*)\]?", None),
-    (r"(?:securityContext|strategy\.rollingUpdate)\.(.*)", None),
-)
-"""The label of each field whose path matches. The groups are its key, which can stand alone."""
 _KEY = re.compile(r"[^\s:=]++(?:\s*+[:=]\s*+|\s++)(?=\S++$)")
 _LIST_SEPARATOR = re.compile(r"[,;&] ?| (?=-)")
 _DIGEST = re.compile(r"(sha256:[0-9a-f]{12})[0-9a-f]{52}")
-_SPEC = re.compile(r"^(?:spec\.(?:jobTemplate\.spec\.)?(?:template\.spec\.)?|\.)")
 _METADATA = re.compile(r"(?:spec\.[\w.]*)?metadata\.(?:labels|annotations)")
 _SETTING = re.compile(r"^(?:data|binaryData|stringData)\b|\.env\[")
 _AMOUNT = re.compile(r"(?:[rR]eplicas|Seconds|Limit|Threshold)$|\.resources\.")
@@ -93,12 +72,8 @@ class FieldHistory:
 def field_name(path: str, *, with_container: bool = False, language: Language = ENGLISH) -> str:
     """Return what users of kubectl call a field. Keys and other identifiers are not translated."""
     container = CONTAINER.match(path)
-    name = _SPEC.sub("", path[container.end() :] if container else path)
-    for pattern, label in _NAMES:
-        if match := re.fullmatch(pattern, name):
-            key = " ".join(filter(None, match.groups()))
-            name = language.word(label.of(key=key)) if label else key
-            break
+    label = label_of(path) or short_path(path)
+    name = language.word(label) if isinstance(label, Phrase) else label
     if len(name) > _WIDTH:
         name = f"{name[:_CONTEXT]}…{name[-2 * _CONTEXT :]}"
     return f"{name} ({container[2]})" if container and with_container else name

@@ -17,6 +17,7 @@ from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import dangers_of_step, severity
 from countersign.operations.impact.dangers import RULES
 from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.field_labels import CONTAINER
 from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.objects.differences import EMPTIED, LAST_APPLIED
@@ -24,7 +25,6 @@ from countersign.operations.objects.revisions import TEMPLATE_GENERATION
 from countersign.operations.objects.secrets import contains_secret
 from countersign.text.untrusted import clip, one_line
 from countersign.view.changes.fields import (
-    CONTAINER,
     LONGEST_COMMAND,
     REMOVED,
     UNSHOWN_COMMAND,
@@ -235,7 +235,7 @@ def _part_line(
     path: str, fields: Sequence[FieldHistory], language: Language, *, several: bool
 ) -> NetLine:
     container = CONTAINER.match(f"{path}.")
-    name = field_name(path, with_container=several)
+    name = field_name(path, with_container=several, language=language)
     if container and container[0] == path:
         name = f"{container[1]} {container[2]}"
     if all(history.values[-1] is None for history in fields):

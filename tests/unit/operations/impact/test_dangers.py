@@ -65,7 +65,7 @@ PROBE = {"httpGet": {"port": 8080}}
             "a memory limit is removed",
             "memory limit removed (was 512Mi)",
         ),
-        ({"readinessProbe": None}, "a probe is removed", "readinessProbe removed"),
+        ({"readinessProbe": None}, "a probe is removed", "readiness probe removed"),
         ({"readinessProbe": {"httpGet": None, "tcpSocket": {"port": 80}}}, None, None),
     ],
 )
