@@ -125,7 +125,7 @@ kubectl patch approval more-memory --context=alice --type=merge \\
             Run(
                 "kubectl events --for approval/more-memory --context=alice \\\n"
                 "  -o jsonpath='{range .items[*]}{.reason}{\"\\n\"}{end}'",
-                shows=("^Planned$", "^QuorumReached$", "^Succeeded$"),
+                shows=("^Planned$", "^Approved$", "^Succeeded$"),
             ),
             Run(
                 "kubectl countersign search checkout --context=alice",

@@ -25,11 +25,15 @@ def symptom_of(
         return symptom_of_pods(r for r in records if r.trouble or (r.fault and not r.ready))
     # A step can fail for a reason of its own, such as a Job's error, while some pod has a fault.
     affected = {entry.name for entry in affected_by(plan, problem.step)}
-    is_harm = problem.cause is Cause.UNHEALTHY and not plan.steps[problem.step].runs_program
-    troubled = (r for r in records if r.trouble and (r.name in affected or is_harm))
+    step, is_harm = plan.steps[problem.step], problem.cause is Cause.UNHEALTHY
+
+    def is_involved(record: WorkloadRecord) -> bool:
+        is_worse = record.short_since is not None or not step.runs_program
+        return record.name in affected or (is_harm and is_worse)
+
+    troubled = (record for record in records if record.trouble and is_involved(record))
     if symptom := symptom_of_pods(troubled):
         return symptom
-    step = plan.steps[problem.step]
     is_rollout = workload_of(step) is not None and not step.is_deletion
     if is_rollout and problem.cause is Cause.TIMEOUT:
         return symptom_of_pods(record for record in records if record.name == step.described)

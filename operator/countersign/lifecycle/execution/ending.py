@@ -14,7 +14,7 @@ from countersign.lifecycle.execution import status
 from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.status import Ending
 from countersign.operations.model.plan import Plan
-from countersign.schema.notices import MAX_ADVICE, Notice
+from countersign.schema.notices import MAX_ADVICE, Notice, sentence
 from countersign.text.untrusted import clip_words
 from countersign.view.result.message import stored_result
 
@@ -28,7 +28,8 @@ def ending_of(journal: Journal, attempt: Attempt, warnings: Sequence[Notice]) ->
     plan, progress, failure = journal.plan, journal.progress, journal.progress.failure
     own = _advice(plan, progress, failure) if failure else ()
     advice = tuple(dict.fromkeys((*own, *warnings)))[:MAX_ADVICE]
-    evidence = clip_words(failure.explanation) if failure else ""
+    messages = (failure.harm or "", failure.explanation) if failure else ()
+    evidence = clip_words(" ".join(map(sentence, messages)))
     facts = _facts(journal, attempt, ResultNote(state="", cause=evidence, advice=advice))
     request = journal.current if journal.is_stored else journal.recorded
     ended = request.with_status(status.finished(request, facts, journal.clock.now()))

@@ -246,8 +246,11 @@ def details(message: Notification, view: RequestView, language: Language) -> Ite
     """Yield the small print: the facts that are known and are not in the body."""
     request = message.approval_request
     facts = [(Phrase("Approvals: {text}"), _signers(message, language))]
-    if message.result_in(language) is not None:
-        facts.insert(0, (Phrase("Phase: {text}"), str(message.phase)))
+    if message.result_in(language) is not None:  # Other messages have it in their headline.
+        facts.insert(0, (Phrase("Status: {text}"), str(message.status or "")))
+        facts.insert(
+            1, (Phrase("Risk: {text}"), language.translate(request.status.risk_level or ""))
+        )
     if shows_plan(message) or message.status is not None:
         requester = "" if shows_plan(message) else request.spec.requested_by or ""
         result = request.status.result

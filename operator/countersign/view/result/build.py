@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.causes import Cause
 from countersign.api.conditions import ConditionType
 from countersign.api.outcome import ChangeState, Health
 from countersign.evidence.health import is_worse_than_before
@@ -48,7 +49,7 @@ def result_from(facts: Facts) -> ResultView:
     if (health := state_of_production(facts)) is not None:
         state = word(health)
     elif change is not None:
-        state, change = _alone(facts, change), None
+        state, change = _without_health(facts, change), None
     else:  # Without a clause on the change, there is an alarm about it.
         state, alarms = (alarms[-1], alarms[:-1]) if alarms else (word(_PARTIAL), ())
     result = ResultView(tone, state, alarms)
@@ -56,6 +57,17 @@ def result_from(facts: Facts) -> ResultView:
         return _while_running(facts, result, change)
     result = replace(result, advice=_advice(facts), observed_at=facts.outcome.observed_at)
     return (_from_text if facts.is_stored_as_text else _after_the_end)(facts, result, change)
+
+
+def _without_health(facts: Facts, change: ChangeClause) -> str:
+    """Return the first sentence if nothing is measured. It must not make a failure sound calm."""
+    request, failure = facts.request, facts.failure
+    if failure is None or request.undone_by or request.later_request:
+        return _alone(facts, change)
+    text = Phrase("The request failed, and {change}.")
+    if failure.may_be(Cause.STOPPED, Cause.CANCELED_BY_REQUESTER, Cause.ROLLBACK_REQUESTED):
+        text = Phrase("The request was stopped, and {change}.")
+    return facts.language.word(text.of(change=change.text))
 
 
 def _tone(facts: Facts, *, has_alarms: bool) -> Tone:

@@ -13,6 +13,7 @@ from countersign.evidence.pod_state import (
 )
 from countersign.i18n.phrase import Phrase
 from countersign.view.result.facts import Facts, short_name
+from countersign.view.result.state import named_urls
 
 _FAULTS = {
     CRASH_LOOP: Phrase("{pods} crashed"),
@@ -24,6 +25,7 @@ _FAULTS = {
 _NOT_OF_A_STEP = (
     *(Cause.STOPPED, Cause.CANCELED_BY_REQUESTER, Cause.ROLLBACK_REQUESTED),
     *(Cause.TEST_FAILED, Cause.UNTESTED, Cause.PRECONDITION_FAILED),
+    *(Cause.REVERTED, Cause.OVERTAKEN, Cause.LATER_REQUEST),
 )
 """The messages of these causes need no step number, or would be misread with one."""
 
@@ -62,6 +64,8 @@ def _of_url(facts: Facts, symptom: Symptom) -> Phrase:
     if symptom.fault is None:
         return Phrase("The URL {name} failed").of(name=symptom.url_check)
     text = Phrase("The URL {name} failed ({reason})")
+    if [url.name for url in named_urls(facts)] == [symptom.url_check]:
+        text = Phrase("Its requests failed with the change ({reason})")
     return text.of(name=symptom.url_check, reason=reason_of(facts, symptom.fault))
 
 

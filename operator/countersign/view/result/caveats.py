@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import timedelta
 
 from countersign.api.outcome import ChangeState, Health
 from countersign.api.phase import Phase
 from countersign.api.progress import Recovery, StepProgress
+from countersign.evidence.baseline import stay_up_time
 from countersign.evidence.leftovers import kept_steps, unverified_steps
 from countersign.evidence.verdicts import checks_only_readiness
 from countersign.i18n.phrase import Phrase
@@ -62,6 +64,9 @@ def _doubts(facts: Facts) -> Iterator[Phrase]:
     if progress.possibly_applied and (other := next(others, None)):
         text = Phrase("A URL was failing during request {name} already, so it may not show harm.")
         yield text.of(name=other)
+    decided = (url for url in progress.url_checks if url.result in ("Worse", "Better"))
+    if other := next(filter(None, (url.other_request for url in decided)), None):
+        yield Phrase("Request {name} also made a change in that time.").of(name=other)
     has_failed_test = any(
         entry.verified is False and facts.plan.steps[entry.step].is_test for entry in progress.steps
     )
@@ -79,9 +84,10 @@ def _limits_of_success(facts: Facts) -> Iterator[Phrase]:
     request, plan = facts.request, facts.plan
     unverified = unverified_steps(plan, facts.progress)
     is_in_place = facts.outcome.change == ChangeState.APPLIED
+    untried = [short_name(pods.name) for pods in facts.pods if pods.untried]
     if not request.verification.enabled:
         yield Phrase("It was not verified.")
-    elif untried := [short_name(pods.name) for pods in facts.pods if pods.untried and pods.desired]:
+    elif untried and facts.outcome.health == Health.UNKNOWN:
         yield facts.about(Phrase("No pod of {names} is known to run the change yet."), untried)
     elif unverified and facts.outcome.health in (Health.HEALTHY, None) and is_in_place:
         text = Phrase(
@@ -92,6 +98,10 @@ def _limits_of_success(facts: Facts) -> Iterator[Phrase]:
         yield Phrase("It could not be verified.") if is_one else facts.about_steps(text, unverified)
     elif facts.outcome.health == Health.HEALTHY and is_in_place and checks_only_readiness(plan):
         yield Phrase("Only readiness was checked.")
+    limit = max(map(request.verification.timeout_of, plan.steps))
+    needed = (stay_up_time(record.baseline, timedelta.max) for record in request.status.workloads)
+    if facts.outcome.health == Health.HEALTHY and max(needed, default=timedelta()) > limit:
+        yield Phrase("Its earlier fault can take longer to return than it was observed.")
     drains = (step for step in request.changed_steps if step.planned.operation.empties_node)
     # Older plans were verified without looking at the replacements.
     are_seen = (s.planned.affects is not None and s.forward and s.forward.verified for s in drains)

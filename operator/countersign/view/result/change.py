@@ -63,10 +63,12 @@ def _in_place(facts: Facts) -> ChangeClause:
     progress = facts.progress
     if progress.kept:
         return ChangeClause(_kept(facts), _BUT)
+    first = facts.plan.steps[0]
+    if facts.has_one_step and first.runs_program and facts.has_ended:
+        ran = Phrase("the Job has run") if first.creates_job else Phrase("the command has run")
+        return ChangeClause(ran)
     if not any(step.operation.leaves_a_change for step in facts.plan.steps):
-        is_command = facts.has_one_step and not facts.plan.repeatable
-        done = Phrase("the command has run") if is_command else Phrase("the change was made")
-        return ChangeClause(done)
+        return ChangeClause(Phrase("the change was made"))
     if facts.failure is not None and not progress.was_kept_early:
         return ChangeClause(Phrase("the change is still in place"), _AND)
     return ChangeClause(Phrase("the change is in place"))
@@ -212,6 +214,10 @@ def _overwritten(facts: Facts) -> Iterator[Phrase]:
     lost = facts.steps_that_are(ChangeState.OVERWRITTEN, ChangeState.PARTIAL)
     if facts.outcome.change == ChangeState.OVERWRITTEN:
         text = Phrase("Another writer has overwritten the change.")
+        is_quoted = failure is not None or _is_reverted_later(facts)  # The quote names the writer.
+        if facts.outcome.by and not is_quoted:
+            text = Phrase("Another writer, {name}, has overwritten the change.")
+            text = text.of(name=facts.outcome.by)
         yield Phrase("The change is no longer in place.") if is_deleted else text
     elif lost and facts.has_one_step:
         yield Phrase("Another writer has overwritten part of the change.")

@@ -64,7 +64,8 @@ def _after_leftovers(facts: Facts) -> Phrase | None:
     request = facts.request
     if request.rollback_outcome is RollbackOutcome.FAILED or incomplete_rollbacks(facts):
         return Phrase("Check it now.")
-    is_overwritten = facts.outcome.change == ChangeState.OVERWRITTEN and not request.later_request
+    lost = facts.steps_that_are(ChangeState.OVERWRITTEN, ChangeState.PARTIAL)
+    is_overwritten = bool(lost) and request.later_request is None
     if facts.outcome.change == ChangeState.UNKNOWN or is_overwritten:
         return Phrase("Check the target before you propose the change again.")
     if is_left_by_failure(facts) and _can_be_undone(facts):

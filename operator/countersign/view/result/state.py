@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from countersign.api.outcome import Health
 from countersign.evidence.health import is_worse_than_before
+from countersign.evidence.leftovers import stopped_workloads
+from countersign.evidence.urls import CheckedUrl
 from countersign.i18n.phrase import Phrase
 from countersign.view.result.facts import Facts, Pods, short_name
 
@@ -14,13 +16,18 @@ def state_of_production(facts: Facts) -> Phrase | None:
         return None
     if facts.outcome.health == Health.FAILING:
         return _failing(facts)
-    if not facts.workloads:
-        return _without_workloads(facts)
+    return _of_workloads(facts) if facts.workloads else _without_workloads(facts)
+
+
+def _of_workloads(facts: Facts) -> Phrase | None:
     if facts.outcome.health == Health.PROGRESSING:
         return _in_progress(facts)
-    is_healthy = facts.outcome.health == Health.HEALTHY
-    text = _healthy(facts) if is_healthy else Phrase("The health of {names} is unknown.")
-    return facts.about(text, facts.workloads)
+    if facts.outcome.health != Health.HEALTHY:
+        return facts.about(Phrase("The health of {names} is unknown."), facts.workloads)
+    # A workload that the plan has stopped does not count as failing, but it does not work either.
+    stopped = set(map(short_name, stopped_workloads(facts.plan, facts.progress)))
+    running = [name for name in facts.workloads if name not in stopped]
+    return facts.about(_healthy(facts), running) if running else None
 
 
 def _in_progress(facts: Facts) -> Phrase:
@@ -66,7 +73,7 @@ def _failing(facts: Facts) -> Phrase:
         ):
             text = Phrase("{names} is still down.", "{names} are still down.")
         return facts.about(text, (short_name(pods.name) for pods in down))
-    if urls := [url for url in facts.failing_urls if not url.seems_wrong]:
+    if urls := named_urls(facts):
         text = Phrase("The URL {names} is failing.", "The URLs {names} are failing.")
         if not any(url.is_worse for url in urls):
             text = Phrase(
@@ -83,6 +90,14 @@ def _failing(facts: Facts) -> Phrase:
     if not facts.workloads:
         return Phrase("A check is failing.")
     return facts.about(Phrase("{names} is failing.", "{names} are failing."), facts.workloads)
+
+
+def named_urls(facts: Facts) -> list[CheckedUrl]:
+    """Return the URLs that the sentence is about: those that fail although no workload is down."""
+    is_down = any(not pods.ready_pods for pods in _lacking(facts))
+    if facts.outcome.health != Health.FAILING or is_down:
+        return []
+    return [url for url in facts.failing_urls if not url.seems_wrong]
 
 
 def _lacking(facts: Facts) -> list[Pods]:
