@@ -104,7 +104,7 @@ def test_two_users_see_each_other_s_signatures_without_reloading(web: Team, open
     expect(bob.get_by_label("Comment")).to_have_value("I am still wri")
     expect(bob.get_by_label("Comment")).to_be_focused()
     bob.get_by_role("button", name="Yes: ").click()
-    expect(alice.get_by_role("region", name="Approvals")).to_contain_text("bob approves")
+    expect(alice.get_by_role("region", name="Timeline")).to_contain_text("Approved by alice, bob")
     expect(alice.get_by_role("status")).to_contain_text("Succeeded")
 
 

@@ -73,6 +73,8 @@ def test_a_confirmation_can_be_canceled_by_tap_and_by_keyboard(web: Team, opened
     expect(page.locator("#approve")).to_be_hidden()
     page.keyboard.press("Enter")
     expect(page.locator("#approve")).to_be_visible()
+    page.set_viewport_size(DESK)  # There, the buttons are near the top.
+    expect(page.locator("#comment-approve")).to_be_in_viewport(ratio=1)
     page.keyboard.press("Enter")
     expect(page.locator("#approve")).to_be_hidden()
     assert "signatures" not in web.request("restart-web")["spec"]

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import json
 import re
+from datetime import datetime, timedelta
+from zoneinfo import ZoneInfo
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -32,12 +34,14 @@ EXPECTED = {
     "image": ("Replace the image of checkout", "", "Replaces"),
     "settings": ("Change nginx.conf of proxy", "", "Restarts no pods"),
     "undo": ("Undo pool: ", "", "Replaces 3 pods"),
-    "pool": ("Set POOL_SIZE of mailer", "", "Done; 3 of 3"),
-    "no-help": ("Scale search from 3 to 4 replicas", "It did not help", ""),
-    "rolled-back": ("of web, and 3 more changes", "", "pods ready now."),
+    "pool": ("Set POOL_SIZE of mailer", "", ""),
+    "no-help": ("Scale search from 3 to 4 replicas", "", ""),
+    "rolled-back": ("of web, and 3 more changes", "", ""),
     "typo": ("chekout", "", "Nothing was changed."),
 }
 """Parts of the title, of the red line, and of the line after it."""
+RESULTS = {"pool": "Applied", "no-help": "Applied", "rolled-back": "Rolled back"}
+"""The requests that have a result instead of those lines, with what became of their change."""
 DANGERS = {
     "privileged": "privileged",
     "command": "redis-cli FLUSHALL",
@@ -45,7 +49,7 @@ DANGERS = {
     "image": "→ exarnple/web:2",
 }
 """Parts of the first line of the net change."""
-LAST_ON_SCREEN = {"typo": "blockquote", "restart": "blockquote", "rolled-back": ".note dd"}
+LAST_ON_SCREEN = {"typo": "blockquote", "restart": "blockquote"}
 NGINX = "server {{\n  listen 80;\n  client_max_body_size {};\n  location / {{ proxy_pass http://web; }}\n}}\n"
 
 
@@ -152,9 +156,12 @@ def test_the_first_screen_shows_the_title_and_the_net_change(
             expect(page.locator(selector)).to_have_count(int(bool(expected)))
             if expected and locale == "en":
                 expect(page.locator(selector)).to_contain_text(expected)
+        expect(page.locator(".result")).to_have_count(int(name in RESULTS))
+        if name in RESULTS and locale == "en":
+            expect(page.locator(".changed .became")).to_have_text(RESULTS[name])
         if name in DANGERS and locale == "en":
             expect(page.locator(".net .danger").first).to_contain_text(DANGERS[name])
-        assert is_on_first_screen(page, LAST_ON_SCREEN.get(name, ".net li")), name
+        assert is_on_first_screen(page, LAST_ON_SCREEN.get(name, ".work .net li")), name
         assert "kubectl countersign undo" not in page.locator("main").inner_text()
         is_pending = shop.request(name)["status"]["phase"] == "Pending"
         if is_pending:
@@ -173,6 +180,19 @@ def test_an_undo_links_to_its_original(shop: Team, opened: Open) -> None:
     show(page, shop, "undo")
     page.get_by_role("link", name="View the request that it undoes").click()
     expect(page.locator("h1")).to_have_text("Set POOL_SIZE of mailer")
+
+
+def test_a_result_has_the_browser_s_time_and_a_date_unless_it_is_today(
+    shop: Team, opened: Open
+) -> None:
+    observed_at = datetime.fromisoformat(shop.request("pool")["status"]["outcome"]["observedAt"])
+    local = observed_at.astimezone(ZoneInfo("Asia/Taipei"))
+    page = opened("carol", locale="en-US", timezone_id="Asia/Taipei")
+    for days, date in ((0, ""), (1, rf"{local:%b} {local.day}, (\d+, )?")):
+        page.clock.set_fixed_time(observed_at + timedelta(days=days))
+        show(page, shop, "pool")
+        heading = page.get_by_role("columnheader").last
+        expect(heading).to_have_text(re.compile(f"^At {date}{local:%H:%M}$"))
 
 
 @pytest.mark.parametrize(

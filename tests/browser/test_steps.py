@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
-from playwright.sync_api import expect
+from playwright.sync_api import Page, expect
 
 from countersign.lifecycle.execution.early_keep import KEEPING_POLICY
 from devcluster import Cluster, OperatorProcess
@@ -14,6 +16,12 @@ from tests.support.cluster.policies import apply_policy, delete_policies, wait_f
 from tests.support.cluster.steps import FAILING_ROLLOUT, env_of, steps
 from tests.support.cluster.team import Team
 from tests.support.services.shop_page import shop_page
+
+
+def expect_healthy_rollback(page: Page) -> None:
+    expect(page.locator(".facts .phase")).to_have_text("Failed")
+    expect(page.locator(".result")).to_have_attribute("data-health", "Healthy")
+    expect(page.locator(".changed .became")).to_have_text("Rolled back")
 
 
 def test_the_page_follows_the_steps_and_their_rollback(
@@ -33,8 +41,9 @@ def test_the_page_follows_the_steps_and_their_rollback(
     expect(page.locator(".headline")).to_contain_text("Rolls back on failure.")
     check(page, "steps-phone")
     web.approve("fix")
-    expect(page.get_by_role("status")).to_contain_text("Failed, rolled back")
-    expect(listed.locator(".tag")).to_have_text(["Rolled back", "Failed, rolled back", "Not run"])
+    expect_healthy_rollback(page)
+    states = listed.locator(".step-state")
+    expect(states).to_have_text(["Rolled back", "Failed, rolled back", "Not run"])
     expect(page.locator("#ask-undo")).to_have_count(0)
     check(page, "rolled-back-phone")
 
@@ -54,8 +63,7 @@ def test_an_approver_stops_a_repair_and_rolls_it_back(cluster, operator, opened)
     expect(page.locator("#ask-keep")).to_be_hidden()
     check(page, "roll-back-phone")
     page.get_by_role("button", name="Yes, roll it back").click()
-    expect(page.get_by_role("status")).to_contain_text("Failed, rolled back")
-    expect(page.get_by_role("status")).to_contain_text("pods ready now.")
+    expect_healthy_rollback(page)
 
 
 def test_an_approver_keeps_an_observed_change_and_its_hold(cluster, operator, opened):
@@ -70,10 +78,15 @@ def test_an_approver_keeps_an_observed_change_and_its_hold(cluster, operator, op
     page = opened("alice", size={"width": 390, "height": 664})
     show(page, web, "fix")
     expect(page.locator("#ask-keep")).to_contain_text("Keep it now")
+    expect(page.get_by_role("timer")).to_have_text(re.compile(r"^59:\d\d$"))
+    # Without updates from the server, only the script can change the time.
+    page.route(page.url, lambda route: route.abort())
+    expect(page.get_by_role("timer")).not_to_have_text(page.get_by_role("timer").inner_text())
+    page.unroute(page.url)
     check(page, "observed-phone")
     page.locator("#ask-keep").click()
     page.get_by_role("button", name="Yes, keep it").click()
-    expect(page.get_by_role("status")).to_contain_text("Kept by alice, so it is not verified.")
+    expect(page.get_by_role("region", name="Timeline")).to_contain_text("Kept by alice")
     assert web.when("fix", lambda status: "hold" in status)["hold"]["state"] == "Held"
     assert web.ended("fix")["phase"] == "Succeeded"
     assert sync(web)["spec"]["replicas"] == 3
@@ -95,10 +108,9 @@ def test_the_page_draws_a_url_that_got_worse_and_came_back(cluster, operator, op
         web.approve("fix")
         web.ended("fix")
     delete_policies(web)
-    expect(page.get_by_role("status")).to_contain_text("Failed, rolled back")
-    expect(page.get_by_role("status")).to_contain_text(
-        "succeeded before, 20 of 20 after the rollback."
-    )
+    expect_healthy_rollback(page)
+    counts = page.get_by_role("row", name="cart").get_by_role("cell")
+    expect(counts).to_contain_text(["20/20", "0/", "20/20"])
     chart = page.get_by_role("figure").first
     expect(chart).to_contain_text("First 100%, lowest recorded 0%, last 100%")
     check(page, "url-phone")

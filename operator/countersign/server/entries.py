@@ -1,4 +1,4 @@
-"""A row in a list of requests."""
+"""A row of the inbox, and a row in the other lists of requests."""
 
 from __future__ import annotations
 
@@ -8,88 +8,123 @@ from datetime import UTC, datetime, timedelta
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import SUSPENDED, ConditionType
+from countersign.api.outcome import ChangeState, Health
 from countersign.client.playbooks import links_of
 from countersign.evidence.outcome import outcome_of
 from countersign.server import words
+from countersign.server.result_card import worst_count
 from countersign.server.words import count, page_text
 from countersign.view.model import RequestView
-from countersign.view.outcome import change_label, health_label, tone_of
 from countersign.view.request import view_of
-from countersign.view.state import state_of
+from countersign.view.result.build import result_of
+from countersign.view.state import Aftermath, aftermath_of
 
 _SOON = timedelta(hours=6)
+_MOST_BADGES = 2
+NOTED = (
+    Aftermath.ROLLBACK_FAILED,
+    Aftermath.KEPT_EARLY,
+    Aftermath.DID_NOT_HELP,
+    Aftermath.HELD,
+    Aftermath.PERSISTED,
+    Aftermath.HOLD_PARTLY_LOST,
+    Aftermath.HOLD_SUPERSEDED,
+    Aftermath.HOLD_EXPIRED,
+    Aftermath.HOLD_ENDED,
+)
+"""What can become of a request without showing in its health or in the state of its change."""
 
 
 @dataclass(frozen=True)
-class Tag:
-    """A label on a request, with the CSS class that colors it."""
+class Badge:
+    """A fact that stands out, with the CSS class that colors it."""
 
     label: str
     style: str
 
 
 @dataclass(frozen=True)
-class Entry:
-    """A request in a list. ``time`` is when it was proposed or has ended.
+class Waiting:
+    """A request that waits for the user. ``facts`` are shown as quiet text after the badges."""
 
-    Only a request that waits for the user has ``dangers`` and an ``effect``.
+    request: ApprovalRequest
+    badges: tuple[Badge, ...]
+    facts: tuple[str, ...]
+    effect: str
+    dangers: str
+
+
+@dataclass(frozen=True)
+class Entry:
+    """Any request, with what has become of it. ``time`` is when it was proposed or has ended.
+
+    ``health`` and ``change`` are the values of its outcome. ``note`` adds a few words to the
+    change, and ``worst`` is the count that shows a failure best, such as ``URL cart 0/20``.
     """
 
     request: ApprovalRequest
     time: datetime
-    tags: tuple[Tag, ...]
-    effect: str = ""
-    dangers: str = ""
+    health: str | None
+    change: str
+    note: str
+    worst: str
 
 
-def entry(request: ApprovalRequest, *, has_incident: bool = False) -> Entry:
+def entry(request: ApprovalRequest, *, has_incident: bool = False) -> Waiting:
     """Return the row for a request that waits for the user.
 
     ``has_incident`` is whether the incident that it names exists.
     """
     view = view_of(request, words.current())
-    tags = tuple(_tags(request, view, datetime.now(UTC)))
+    badges = list(_badges(request, view))
     if has_incident and (incident := links_of(request).incident_name):
-        tags = (Tag(incident, "busy"), *tags)
-    created = request.metadata.creation_timestamp
-    return Entry(request, created, tags, words.current().sentences(view.summary[:2]), view.dangers)
+        badges.append(Badge(incident, ""))
+    room = _MOST_BADGES - view.shows_risk  # A high or critical risk is a badge too.
+    facts = (*(badge.label for badge in badges[room:]), *_facts(request, datetime.now(UTC)))
+    effect = words.current().sentences(view.summary[:2])
+    return Waiting(request, tuple(badges[:room]), facts, effect, view.dangers)
 
 
-def _tags(request: ApprovalRequest, view: RequestView, now: datetime) -> Iterator[Tag]:
-    if request.status.plan and request.status.plan.unhealthy:
-        yield Tag(page_text("Unhealthy workload"), "bad alert")
-    if warnings := view.warning_count:
-        yield Tag(count(warnings, "{count} warning", "{count} warnings"), "warn alert")
+def _badges(request: ApprovalRequest, view: RequestView) -> Iterator[Badge]:
+    """Yield the facts that deserve a badge, the most important first."""
     if any(block.reason == SUSPENDED for block in request.blocks):
-        yield Tag(page_text("Suspended"), "bad")
+        yield Badge(page_text("Suspended"), "bad")
+    if request.status.plan and request.status.plan.unhealthy:
+        yield Badge(page_text("Unhealthy workload"), "bad alert")
+    if warnings := view.warning_count:
+        yield Badge(count(warnings, "{count} warning", "{count} warnings"), "warn alert")
+
+
+def _facts(request: ApprovalRequest, now: datetime) -> Iterator[str]:
     frozen = max(
         (block.until for block in request.blocks if block.until and not block.overridden),
         default=now,
     )
     if frozen > now:
-        yield Tag(page_text("frozen for {time}", time=words.duration(now, frozen)), "")
+        yield page_text("frozen for {time}", time=words.duration(now, frozen))
     if (ends := request.status.expires_at) is not None and ends - now < _SOON:
-        yield Tag(page_text("{time} left", time=words.duration(now, ends)), "")
-
-
-def ending(request: ApprovalRequest) -> Tag:
-    """The phase of a request, or what has become of it since."""
-    label, tone = state_of(request)
-    return Tag(page_text(label), f"outcome {tone}")
-
-
-def outcome_tags(request: ApprovalRequest) -> Iterator[Tag]:
-    """Yield the health and the state of the change, once the request has started."""
-    if request.progress is None:
-        return
-    found, language = outcome_of(request), words.current()
-    if found.health is not None:
-        yield Tag(health_label(found.health, language), f"health {tone_of(found.health)}")
-    yield Tag(change_label(found.change, language), "change")
+        yield page_text("{time} left", time=words.duration(now, ends))
+    if request.status.signed:
+        yield page_text("{signed} approvals", signed=request.status.signed)
 
 
 def outcome(request: ApprovalRequest) -> Entry:
     """Return the row for any request, with what has become of it."""
     finished = request.status.condition(ConditionType.FINISHED)
     time = finished.last_transition_time if finished else request.metadata.creation_timestamp
-    return Entry(request, time, (ending(request), *outcome_tags(request)))
+    found = outcome_of(request)
+    result = result_of(request, words.current()) if found.health == Health.FAILING else None
+    note = _note(request, found.change, found.by)
+    return Entry(request, time, found.health, found.change, note, worst_count(result))
+
+
+def _note(request: ApprovalRequest, change: str, writer: str | None) -> str:
+    """Return who has reversed the change, or what else has become of it."""
+    if change == ChangeState.UNDONE and request.undone_by:
+        return page_text("by {name}", name=words.current().listed(request.undone_by))
+    if change == ChangeState.OVERWRITTEN and writer:
+        return page_text("by {name}", name=writer)
+    if request.is_rolling_back and change != ChangeState.ROLLED_BACK:
+        return page_text("rolling back")
+    aftermath = aftermath_of(request)
+    return page_text(aftermath.value) if aftermath is not None and aftermath in NOTED else ""

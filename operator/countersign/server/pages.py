@@ -20,9 +20,10 @@ from countersign.client.permitted import PermittedReader
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.policy.approval_policy import ParsedPolicy
 from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL
-from countersign.server import words
+from countersign.server import states, words
 from countersign.text.untrusted import visible
 from countersign.view.approvals import actor
+from countersign.view.outcome import tone_of
 from countersign.view.title import reason_of, title
 
 
@@ -47,6 +48,12 @@ _templates.globals |= {
     "language": words.language,
     "duration": words.duration,
     "moment": words.moment,
+    "clock": words.clock,
+    "countdown": words.countdown,
+    "phase_text": states.phase_text,
+    "health_text": states.health_text,
+    "change_text": states.change_text,
+    "tone_of": tone_of,
     "title": lambda request: title(request, words.current()),
     "reason": lambda request: reason_of(request, words.current()),
     "actor": actor,
@@ -59,6 +66,7 @@ _templates.filters |= {
     "translated": words.translate,
     "breakable": words.breakable,
     "beginning": words.beginning,
+    "fill": words.fill,
 }
 
 

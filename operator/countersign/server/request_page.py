@@ -25,17 +25,19 @@ from countersign.parsing.render import action_text, manifest_text
 from countersign.policy.explain import Explanation
 from countersign.policy.requirement import rounded
 from countersign.server import pages, words
-from countersign.server.entries import ending, outcome
+from countersign.server.entries import outcome
 from countersign.server.pages import Menu, User
 from countersign.server.pod_chart import pod_charts
+from countersign.server.result_card import object_states, rows_of
 from countersign.server.rollout import rollout
 from countersign.server.words import page_text
 from countersign.view.blocks import block_sentences
+from countersign.view.checks import urls_section
 from countersign.view.headline import headline, is_only_planned
 from countersign.view.model import RequestView
 from countersign.view.offers import ASK, UNDO, offers
-from countersign.view.outcome import outcome_sentence, tone_of
 from countersign.view.request import view_of
+from countersign.view.result.build import result_of
 
 _EARLIER = 5
 """The most earlier requests for the same target that a page shows."""
@@ -67,10 +69,7 @@ async def request(
         here="sign" if found.key in [each.key for each in menu.to_sign] else "requests",
         walk=_walk(menu, found),
         request=found,
-        outcome=ending(found),
-        outcome_sentence=outcome_sentence(found, words.current()),
-        health_tone=tone_of(outcome_of(found).health),
-        headline=headline(found, view, words.current()),
+        **_first_screen(found, view),
         is_only_planned=is_only_planned(found),
         view=view,
         blocks=block_sentences(found, words.current()),
@@ -99,6 +98,21 @@ async def request(
         problem=problem or outdated(found, me),
         comment=(form or {}).get("comment", "").strip(),
     )
+
+
+def _first_screen(request: ApprovalRequest, view: RequestView) -> dict[str, object]:
+    """Return the values for the result of a request or, if it has not started, its headline."""
+    result = result_of(request, words.current())
+    if result is None:
+        return {"result": None, "headline": headline(request, view, words.current())}
+    urls = urls_section(request, words.current())  # The table has its counts.
+    return {
+        "result": result,
+        "folded_sections": [each for each in view.sections if each.is_record or each == urls],
+        "outcome": outcome_of(request),
+        "measures": rows_of(result),
+        "object_states": object_states(request),
+    }
 
 
 async def _requirements(

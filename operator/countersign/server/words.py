@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from bisect import bisect
 from contextvars import ContextVar
-from datetime import datetime
+from datetime import UTC, datetime, timedelta
 from functools import cache
 from itertools import accumulate
 from unicodedata import east_asian_width
@@ -123,3 +123,21 @@ def moment(time: datetime) -> Markup:
     """A time, which the browser shows in its own time zone."""
     text = format_seconds(time)
     return Markup('<time datetime="{0}">{0}</time>').format(text)
+
+
+def clock(time: datetime) -> Markup:
+    """A time, which the browser shortens to ``03:06``, with the date unless that is today."""
+    in_utc = f"{time.astimezone(UTC):%Y-%m-%d %H:%M} UTC"
+    return Markup('<time datetime="{}" data-clock>{}</time>').format(format_seconds(time), in_utc)
+
+
+def countdown(left: timedelta) -> str:
+    """The time that is left, as ``1:18`` or ``1:00:00``. ``page.js`` continues in this format."""
+    minutes, seconds = divmod(int(left.total_seconds()), 60)
+    hours, minutes = divmod(minutes, 60)
+    return f"{hours}:{minutes:02}:{seconds:02}" if hours else f"{minutes}:{seconds:02}"
+
+
+def fill(text: str, **parts: Markup) -> Markup:
+    """Escape a text of the page, and put markup into its placeholders."""
+    return escape(text).format(**parts)

@@ -107,19 +107,19 @@ RUNNING = {**AUTOMATIC, "attempts": [{"startedAt": "2026-11-27T12:00:00Z"}]}
 @for_each(
     ("phase", "status", "state"),
     [
-        ("Pending", {"plan": None, "signed": None}, ("warn", "Pending")),
-        ("Approved", AUTOMATIC, ("busy", "Approved")),
-        ("Executing", RUNNING, ("busy", "Executing")),
-        ("Succeeded", RUNNING, ("good", "Succeeded")),
-        ("Denied", {"signed": None}, ("bad", "Denied")),
-        ("Failed", {"plan": None}, ("", "Failed to plan")),
+        ("Pending", {"plan": None, "signed": None}, "Pending"),
+        ("Approved", AUTOMATIC, "Approved"),
+        ("Executing", RUNNING, "Executing"),
+        ("Succeeded", RUNNING, "Succeeded"),
+        ("Denied", {"signed": None}, "Denied"),
+        ("Failed", {"plan": None}, "Failed to plan"),
     ],
 )
-async def test_the_page_shows_the_state_of_a_request(
-    phase: str, status: dict[str, Any], state: tuple[str, str]
+async def test_the_page_shows_the_phase_as_plain_text(
+    phase: str, status: dict[str, Any], state: str
 ) -> None:
     page = await request_page.request(LoggedIn(api_with(phase=phase, status=status)).alice, "x")
-    assert re.findall('<span class="tag state outcome (.*?)">(.*?)</span>', page) == [state]
+    assert re.findall('<span class="phase">(.*?)</span>', page) == [state]
     # While it runs, the page polls more often.
     assert ('data-every="3"' in page) == (phase in ("Approved", "Executing"))
 

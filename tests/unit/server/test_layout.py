@@ -104,15 +104,40 @@ async def test_highlighting_keeps_the_spaces_of_a_value() -> None:
 async def test_a_row_shows_risk_warnings_approvals_and_a_short_name() -> None:
     request = item(spec={"requestedBy": AGENT, "incident": "inc-1"}, status=ALARMING)
     row = text_of((await inbox(user_who_sees(request))).partition('class="rows"')[2])
-    assert "inc-1 2 warnings 1/2 approvals critical risk shop claude agent " in row
+    assert "2 warnings inc-1 · 1/2 approvals critical risk claude agent " in row
     ended = await history(user_who_sees(item(phase="Succeeded")), Filter())
     assert "Succeeded medium risk" in text_of(ended)
+
+
+@for_each(
+    ("risk", "badges"),
+    [
+        ("medium", ["Unhealthy workload", "3 warnings"]),
+        ("high", ["Unhealthy workload", "high risk"]),
+    ],
+)
+async def test_a_row_has_at_most_two_badges_and_keeps_the_other_facts(
+    risk: str, badges: list[str]
+) -> None:
+    unhealthy = [{"name": "Deployment shop/web", "ready": 0, "desired": 3}]
+    status = ALARMING | {"riskLevel": risk, "plan": ALARMING["plan"] | {"unhealthy": unhealthy}}
+    row = await inbox(user_who_sees(item(spec={"incident": "inc-1"}, status=status)))
+    assert list(map(text_of, re.findall(r'<span class="[^"]*\btag\b.*?</span>', row))) == badges
+    assert all(fact in row for fact in ("3 warnings", "inc-1", f"{risk} risk"))
+
+
+@for_each("risk", ["low", "medium", "high", "critical"])
+async def test_only_high_and_critical_risk_stand_out(risk: str) -> None:
+    user = user_who_sees(item(status={"riskLevel": risk}))
+    for page in (inbox(user), history(user, Filter()), request_page.request(user, "scale-web")):
+        [classes] = re.findall('class="(risk .*?)"', await page)
+        assert ("tag" in classes.split()) is (risk in ("high", "critical"))
 
 
 @for_each(("hours", "labels"), [(6.5, []), (5.5, ["5 h left"])])
 def test_a_row_shows_the_expiry_only_if_it_is_soon(hours: float, labels: list[str]) -> None:
     ends = format_time(datetime.now(UTC) + timedelta(hours=hours))
-    assert [each.label for each in entry(pending(status={"expiresAt": ends})).tags] == labels
+    assert list(entry(pending(status={"expiresAt": ends, "signed": None})).facts) == labels
 
 
 async def test_a_user_cannot_look_like_an_agent_and_the_full_name_is_in_the_details() -> None:

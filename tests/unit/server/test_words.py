@@ -10,7 +10,8 @@ from datetime import timedelta
 from pathlib import Path
 
 from countersign.i18n.catalogue import PLACEHOLDER, read_texts
-from countersign.server import words
+from countersign.server import states, words
+from countersign.server.entries import NOTED
 from countersign.server.rules import PROTECTED
 from tests.support.for_each import for_each
 from tests.support.objects.builders import START
@@ -21,21 +22,9 @@ _TEXT = r'"((?:[^"\\]|\\.)+)"'
 OUTCOMES = "Pending Approved Executing Succeeded Failed Denied Expired Cancelled NotRun"
 MADE_OF_PARTS = {
     *OUTCOMES.split(),
-    *("Succeeded, undone", "Succeeded, reverted", "Failed, undone", "planned only"),
-    *("Succeeded, partly undone", "Failed, partly undone", "Succeeded, did not help"),
-    "Succeeded, URL failing",
-    *(
-        "Failed, rolled back",
-        "Failed, partly rolled back",
-        "Failed, change kept",
-        "Failed, rollback failed",
-    ),
-    *("Succeeded, held", "Succeeded, persisted", "Succeeded, hold superseded"),
-    *("Succeeded, hold expired", "Succeeded, hold ended", "Succeeded, hold partly lost"),
-    *("Failed to plan", "Executing, rolling back", "Approved, rolling back"),
-    *("Succeeded, kept early", "Executing, failing", "Approved, failing"),
-    *("Executing, may fail", "Approved, may fail", "Failed, reverted"),
-    *("Succeeded, overwritten", "Failed, overwritten"),
+    *states.HEALTH.values(),
+    *states.CHANGE.values(),
+    *(aftermath.value for aftermath in NOTED),
     *("low", "medium", "high", "critical"),
     *("low risk", "medium risk", "high risk", "critical risk"),
     *PROTECTED.values(),

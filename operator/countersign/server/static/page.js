@@ -6,6 +6,7 @@ const FOCUSABLE = "a[href], button, summary, textarea, select, input";
 let live = document.querySelector("[data-page]");
 let served = live?.innerHTML; // Before local times were written into it.
 let upToDateAt = new Date();
+let shownAt = performance.now();
 let retry;
 
 // --- Notes, which stay in view -------------------------------------------------------------------
@@ -143,9 +144,31 @@ function prepare() {
   for (const time of document.querySelectorAll("time[datetime]")) {
     const moment = new Date(time.dateTime);
     const local = moment.toLocaleString(language, { dateStyle: "medium", timeStyle: "short" });
-    if (time.dataset.age === undefined) time.textContent = local;
-    else time.title = local;
+    if (time.dataset.clock === undefined) time.textContent = local;
+    else Object.assign(time, { textContent: clockTime(moment), title: local });
   }
+  shownAt = performance.now();
+}
+
+// "03:06", with as much of the date as differs from today's.
+function clockTime(moment) {
+  const today = new Date();
+  const format = { hour: "2-digit", minute: "2-digit", hourCycle: "h23" };
+  if (moment.toDateString() !== today.toDateString()) Object.assign(format, { month: "short", day: "numeric" });
+  if (moment.getFullYear() !== today.getFullYear()) format.year = "numeric";
+  return moment.toLocaleString(language, format);
+}
+
+// Counts down between two updates. It starts from the server's number, because the browser's clock can be wrong.
+function countDown() {
+  const timer = live?.querySelector("[data-left]");
+  if (!timer) return;
+  const left = Math.max(0, timer.dataset.left - Math.round((performance.now() - shownAt) / 1000));
+  const [hours, minutes, seconds] = [left / 3600, (left / 60) % 60, left % 60].map(Math.floor);
+  const padded = (number) => String(number).padStart(2, "0");
+  timer.textContent = `${hours ? `${hours}:${padded(minutes)}` : minutes}:${padded(seconds)}`;
+  const meter = live.querySelector(".observation progress");
+  meter.value = meter.max - left;
 }
 
 async function send(form) {
@@ -236,6 +259,7 @@ if (live) {
     update();
   });
   updateRegularly();
+  setInterval(countDown, 1000);
 } else if (document.getElementById("logged-out")) {
   sessionStorage.clear();
 }

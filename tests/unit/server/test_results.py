@@ -1,0 +1,203 @@
+"""How the page of a request and the lists lay out its result."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+from countersign.server import request_page, words
+from countersign.server.history import Filter, history
+from countersign.server.result_card import rows_of, worst_count
+from countersign.view.result.model import Cell, Measure, ObservationPeriod, ResultView
+from tests.support.fakes.api_server.clients import body_of
+from tests.support.for_each import for_each
+from tests.support.harnesses.pages import user_who_sees
+from tests.support.harnesses.timelines import OK, Timeline, Workload, result_of
+from tests.support.objects.builders import signed_by
+from tests.support.virtual_time import START, in_virtual_time
+from tests.unit.evidence.timelines import CRASHING
+from tests.unit.server.test_layout import text_of
+from tests.unit.server.test_pod_chart import observed, workload
+
+PODS = Measure("Ready pods", Cell("3/3"), None, Cell("2/3", "OOMKilled", "bad"))
+CART = Measure("URL cart", Cell("20/20"), None, Cell("0/20", "HTTP 503", "bad"))
+WELL = Measure("URL home", Cell("20/20"), None, Cell("20/20", tone="good"))
+DOWN = ResultView("bad", "web is down.", account="It crashed.", table=(PODS, CART))
+CHANGE = 'class="net changed"'
+
+
+def between(page, start, end="</section>"):
+    assert start in page
+    return page.partition(start)[2].partition(">")[2].partition(end)[0]
+
+
+def cells(page):
+    rows = re.findall("<tr>(.*?)</tr>", page)
+    return [list(map(text_of, re.findall("<t[hd].*?</t[hd]>", row))) for row in rows]
+
+
+def values(page):
+    """Return the values in the card of the change, each with its element: `b` is in place."""
+    return re.findall(r'<(\w+) class="value">(.*?)</', page)
+
+
+async def page_of(item):
+    return await request_page.request(user_who_sees(item), item["metadata"]["name"])
+
+
+async def ended(*workloads, **fields):
+    _, harness = await result_of(Timeline("", (), *workloads, **fields))
+    return body_of(harness.request)
+
+
+@pytest.fixture
+def page_with(monkeypatch):
+    """Render the page of a request that has run, with a result that the test has written."""
+
+    async def render(result, phase="Failed"):
+        monkeypatch.setattr(request_page, "result_of", lambda *_: result)
+        return await page_of(observed(workload({20: 1, 80: 4}), phase=phase))
+
+    return render
+
+
+async def test_the_result_comes_first_and_the_change_before_the_chart(page_with):
+    result = replace(DOWN, next_step="Fix it.", caveats=("A caveat.",), details=("Pod web-1.",))
+    page = await page_with(result)
+    parts = ("<h1>", "web is down.", "It crashed.", "Fix it.", "<table>", "A caveat.", CHANGE)
+    later = ("Proposed by", "<figure>", 'id="details"', "Pod web-1.")
+    assert [page.count(part) for part in (*parts, *later)] == [1] * 11
+    positions = list(map(page.index, (*parts, *later)))
+    assert positions == sorted(positions)
+
+
+async def test_only_the_account_is_folded_and_all_texts_stay_text(page_with):
+    long = "<i>The API server rejected it.</i> " * 20
+    row = Measure("<i>", Cell("<i>", "<i>"), None, None)
+    result = ResultView("warn", long, (long,), long, long, (long,), table=(row,), details=(long,))
+    page = await page_with(result)
+    card = between(page, 'class="result"')
+    assert card.count("<details") == 1
+    assert text_of(between(card, 'class="verdict', "<details")) == (long * 2).strip()
+    assert text_of(card.partition("</details>")[2]).startswith(long)
+    assert "<i>" not in page
+
+
+async def test_the_table_has_a_middle_column_only_if_something_was_worse(page_with):
+    assert cells(await page_with(DOWN, "Executing")) == [
+        ["", "Before", "Now"],
+        ["Ready pods", "3/3", "2/3 OOMKilled"],
+        ["URL cart", "20/20", "0/20 HTTP 503"],
+    ]
+    table = PODS, replace(WELL, worst=Cell("0/20", "for 38s", "bad"))
+    assert cells(await page_with(replace(DOWN, table=table, observed_at=START))) == [
+        ["", "Before", "Worst", "At 2026-03-01 12:00 UTC"],
+        ["Ready pods", "3/3", "\N{EN DASH}", "2/3 OOMKilled"],
+        ["URL home", "20/20", "0/20 for 38s", "20/20"],
+    ]
+
+
+@for_each("table", [(), (PODS,)])
+async def test_the_time_of_a_result_is_shown_once_also_without_a_table(page_with, table):
+    card = between(await page_with(replace(DOWN, table=table, observed_at=START)), 'class="result"')
+    assert card.count('At <time datetime="2026-03-01T12:00:00Z" data-clock>') == 1
+
+
+async def test_a_long_table_folds_its_best_rows(page_with):
+    result = replace(DOWN, table=(WELL, PODS, replace(WELL, label="URL help"), CART))
+    assert rows_of(result).shown == (PODS, CART)
+    long_name = replace(WELL, label="Pods of " + "checkout-" * 6)
+    assert rows_of(replace(DOWN, table=(long_name, CART))).folded == (long_name,)
+    folded = between(await page_with(result), 'id="measures"', "</details>")
+    assert [row[0] for row in cells(folded)[1:]] == ["URL home", "URL help"]
+
+
+@for_each(("table", "worst"), [((WELL, PODS, CART), "URL cart 0/20"), ((WELL,), ""), ((), "")])
+def test_the_worst_count_is_the_lowest_share(table, worst):
+    assert worst_count(replace(DOWN, table=table)) == worst
+
+
+async def test_each_tone_has_an_icon_of_its_own_shape(page_with):
+    tones = ("good", "bad", "warn", "busy", "")
+    pages = [await page_with(replace(DOWN, tone=tone)) for tone in tones]
+    assert len({between(page, '<svg class="icon', "</svg>") for page in pages}) == len(tones)
+
+
+async def test_an_observation_shows_its_time_without_announcing_it(page_with):
+    now = datetime.now(UTC)
+    period = ObservationPeriod(now - timedelta(minutes=30), now + timedelta(minutes=30))
+    page = await page_with(replace(DOWN, observation=period), "Executing")
+    shown = between(page, 'class="observation" aria-live="off"', "</div>")
+    assert re.fullmatch(r"Observing for (30:00|29:\d\d) more\.", text_of(shown))
+    assert re.search(r'<progress value="18\d\d" max="3600" aria-hidden="true">', shown)
+    assert "style=" not in page  # The content security policy would ignore it.
+    over = replace(DOWN, observation=replace(period, end=now))
+    assert "The observation is ending." in await page_with(over, "Executing")
+
+
+@for_each(("seconds", "text"), [(0, "0:00"), (78, "1:18"), (3605, "1:00:05")])
+def test_a_countdown_has_hours_only_if_needed(seconds, text):
+    assert words.countdown(timedelta(seconds=seconds)) == text
+
+
+@in_virtual_time
+async def test_after_a_rollback_the_old_value_stands_out():
+    item = await ended(Workload(2, OK, CRASHING))
+    item["spec"]["description"] = "<i>Release</i>"
+    page = await page_of(item)
+    assert 'data-health="Healthy" data-change="RolledBack"' in page
+    assert "Rolled back" in between(page, CHANGE)
+    assert values(page) == [("b", "1"), ("s", "2")]
+    story = re.sub("<time.*?</time>", "|", between(page, 'class="story"'))
+    assert text_of(story) == (
+        "| Proposed by agent <i>Release</i> | Approved by alice, bob | Rolled back automatically"
+    )
+
+
+@in_virtual_time
+async def test_each_object_has_its_own_state_after_a_partial_rollback():
+    workloads = Workload(2, CRASHING, OK), Workload(2, OK, CRASHING, kind="Recreate")
+    card = between(await page_of(await ended(*workloads)), CHANGE)
+    assert re.findall('class="became .*?>(.*?)<', card) == ["Applied", "Rolled back"]
+    assert values(card) == [("span", "1"), ("b", "2"), ("b", "1"), ("s", "2")]
+
+
+@in_virtual_time
+async def test_no_value_stands_out_after_another_writer_has_replaced_it():
+    page = await page_of(await ended(Workload(3, writer=(40, "image", OK))))
+    assert values(page) == [("span", "1"), ("s", "2")]
+
+
+@in_virtual_time
+async def test_a_success_with_a_failing_url_is_red_only_in_its_health():
+    item = await ended(Workload(2), url=lambda _: 503)
+    page, listed = await page_of(item), await history(user_who_sees(item), Filter(older="yes"))
+    for shown in (page, listed):
+        assert '<span class="phase">Succeeded</span>' in shown
+        assert 'data-health="Failing" data-change="Applied"' in shown
+    assert 'class="verdict bad"' in page
+    columns = re.findall("<span>(.*?)</span>", between(listed, 'class="columns"', "</p>"))
+    assert ", ".join(columns) == "Request, Phase, Change, Health at its end, Risk, Requester, Age"
+    row = text_of(between(listed, 'class="rows"', "</ul>"))
+    assert "shop Succeeded Applied Failing URL cart 0/20 medium risk agent" in row
+
+
+@in_virtual_time
+async def test_comments_break_glass_and_an_undo_stay_on_the_page():
+    item = await ended(Workload(2))
+    item["spec"]["signatures"] = [
+        signed_by("alice") | {"comment": "It cannot wait.", "breakGlass": True},
+        signed_by("mallory") | {"comment": "Me too."},
+    ]
+    item["status"] |= {"approval": {"mode": "BreakGlass", "signers": ["alice"]}, "undoneBy": "back"}
+    page = await page_of(item)
+    assert "break-glass" in between(page, 'class="facts"', "</p>")
+    story = between(page, 'class="story"')
+    assert "Approved by alice It cannot wait." in text_of(story)
+    assert 'Undone by <a href="/requests/shop/back">back</a>' in story
+    assert "mallory" not in story
+    assert "Me too." in page.partition('id="details"')[2]
+    assert "Undone by back" in text_of(await history(user_who_sees(item), Filter(older="yes")))
