@@ -173,7 +173,7 @@ digest: {.status.plan.digest}
             Run(
                 "kubectl --context=alice events --for approvalrequest/restart-web",
                 shows=(
-                    r"Normal +Planned +ApprovalRequest/restart-web +Restart",
+                    r"Normal +Planned +ApprovalRequest/restart-web +Risk: medium. Restart",
                     r"ApprovalRequest/restart-web +Approved by alice",
                     r"Normal +Succeeded +ApprovalRequest/restart-web +web is healthy",
                 ),

@@ -123,9 +123,10 @@ kubectl patch approval more-memory --context=alice --type=merge \\
                 shows=("old-release +Failed", "more-memory +Succeeded"),
             ),
             Run(
-                "kubectl events --for approval/more-memory --context=alice \\\n"
-                "  -o jsonpath='{range .items[*]}{.reason}{\"\\n\"}{end}'",
-                shows=("^Planned$", "^Approved$", "^Succeeded$"),
+                """\
+kubectl get events --field-selector=involvedObject.name=more-memory \\
+  --context=alice -o custom-columns=TIME:eventTime,REASON:reason""",
+                shows=(r"Z +Planned\n.*Z +Approved\n.*Z +Succeeded$",),
             ),
             Run(
                 "kubectl countersign search checkout --context=alice",

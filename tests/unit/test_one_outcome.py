@@ -6,13 +6,16 @@ oracle, for each status that the operator writes.
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 
 import pytest
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.i18n.language import Language, Locale
 from countersign.notifications.news import news
 from countersign.view.offers import KEEP, offers
+from countersign.view.result.build import result_of
 from countersign.view.state import state_of
 from tests.support.fakes.api_server.clients import body_of
 from tests.support.fakes.pages import served_by_pods
@@ -147,6 +150,23 @@ async def check_interfaces(harness, request):
         assert KEEP not in offers(request)
 
 
+def check_wording(request):
+    """The message of a result is short, has each fact once, and can be told in Chinese."""
+    message, result = request.status.message, result_of(request)
+    words = message.split()
+    assert len(words) <= 45 or len(request.status.plan.steps) > 1, message
+    counts = re.findall(r"\d+(?: of |/)\d+", message)
+    assert len(counts) == len(set(counts)), message
+    assert message.startswith(" ".join((*result.heading, result.account)).strip())
+    if request.progress.rolled_back:
+        cause = r"crashed|could not|not ready|were missing|failed|did not finish|cancelled"
+        other = r"timed out|No pod is known|matches no pod"
+        assert re.search(f"{cause}|{other}", " ".join(words[:25])), message
+    chinese = result_of(request, Language(Locale.ZH_TW))
+    for text in (*chinese.heading, chinese.account, chinese.next_step, *chinese.caveats):
+        assert not re.search(r"[a-z]+ [a-z]+ [a-z]+", text), text
+
+
 async def check_records(harness):
     """Return whether the request counts as a success, if all records agree on that."""
     request, entry = harness.request, await harness.entry()
@@ -180,6 +200,7 @@ async def test_all_interfaces_and_records_agree_with_the_pods_and_pages(timeline
             raise
         earlier = request.phase, moment.outcome
 
+    check_wording(harness.request)
     await harness.reconcile()  # The tasks that follow the execution.
     is_success = await check_records(harness)
     assert in_text((await harness.entry()).content) == moments[-1].outcome

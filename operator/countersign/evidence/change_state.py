@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
+
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.causes import Cause
 from countersign.api.conditions import ConditionType
@@ -15,9 +17,12 @@ _REVERSED = (ChangeState.OVERWRITTEN, ChangeState.UNDONE, ChangeState.ROLLED_BAC
 """If no step is in place anymore, the first of these that any step has describes the request."""
 
 
-def change_state_of(request: ApprovalRequest) -> ChangeState:
-    """Return whether none, some or all changes of a request are in place, or what reversed them."""
-    states = set(_counted_states(request))
+def change_state_of(request: ApprovalRequest, only: Collection[int] | None = None) -> ChangeState:
+    """Return whether none, some or all changes of a request are in place, or what reversed them.
+
+    ``only`` limits that to the steps with these indexes, such as those on one object.
+    """
+    states = set(_counted_states(request, only))
     if ChangeState.UNKNOWN in states:
         return ChangeState.UNKNOWN
     if states == {ChangeState.APPLIED}:
@@ -27,14 +32,14 @@ def change_state_of(request: ApprovalRequest) -> ChangeState:
     return next((state for state in _REVERSED if state in states), ChangeState.NONE)
 
 
-def _counted_states(request: ApprovalRequest) -> list[ChangeState]:
+def _counted_states(request: ApprovalRequest, only: Collection[int] | None) -> list[ChangeState]:
     """Return the states of the steps that decide the state of the request."""
     plan, progress = request.status.plan, request.progress
     if plan is None or progress is None:
         return []
     net = net_steps(plan, progress.in_effect)
     lasting, passing = list[ChangeState](), list[ChangeState]()
-    for step in request.steps:
+    for step in (step for step in request.steps if only is None or step.index in only):
         state = _step_state(request, step, progress)
         is_replaced_by_own_step = step.index in net and not net[step.index].changes
         is_applied = state is ChangeState.APPLIED

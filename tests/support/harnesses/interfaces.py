@@ -33,6 +33,30 @@ def in_text(text):
     return health and health[1], change[1] if change else "None"
 
 
+_HEALTH = {
+    "Failing": r"(is|are) (still )?(partly )?(down|failing)\.|keeps? crashing\.",
+    "Progressing": r"may be failing\.|not ready yet\.|not known yet\.",
+    "Unknown": r"The health of [^.]* is unknown\.",
+    "Healthy": r"(is|are) healthy( again| so far)?\.",
+}
+_CHANGE = {
+    "Unknown": r"It is unknown (whether|what) |but what it did is not undone",
+    "Partial": r"Steps? [^.]*(still in place|w(as|ere) kept)\.|part of the change|values of step",
+    "Overwritten": r"has overwritten the change|no longer in place",
+    "RolledBack": r"he change was rolled back",
+    "Applied": r"he change (is (still )?in place|was (made|kept))",
+}
+
+
+def in_words(text):
+    """Return the two values as a reader takes them from the sentences of a result."""
+    health, change = (
+        next((value for value, words in table.items() if re.search(words, text)), None)
+        for table in (_HEALTH, _CHANGE)
+    )
+    return health, change or "None"
+
+
 def _in_table(lines):
     *_, health, change = lines[1].plain.split()
     return None if health == "-" else health, change
@@ -46,18 +70,24 @@ async def shown_outcomes(request, now):
     page = await request_page.request(user_who_sees(item), request.metadata.name)
     shown = {
         "list": _in_table(Table([*COLUMNS, *OUTCOME_COLUMNS]).add([item], now)),
-        "show": in_text(plain(details(request, now))),
-        "web page": in_text(unescape(page)),
-        "web list": in_text(" ".join(tag.label for tag in web_row(request).tags)),
+        "show -o wide": in_text(plain(details(request, now))),
+        "web list": (web_row(request).health, web_row(request).change),
         "MCP": (answer.get("health"), answer["changeState"]),
         "CSV": (row["Health"] or None, row["Change state"]),
     }
+    texts = {"show": plain(details(request, now, wide=False)), "web page": unescape(page)}
     if (state := present(request, CONFIG, "", now)) is not None:
-        shown["chat bot"] = in_text(" ".join(card_of(state, BOT).text.lines))
+        card = card_of(state, BOT)
+        texts["chat bot"] = " ".join((card.title, *card.text.result))
     if request.phase.terminal:
         shown["history"] = _in_table(history_table([item], now, namespaces=False))
     if (message := message_of(request, "executed", "", now)) is not None:
         data = json.loads(webhook_payload(message, (), now).body)["data"]
         shown["webhook"] = data.get("health"), data["changeState"]
-        shown["chat channel"] = in_text(slack_text(message))
+        texts["chat channel"] = slack_text(message)
+    for name, text in texts.items():
+        health, change = in_words(text)
+        # While its steps or their rollback run, a result says what the operator is doing instead.
+        is_told = request.phase.terminal or request.is_observed
+        shown[name] = health, change if is_told else shown["MCP"][1]
     return shown

@@ -22,9 +22,9 @@ from tests.unit.evidence.timelines import CRASHING
 from tests.unit.server.test_layout import text_of
 from tests.unit.server.test_pod_chart import observed, workload
 
-PODS = Measure("Ready pods", Cell("3/3"), None, Cell("2/3", "OOMKilled", "bad"))
-CART = Measure("URL cart", Cell("20/20"), None, Cell("0/20", "HTTP 503", "bad"))
-WELL = Measure("URL home", Cell("20/20"), None, Cell("20/20", tone="good"))
+PODS = Measure("Ready pods", Cell(3, 3), None, Cell(2, 3, "OOMKilled", "bad"))
+CART = Measure("URL cart", Cell(20, 20), None, Cell(0, 20, "HTTP 503", "bad"))
+WELL = Measure("URL home", Cell(20, 20), None, Cell(20, 20, tone="good"))
 DOWN = ResultView("bad", "web is down.", account="It crashed.", table=(PODS, CART))
 CHANGE = 'class="net changed"'
 
@@ -76,7 +76,7 @@ async def test_the_result_comes_first_and_the_change_before_the_chart(page_with)
 
 async def test_only_the_account_is_folded_and_all_texts_stay_text(page_with):
     long = "<i>The API server rejected it.</i> " * 20
-    row = Measure("<i>", Cell("<i>", "<i>"), None, None)
+    row = Measure("<i>", Cell(0, 1, "<i>"), None, None)
     result = ResultView("warn", long, (long,), long, long, (long,), table=(row,), details=(long,))
     page = await page_with(result)
     card = between(page, 'class="result"')
@@ -92,7 +92,7 @@ async def test_the_table_has_a_middle_column_only_if_something_was_worse(page_wi
         ["Ready pods", "3/3", "2/3 OOMKilled"],
         ["URL cart", "20/20", "0/20 HTTP 503"],
     ]
-    table = PODS, replace(WELL, worst=Cell("0/20", "for 38s", "bad"))
+    table = PODS, replace(WELL, worst=Cell(0, 20, "for 38s", "bad"))
     assert cells(await page_with(replace(DOWN, table=table, observed_at=START))) == [
         ["", "Before", "Worst", "At 2026-03-01 12:00 UTC"],
         ["Ready pods", "3/3", "\N{EN DASH}", "2/3 OOMKilled"],

@@ -27,7 +27,7 @@ def opening_lines(result: ResultView, language: Language) -> Iterator[str]:
 
 def _numbers(result: ResultView, language: Language) -> str:
     """Return the table in one line, with its time, because a message is read later."""
-    rows = sorted(result.table, key=lambda row: not (row.now and row.now.tone == "bad"))
+    rows = sorted(result.table, key=lambda row: row.urgency)
     parts = [_row(row) for row in rows[:_ROWS]]
     if others := len(rows[_ROWS:]):
         parts.append(language.word(Phrase("{count} more").of(count=others)))

@@ -23,7 +23,7 @@ from countersign.view.result.cause import cause_clause, quoted_cause
 from countersign.view.result.caveats import caveats_of, details_of
 from countersign.view.result.change import ChangeClause, alarms_of, change_clause
 from countersign.view.result.facts import Facts
-from countersign.view.result.model import ObservationPeriod, ResultView
+from countersign.view.result.model import ResultView
 from countersign.view.result.next_step import next_step_of
 from countersign.view.result.state import state_of_production
 from countersign.view.result.table import table_of
@@ -129,28 +129,31 @@ def _from_text(facts: Facts, result: ResultView, change: ChangeClause | None) ->
 
 
 def _while_running(facts: Facts, result: ResultView, change: ChangeClause | None) -> ResultView:
-    request, progress, language = facts.request, facts.progress, facts.language
+    request, language = facts.request, facts.language
     result = replace(result, table=tuple(table_of(facts)))
-    if request.is_observed and progress.observed_since and progress.observed_until:
-        period = ObservationPeriod(progress.observed_since, progress.observed_until)
-        result = replace(result, observation=period)
-    elif not is_worse_than_before(request):
-        # The message is about what the operator does, and has no other part of the result.
+    if not facts.has_result_so_far:
+        # The message is then about what the operator does, and has no other part of the result.
         return replace(result, account=language.translate(request.status.message or ""))
     account, has_quoted_cause = _account(facts, change)
     outlook = _outlook(facts)
+    caveat = language.translate(request.suspension or "")
+    if request.is_observed and facts.observation is None and request.status.outcome is not None:
+        longer = Phrase("It is observed for longer, until the pods show whether they stay ready.")
+        caveat = language.word(longer)
     return replace(
         result,
         account=language.sentences((account, language.word(outlook) if outlook else "")),
-        caveats=(language.translate(request.suspension),) if request.suspension else (),
+        caveats=(caveat,) if caveat else (),
         details=tuple(details_of(facts, has_quoted_cause=has_quoted_cause)),
+        observation=facts.observation,
     )
 
 
 def _outlook(facts: Facts) -> Phrase | None:
     """Say what becomes of the change of a running request if no user acts."""
     request, failure = facts.request, facts.failure
-    if request.spec.cancelled or request.is_rolling_back:
+    is_gone = facts.outcome.change == ChangeState.OVERWRITTEN
+    if request.spec.cancelled or request.is_rolling_back or is_gone:
         return None
     if failure is not None:
         deciding = Phrase("The operator is deciding whether to roll it back.")

@@ -118,6 +118,7 @@ def alarms_of(facts: Facts) -> Iterator[Phrase]:
         )
         yield facts.about(text, map(short_name, outages))
     if not facts.has_ended:
+        yield from _overwritten(facts)
         return
     yield from _unknown(facts)
     yield from _unfinished_rollback(facts)

@@ -16,13 +16,14 @@ from countersign.cluster.metadata import Workload
 from countersign.evidence.change_state import step_state_of
 from countersign.evidence.changed_workloads import workloads_of
 from countersign.evidence.failure_symptom import symptom_of_pods, symptom_of_url
-from countersign.evidence.health import worse_urls
+from countersign.evidence.health import is_worse_than_before, worse_urls
 from countersign.evidence.outcome import outcome_of
 from countersign.evidence.urls import CheckedUrl, checked_urls
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.plan import Plan
 from countersign.schema.notices import sentence
+from countersign.view.result.model import ObservationPeriod
 from countersign.view.title import joined, some
 
 Pods = WorkloadRecord | FinalPodCounts
@@ -59,6 +60,20 @@ class Facts:
         """Whether its result has no facts but those in its message, as before 0.8.0."""
         result = self.request.status.result
         return self.has_ended and (result is None or result.change is None)
+
+    @property
+    def has_result_so_far(self) -> bool:
+        """Whether a running request has more to tell than what the operator is doing.
+
+        Releases before 0.8.0 stored no outcome, and had the end of an observation only as text.
+        """
+        is_observed = self.request.is_observed and self.request.status.outcome is not None
+        return is_observed or bool(self.observation) or is_worse_than_before(self.request)
+
+    @property
+    def observation(self) -> ObservationPeriod | None:
+        start, end = self.progress.observed_since, self.progress.observed_until
+        return ObservationPeriod(start, end) if self.request.is_observed and start and end else None
 
     @property
     def has_later_news(self) -> bool:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.outcome import ChangeState, Health
 from countersign.api.status import ResultNote
-from countersign.evidence.health import is_worse_than_before
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.schema.notices import CHECK_TARGET, CHECK_URL, MAX_ADVICE, NEXT_STEP, Notice
@@ -28,8 +27,7 @@ def result_text(request: ApprovalRequest, language: Language = ENGLISH) -> str:
 def running_message(request: ApprovalRequest) -> str | None:
     """Return the status message of a running request: its result so far, once there is one."""
     facts = facts_of(request, ENGLISH)
-    is_observed = facts is not None and request.is_observed and facts.progress.observed_until
-    if facts is None or not (is_observed or is_worse_than_before(request)):
+    if facts is None or not facts.has_result_so_far:
         return request.status.message
     return _message(facts, result_from(facts))
 

@@ -16,9 +16,14 @@ from countersign.view.model import Tone
 class Cell:
     """A count such as ``0/3``. ``note`` is its reason or its duration, such as ``OOMKilled``."""
 
-    value: str
+    count: int
+    total: int
     note: str = ""
     tone: Tone = ""
+
+    @property
+    def value(self) -> str:
+        return f"{self.count}/{self.total}"
 
     @property
     def written(self) -> str:
@@ -36,6 +41,13 @@ class Measure:
     before: Cell | None
     worst: Cell | None
     now: Cell | None
+
+    @property
+    def urgency(self) -> tuple[int, float, bool]:
+        """A key that sorts the worst row first, for interfaces without room for all."""
+        tone = self.now.tone if self.now else ""
+        share = self.now.count / self.now.total if self.now and self.now.total else 1.0
+        return {"bad": 0, "warn": 1}.get(tone, 2), share, self.worst is None
 
 
 @dataclass(frozen=True)

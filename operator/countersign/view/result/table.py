@@ -50,18 +50,18 @@ def outage_of(facts: Facts, url: CheckedUrl) -> timedelta:
 def _of_pods(facts: Facts, pods: Pods, label: Phrase) -> Measure:
     before = worst = None
     if (baseline := facts.baseline(pods.name)) is not None:
-        before = Cell(f"{baseline.ready_pods}/{baseline.desired}", _note(facts, baseline.fault))
+        before = Cell(baseline.ready_pods, baseline.desired, _note(facts, baseline.fault))
     missing = pods.missing_pods
     if missing is not None and (baseline is None or missing.fewest_ready < baseline.ready_pods):
-        fewest = f"{missing.fewest_ready}/{pods.desired}"
-        worst = Cell(fewest, _lasting(facts, shortage_of(facts, pods)), "bad")
+        lasting = _lasting(facts, shortage_of(facts, pods))
+        worst = Cell(missing.fewest_ready, pods.desired, lasting, "bad")
     note, tone = _note(facts, pods.fault), _tone_of_pods(facts, pods)
     if pods.crashed_recently:
         crashed = Phrase("{count} crashed recently").of(count=pods.crashed_recently)
         note = facts.language.labeled(facts.language.word(crashed), note)
     elif pods.fault and pods.ready >= pods.desired > 0:
         note = ""  # The pods with the fault are extra ones of a rollout, and not among these.
-    now = Cell(f"{pods.ready_pods}/{pods.desired}", note, tone)
+    now = Cell(pods.ready_pods, pods.desired, note, tone)
     return Measure(facts.language.word(label), before, worst, now)
 
 
@@ -75,18 +75,18 @@ def _tone_of_pods(facts: Facts, pods: Pods) -> Tone:
 
 def _of_url(facts: Facts, url: CheckedUrl) -> Measure:
     progress, worst, now = url.progress, None, None
-    before = Cell(_answers(progress.baseline), _note(facts, progress.baseline_error))
+    before = _answers(progress.baseline, _note(facts, progress.baseline_error))
     if url.worst_failures is not None:
-        worst = Cell(_answers(url.worst_failures), _lasting(facts, outage_of(facts, url)), "bad")
+        worst = _answers(url.worst_failures, _lasting(facts, outage_of(facts, url)), "bad")
     if facts.is_current(url):
         tone: Tone = "warn" if url.seems_wrong else "bad" if url.is_down else "good"
-        now = Cell(_answers(progress.latest), _note(facts, progress.error), tone)
+        now = _answers(progress.latest, _note(facts, progress.error), tone)
     label = Phrase("URL {name}").of(name=url.name)
     return Measure(facts.language.word(label), before, worst, now)
 
 
-def _answers(failures: int) -> str:
-    return f"{ROUND_SIZE - failures}/{ROUND_SIZE}"
+def _answers(failures: int, note: str, tone: Tone = "") -> Cell:
+    return Cell(ROUND_SIZE - failures, ROUND_SIZE, note, tone)
 
 
 def _note(facts: Facts, fault: str | None) -> str:

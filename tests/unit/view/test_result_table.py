@@ -1,0 +1,71 @@
+"""The table of a result has what kubectl and the pages have shown, also in between."""
+
+from statistics import median
+
+from countersign.view.result.build import result_of
+from tests.support.harnesses.timelines import proposed
+from tests.support.virtual_time import in_virtual_time
+from tests.unit.evidence.timelines import TIMELINES
+
+
+async def executed(timeline):
+    harness = await proposed(timeline)
+    await harness.approve()
+    await harness.execute(down=timeline.operator_down, canceled_at=timeline.canceled_at)
+    return harness
+
+
+def named(start):
+    return next(timeline for timeline in TIMELINES if timeline.name.startswith(start))
+
+
+def cells(request):
+    return {
+        row.label: tuple(cell and cell.written for cell in (row.before, row.worst, row.now))
+        for row in result_of(request).table
+    }
+
+
+def test_the_median_message_has_at_most_25_words():
+    lengths = []
+
+    @in_virtual_time
+    async def measure(timeline):
+        lengths.append(len((await executed(timeline)).message.split()))
+
+    for timeline in TIMELINES:
+        measure(timeline)
+    assert median(lengths) <= 25
+
+
+@in_virtual_time
+async def test_a_pod_that_is_ready_again_after_a_crash_counts_as_ready():
+    request = (await executed(named("one of 100 new pods restarts once"))).request
+    [record] = request.status.result.workloads
+    assert (record.ready, record.crashed_recently) == (99, 1)  # The verdict still distrusts it.
+    assert cells(request)["Ready pods"][2] == "100/100 (1 crashed recently: exit code 1)"
+    assert record.missing_pods.seconds < 10
+
+
+@in_virtual_time
+async def test_an_outage_of_a_page_between_the_first_and_the_last_round_is_told():
+    def page(harness):
+        since = harness.request.progress and harness.request.progress.observed_since
+        seconds = (harness.clock.now() - since).total_seconds() if since else 0
+        return 503 if 5 < seconds < 25 else 200
+
+    request = (await executed(named("old pods stop slowly").having(url=page))).request
+    assert (request.phase, request.status.outcome.health) == ("Succeeded", "Healthy")
+    assert cells(request)["URL cart"] == ("20/20", "0/20 (for about 20s)", "20/20")
+    assert "The URL cart failed for about 20s in between." in request.status.message
+
+
+@in_virtual_time
+async def test_the_later_check_does_not_change_the_counts_of_the_result():
+    harness = await executed(named("a corrected ConfigMap and a restart end a crash loop"))
+    at_the_end = cells(harness.request)
+    assert at_the_end == {"Ready pods": ("0/2 (exit code 1)", None, "2/2")}
+    [record] = harness.request.status.workloads
+    grown = record.model_copy(update={"ready": 4, "desired": 5})
+    later = harness.request.status.model_copy(update={"workloads": (grown,)})
+    assert cells(harness.request.with_status(later)) == at_the_end
