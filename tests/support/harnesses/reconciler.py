@@ -38,6 +38,8 @@ from countersign.operations.model.target import Target
 from countersign.reconciler.controller import RequestController
 from countersign.stores.records import KnowledgeEntry
 from countersign.timing.stopping import Stop
+from countersign.view.result.build import result_of
+from countersign.view.result.model import ResultView
 from tests.support.fakes.api_server import FakeApiServer
 from tests.support.fakes.api_server.clients import FakeIncidentRepository, FakeStatusWriter, body_of
 from tests.support.fakes.kopf_in_memory import KopfInMemory
@@ -233,6 +235,26 @@ class ReconcilerHarness:
     @property
     def message(self) -> str:
         return self.request.status.message or ""
+
+    @property
+    def result(self) -> ResultView:
+        """What users are told about the request, whose execution must have started."""
+        result = result_of(self.request)
+        assert result is not None, f"it has not started: {self.phase}, {self.message}"
+        return result
+
+    @property
+    def details(self) -> str:
+        return " ".join(self.result.details)
+
+    def counts(self, label: str = "Ready pods") -> tuple[str | None, ...]:
+        """A row of the result's table, such as ``("0/3 (OOMKilled)", None, "3/3")``."""
+        [row] = (row for row in self.result.table if row.label == label)
+        return tuple(cell.written if cell else None for cell in (row.before, row.worst, row.now))
+
+    @property
+    def step_states(self) -> list[str | None]:
+        return [step.state for step in self.request.steps]
 
     def condition(self, kind: str) -> str | None:
         """``status/reason``, or None."""

@@ -3,14 +3,19 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Callable
 
 import pytest
 
+from countersign.api.approval_request import ApprovalRequest
 from countersign.cli.plugin.app import invoke
 from countersign.cli.plugin.exits import Exit
+from countersign.cli.plugin.output.progress import ProgressLog
 from tests.support.fakes.api_over_http import AT_ONCE, StoringApi
 from tests.support.for_each import for_each
 from tests.support.objects.builders import item
+
+UPDATE = ProgressLog.update
 
 
 @for_each(
@@ -26,9 +31,17 @@ def test_wait_follows_a_request_to_its_end(
     expected: tuple[str, str],
     api: StoringApi,
     capsys: pytest.CaptureFixture[str],
-    progress: list[str],
+    progress: list[Callable[[], str]],
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    progress.clear()
+    beside_spinner = []
+
+    def update_and_draw(log: ProgressLog, request: ApprovalRequest) -> None:
+        UPDATE(log, request)
+        if not request.phase.terminal:
+            beside_spinner.append(progress[-1]())
+
+    monkeypatch.setattr(ProgressLog, "update", update_and_draw)
     runs = {"phase": "Executing", "status": {"message": "1 of 5 replicas."}}
     ends = {"phase": phase, "status": {"message": "It is over."}}
     changes = [{"type": "MODIFIED", "object": item(**each)} for each in (runs, ends)]
@@ -43,7 +56,7 @@ def test_wait_follows_a_request_to_its_end(
         else:
             assert said == expected
             stop = "To stop it: kubectl countersign cancel scale-web -n shop."
-            assert progress == [
+            assert beside_spinner == [
                 "shop/scale-web Pending (until end): Waiting for approval (0 of 1).",
                 f"shop/scale-web Executing (until end): 1 of 5 replicas. {stop}",
             ]

@@ -13,6 +13,7 @@ from countersign.client.steps import split_steps
 from countersign.client.waiting import how_to_stop
 from countersign.schema.models import format_seconds
 from countersign.view.request import view_of
+from countersign.view.result.build import result_of
 from countersign.view.state import label_of
 from tests.support.fakes.api_server import unavailable
 from tests.support.harnesses.incidents import IncidentHarness, incident
@@ -71,10 +72,8 @@ async def test_a_value_that_does_not_help_is_rolled_back_once_each_container_has
         incident(state="down", fault="config"), OTHER_SETTING
     ).repaired()
     assert label_of(harness.request) == "Failed, rolled back"
-    assert harness.message.startswith(
-        "Deployment shop/web is still unhealthy, as before the request: 0 of 3 pods ready "
-        "(crashing: exit code 2)."
-    )
+    assert harness.result.state == "web is still down."
+    assert harness.counts() == ("0/3 (exit code 2)", None, "0/3 (exit code 2)")
     assert harness.record.ended == 75  # The end of the observation.
 
 
@@ -115,7 +114,8 @@ async def test_a_fault_that_takes_longer_than_the_timeout_is_named_in_the_result
     await harness.break_it(620)
     await harness.repaired()
     assert harness.condition("Verified") == "True/Done"
-    assert "It was watched for 2m3" in harness.message
+    assert "Its earlier fault can take longer to return" in harness.message
+    assert "It was watched for 2m3" in harness.details
 
 
 @in_virtual_time
@@ -133,7 +133,8 @@ async def test_pods_of_the_change_that_keep_crashing_are_not_the_state_from_befo
         incident("rolling", "stuck rollout", "probe", "harmful", "late crash")
     )
     await harness.repaired()
-    assert harness.message.startswith("Deployment shop/web has not recovered")
+    assert harness.result.state == "web is down."  # Not "still down".
+    assert [state.recovered for state in harness.request.progress.recovery] == [False]
 
 
 @in_virtual_time
@@ -202,7 +203,7 @@ async def test_harm_ends_a_later_wait():
     flapping = "kubectl set env deployment/web FLAPS=all"
     harness = await IncidentHarness(incident(), flapping, "sleep 600", RESTART).repaired()
     assert rollback_at(harness) < 70
-    assert "Not run: step 2" in harness.message
+    assert harness.step_states == ["RolledBack", "NotRun"]
 
 
 @in_virtual_time
@@ -215,7 +216,7 @@ async def test_harm_rolls_back_a_job_that_is_still_running():
     harness = IncidentHarness(incident(), steps=[{"action": flapping}, apply])
     await harness.repaired()
     assert harness.request.progress.failure.reason == "Degraded"
-    assert "Job shop/migrate was deleted, but what it did is not undone." in harness.message
+    assert harness.result.alarms == ("The Job migrate was deleted, but what it did is not undone.",)
 
 
 @in_virtual_time
@@ -445,9 +446,12 @@ async def test_the_status_has_the_health_and_the_first_sign_of_trouble():
     requests = [harness.request.with_status(status) for status in harness.status_writer.saved]
     first = next(request for request in requests if request.trouble)
     assert first.progress.failure is None
-    assert first.status.message.endswith(
-        "Deployment shop/web has 0 of 3 pods ready (running, but not ready)."
+    result = result_of(first)
+    assert (result.state, result.table[0].now.written) == (
+        "web is down.",
+        "0/3 (running, but not ready)",
     )
+    assert first.status.message.startswith(result.state)
     changes = harness.request.status.workloads[0].ready_changes
     assert [change.ready for change in changes] == [0, 3, 0, 3, 0, 3, 0, 3]
 

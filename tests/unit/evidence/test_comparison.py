@@ -62,7 +62,7 @@ async def test_only_an_earned_gain_proves_that_a_change_helped(change, answer, p
 @in_virtual_time
 async def test_a_result_states_the_counts():
     harness = await run(Workload(3, CRASHING, OK))
-    assert "has 3 of 3 pods ready, and had 0 before the request." in harness.message
+    assert harness.counts() == ("0/3 (exit code 1)", None, "3/3")
 
 
 @in_virtual_time
@@ -70,7 +70,9 @@ async def test_a_kept_repair_whose_pods_are_lost_again_needs_attention():
     harness = await run(Workload(2, CRASHING, Behavior(unready=((60, inf),))))
     note = harness.request.status.result.note
     assert (harness.verdict, note.needs_attention) == (KEPT, True)
-    assert "0 of 2 pods ready, but had 2 with the change, and 0 before" in note.state
+    assert harness.counts() == ("0/2 (exit code 1)", None, "0/2 (running, but not ready)")
+    assert [state.most_ready for state in harness.request.progress.improved] == [2]
+    assert "kept because it had helped for a time" in note.happened
 
 
 # --- Other workloads ------------------------------------------------------------------------------
@@ -84,7 +86,8 @@ async def test_clients_that_go_down_are_named_at_the_end_or_in_the_later_check(r
     )
     status = harness.request.status
     assert harness.verdict == (UNVERIFIED if rollback else VERIFIED)
-    assert status.result.note.needs_attention == ("shop/worker" in status.message) == bool(rollback)
+    is_named = "worker has lost all its ready pods." in status.message
+    assert status.result.note.needs_attention == is_named == bool(rollback)
     await harness.follow_up()
     helped = harness.request.status.helped
     assert (helped.answer, "Deployment shop/worker" in helped.message) == ("Unknown", True)

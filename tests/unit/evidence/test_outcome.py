@@ -14,8 +14,6 @@ from countersign.evidence.outcome import outcome_of
 from countersign.incidents.knowledge import execution_record
 from countersign.notifications.message import message_of
 from countersign.notifications.text import payload
-from countersign.view.headline import headline
-from countersign.view.request import view_of
 from countersign.view.state import state_of
 from tests.support.cluster.steps import smoke
 from tests.support.fakes.commands import TOOLBOX
@@ -88,7 +86,7 @@ async def test_a_success_that_is_failing_notifies_and_neither_earns_nor_costs_tr
     request, now = harness.request, harness.clock.now()
     assert harness.events()[-1] == ("end", "Warning", "Succeeded")
     heading = payload.headline(message_of(request, "executed", "", now))
-    assert heading.startswith("❌ Executed: SUCCESS · Health: Failing")
+    assert heading.startswith("🔴 The URL cart is still failing.")
     assert message_of(request, "executed", "", now).tone == "bad"
     assert execution_record(request, now).inconclusive
     tags = (await harness.entry()).tags
@@ -117,10 +115,8 @@ async def test_a_planned_stop_is_not_shown_as_failing_and_no_rollback_is_promise
     await asyncio.sleep(15)
     request = harness.request
     assert request.progress.url_checks[0].latest == 20
-    assert (state_of(request), headline(request, view_of(request)).caution) == (
-        ("Executing", "busy"),
-        "",
-    )
+    assert (state_of(request), harness.result.tone) == (("Executing", "busy"), "busy")
+    assert "rolled back" not in harness.result.account
     await running
 
 

@@ -10,6 +10,7 @@ import pytest
 
 from countersign.api.progress import RollbackOutcome
 from countersign.view.request import view_of
+from countersign.view.result.message import result_text
 from tests.support.fakes.api_server import forbidden
 from tests.support.fakes.pod_controller import PodController
 from tests.support.harnesses.reconciler import ReconcilerHarness
@@ -67,7 +68,7 @@ async def test_pods_that_outlast_the_timeout_fail_a_request_only_if_a_step_follo
     harness, pods = proposed(scale(0), *then)
     pods.shutdown = timedelta(hours=1)
     assert await executed(harness) == verified
-    assert "2 surplus replicas are pending termination" in harness.message
+    assert "2 surplus replicas are pending termination" in harness.details
 
 
 @pytest.mark.usefixtures("form")
@@ -130,7 +131,7 @@ async def test_a_broken_workload_is_still_stopped_before_the_next_step():
 async def test_a_template_that_no_pod_runs_is_not_verified():
     harness, _ = proposed(IMAGE, count=0, rollback_on_failure=True)
     assert (await executed(harness), harness.phase) == (None, "Succeeded")
-    assert "No pod of Deployment shop/web runs the change." in harness.message
+    assert harness.result.caveats == ("No pod of web is known to run the change yet.",)
 
 
 @pytest.mark.parametrize(
@@ -144,7 +145,7 @@ async def test_an_earlier_step_is_looked_at_again_after_the_last_one(value, veri
     harness.cluster.change(other, lambda live: live["metadata"].update(labels={"tier": "old"}))
     harness.later(2, lambda live: live["metadata"].update(labels={"tier": value}), other)
     assert await executed(harness) == verified
-    assert says in harness.message
+    assert says in result_text(harness.request)
     assert pods.container["env"][0]["value"] == "new"
 
 
@@ -232,7 +233,7 @@ async def test_a_later_step_whose_value_is_already_there_succeeds(action, replic
 
 @pytest.mark.parametrize(
     ("then", "says"),
-    [((), "No pod of Deployment shop/web runs the change"), ((IMAGE,), "has 2 of 2 pods ready")],
+    [((), "No pod of web is known to run the change yet."), ((IMAGE,), "web is healthy.")],
 )
 @in_virtual_time
 async def test_pods_that_have_not_read_a_changed_config_map_are_not_evidence(then, says):
@@ -244,6 +245,7 @@ async def test_pods_that_have_not_read_a_changed_config_map_are_not_evidence(the
             live["spec"]["containers"][0]["envFrom"] = [{"configMapRef": {"name": "settings"}}]
     await executed(harness)
     assert says in harness.message
+    assert harness.counts()[-1] == "2/2"
 
 
 @in_virtual_time

@@ -20,9 +20,11 @@ async def ended(*workloads, **fields):
 @in_virtual_time
 async def test_a_success_names_the_seconds_in_which_pods_were_missing():
     harness = await ended(Workload(2, OK, Behavior(unready=((30, 42), (46, 58)))))
-    missing = r"Pods of Deployment shop/web were unavailable for about (\d+)s, with as few as 0 "
+    missing = r"Pods of web were unavailable for about (\d+)s\."
     assert harness.phase == "Succeeded"
-    assert 19 <= int(re.search(missing, harness.message)[1]) <= 29
+    seconds = int(re.search(missing, harness.message)[1])
+    assert 19 <= seconds <= 29
+    assert harness.counts() == ("2/2", f"0/2 (for about {seconds}s)", "2/2")
 
 
 @in_virtual_time
@@ -48,8 +50,9 @@ async def test_a_blip_before_the_request_is_no_proof_that_it_has_helped():
 @in_virtual_time
 async def test_a_crashing_user_of_the_same_config_map_does_not_hide_the_restarted_workload():
     harness = await ended(Workload(2, CRASHING, OK, change="ConfigMap and restart"), CRASHING_USER)
-    assert "shop/web has 2 of 2 pods ready, and had 0 before" in harness.message
-    assert "shop/worker has 0 of 1 pods ready" in harness.message
+    assert harness.counts("Pods of web") == ("0/2 (exit code 1)", None, "2/2")
+    assert harness.counts("Pods of worker")[-1] == "0/1 (exit code 1)"
+    assert harness.result.state == "worker is still down."
 
 
 @in_virtual_time

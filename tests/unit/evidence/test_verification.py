@@ -14,6 +14,7 @@ from countersign.api.phase import Phase
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
 from countersign.timing.stopping import Stop
+from countersign.view.result.build import result_of
 from tests.support.fakes.api_server import unavailable
 from tests.support.for_each import for_each
 from tests.support.harnesses.operation import node, pod
@@ -37,7 +38,7 @@ async def test_a_rollout_is_watched_until_it_is_complete() -> None:
     harness.later(1.5, roll_out)
     await harness.reconcile()
     assert (harness.phase, harness.condition("Verified")) == (Phase.SUCCEEDED, "True/Done")
-    assert "5 of 5 replicas are available" in harness.message
+    assert harness.counts() == ("3/3", None, "5/5")
     neighbors = ["select"] * 3  # Each get is for its own health.
     assert harness.cluster.calls == ["get", *neighbors, "patch", "watch", "get", *neighbors]
     assert harness.clock.now() == after(1.5)
@@ -86,10 +87,11 @@ async def test_the_status_reports_why_there_is_no_progress() -> None:
     harness.later(20, lambda live: live["status"].update(observedGeneration=2))
     harness.later(70, roll_out)
     await harness.reconcile()
-    messages = [status.message for status in harness.status_writer.saved]
-    waiting = "Applied; 3 of 5 replicas are updated"
-    health, cause = "Deployment shop/web has 3 of 5 pods ready.", "FailedCreate: exceeded quota"
-    assert messages[1:3] == [f"{waiting}. {health}", f"{waiting}. {cause}. {health}"]
+    saved = harness.status_writer.saved[1:3]
+    waiting, cause = "Applied; 3 of 5 replicas are updated.", "FailedCreate: exceeded quota."
+    assert [status.message for status in saved] == [waiting, f"{waiting} {cause}"]
+    results = (result_of(harness.request.with_status(status)) for status in saved)
+    assert [result.table[0].now.value for result in results] == ["3/5", "3/5"]
     assert harness.cluster.count("select") == 1 + 2 * 3  # The Events, and the other workloads.
 
 
@@ -116,10 +118,14 @@ async def test_a_verification_that_times_out_is_a_failure() -> None:
     assert (harness.phase, harness.condition("Verified")) == (Phase.FAILED, "False/Timeout")
     assert harness.condition("Executed") == "True/Applied"
     assert harness.message == (
-        "The change is still applied. The verification failed. Cause: It did not complete within "
-        "120 s (spec.verify.timeout): its controller has not seen the change yet. Deployment shop/web "
-        "has 3 of 5 pods ready, and had 3 before the request. Kubernetes continues to apply the change."
+        "web is partly down. The rollout did not finish in time, and the change is still in place. "
+        "It needs an undo or a fix. Kubernetes continues to apply the change."
     )
+    assert harness.details.startswith(
+        "It did not complete within 120 s (spec.verify.timeout): its controller has not seen the "
+        "change yet."
+    )
+    assert harness.counts() == ("3/3", None, "3/5")
     assert harness.clock.now() == after(120)
     assert harness.events()[-1] == ("end", "Warning", "Failed")
     assert harness.request.status.result is not None
@@ -130,7 +136,7 @@ async def test_a_verification_that_times_out_is_a_failure() -> None:
 
 
 HELD = "1 pod is left; shop/web-abc-1 is blocked by a budget"
-LEFT = "shop/web-abc-1 still exists. The node stays cordoned"
+LEFT = "shop/web-abc-1 still exists"
 
 
 @for_each(
@@ -138,7 +144,7 @@ LEFT = "shop/web-abc-1 still exists. The node stays cordoned"
     [
         (False, None, f": {HELD}. {LEFT}."),
         (True, None, f": {HELD}. {LEFT}."),
-        (False, unavailable(), ". The node stays cordoned."),
+        (False, unavailable(), "."),
     ],
 )
 @in_virtual_time
@@ -156,7 +162,8 @@ async def test_a_drain_that_times_out_reports_what_it_has_seen_and_what_stays(
     harness.cluster.faults["select"].extend([*before_the_first_poll, *[fault] * 99])
     with capture_logs() as logs:
         await harness.reconcile()
-    assert harness.message.partition(" (spec.verify.timeout)")[2] == end
+    assert harness.request.status.result.note.cause.partition(" (spec.verify.timeout)")[2] == end
+    assert harness.message.endswith("The node stays cordoned.")
     assert ("failed to poll the operation" in [line["event"] for line in logs]) == (
         fault is not None
     )
@@ -183,7 +190,8 @@ async def test_a_degraded_rollout_is_a_failure() -> None:
     await harness.reconcile()
     assert (harness.phase, harness.condition("Verified")) == (Phase.FAILED, "False/Degraded")
     assert "pull failed" in harness.message
-    assert [notice.reason for notice in harness.request.status.result.note.advice] == ["Continues"]
+    advice = harness.request.status.result.note.advice
+    assert [notice.reason for notice in advice] == ["NextStep", "Continues"]
     assert harness.clock.now() == after(12)
 
 

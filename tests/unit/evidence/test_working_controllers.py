@@ -38,8 +38,9 @@ async def after_scaling(action, **metadata):
 def assert_kept_and_observed(harness):
     assert (harness.phase, harness.replicas) == (Phase.SUCCEEDED, 5), harness.message
     assert harness.condition("Verified") is None
-    assert "Applied, not verified: step 2" in harness.message
-    assert "Observed for 2m" in harness.message
+    assert harness.result.alarms == (), harness.message
+    assert harness.result.caveats == ("Step 2 could not be verified.",)
+    assert "Observed for 2m" in harness.details
 
 
 @for_each("action", ["kubectl delete deployment/worker", ANNOTATE])

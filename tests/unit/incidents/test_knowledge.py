@@ -331,7 +331,13 @@ def test_an_entry_survives_a_round_trip_through_json() -> None:
 
 @for_each(
     ("error", "outcome"),
-    [("", {"success": True}), ("forbidden", {"success": False, "error": "forbidden"})],
+    [
+        ("", {"success": True}),
+        (
+            "forbidden",
+            {"success": False, "error": "The request failed, and nothing was changed. forbidden"},
+        ),
+    ],
 )
 def test_the_record_of_an_execution_has_every_field(error: str, outcome: dict[str, Any]) -> None:
     made = plan(on("CordonNode", "Node", "a", None))

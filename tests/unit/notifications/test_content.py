@@ -91,17 +91,24 @@ def test_every_chat_shows_the_view_in_the_language_of_the_team(chat: str) -> Non
 
 
 @for_each("chat", CHATS)
-def test_a_result_is_one_line_its_outcome_and_small_print(chat: str) -> None:
+def test_a_result_is_its_outcome_the_title_and_small_print(chat: str) -> None:
     before = approved(request(action=SCALE), risky(warnings=()))
-    for message in (about(before, finished(before)), about(planned(), before)):
-        *first, small_print = CHATS[chat](message).split("\n")
-        if message.status is not None:
-            assert first.pop().startswith("Change: Applied (at ")
-        [line] = first[-1:] if chat == "slack" else first[1:]  # The others have a title.
-        assert len(first) == (1 if chat == "slack" else 2)
-        assert view_of(before).title in line
-        assert message.message in line
-        assert small_print.endswith(message.id)
+    result = about(before, finished(before))
+    heading, account, title, small_print = CHATS[chat](result).split("\n")
+    assert (heading, account) == ("⚪ The change is in place.", result.message)
+    assert view_of(before).title in title
+    assert small_print.endswith(result.id)
+
+
+@for_each("chat", CHATS)
+def test_a_decision_is_one_line_and_small_print(chat: str) -> None:
+    before = approved(request(action=SCALE), risky(warnings=()))
+    message = about(planned(), before)
+    *first, small_print = CHATS[chat](message).split("\n")
+    assert len(first) == (1 if chat == "slack" else 2)  # The others have a title.
+    assert view_of(before).title in first[-1]
+    assert message.message in first[-1]
+    assert small_print.endswith(message.id)
 
 
 @for_each("chat", CHATS)

@@ -39,6 +39,7 @@ LINKS = [
     {"name": "graph", "url": "https://g.example"},
 ]
 ERROR = "It is forbidden."
+UNCHANGED = "The request failed, and nothing was changed."
 
 
 def message_about(error: str | None, **spec: Any) -> Notification:
@@ -65,7 +66,7 @@ ALWAYS = {
     "namespace": ("(shop/restart-web)", "shop"),
     "operationType": ("Operation: Scale", "Scale"),
     "durationMs": ("Duration: 1500 ms", 1500),
-    "riskLevel": ("risk medium", "medium"),
+    "riskLevel": ("Risk: medium", "medium"),
     "proposer": ("Requester: agent", "agent"),
 }
 """By the name of a field in a webhook: its text in a chat, and its value."""
@@ -74,7 +75,7 @@ BADLY = ALWAYS | {
     "estimatedDowntime": ("Requester's estimate of downtime: 90s", "90s"),
     "relatedServices": ("Requester's related services: cart, checkout", ["cart", "checkout"]),
     "dataImpact": ("Requester's estimate of data impact: loses carts", "loses carts"),
-    "error": (ERROR, ERROR),
+    "error": (ERROR, f"{UNCHANGED} {ERROR}"),
     "status": ("FAILED", "FAILED"),
 }
 WELL = ALWAYS | {
@@ -124,12 +125,12 @@ def test_webhooks_contain_every_field() -> None:
 
 def test_the_headline_and_its_colour_show_the_status() -> None:
     message = message_about(ERROR)
-    assert headline(message) == "❌ Executed: FAILED · risk medium"
-    assert discord_body(message)["embeds"][0]["color"] == 0xC62828
+    assert headline(message) == f"🟠 {UNCHANGED}"
+    assert discord_body(message)["embeds"][0]["color"] == 0xF9A825
 
 
 @for_each("channel", CHATS)
 def test_an_action_that_ran_is_reported_as_failed_whatever_its_error_text(channel: str) -> None:
     message = message_about('deployments.apps "web" not found')
     assert message.status == "DRY_RUN_BLOCKED"  # Receivers of webhooks rely on this.
-    assert "Executed: FAILED" in CHATS[channel](message)
+    assert "Status: FAILED" in CHATS[channel](message)

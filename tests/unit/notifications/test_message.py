@@ -217,7 +217,8 @@ def test_bidirectional_characters_are_removed() -> None:
 )
 def test_the_message_about_a_failure_has_its_error(error: str, status: NotificationStatus) -> None:
     made = executed(error)
-    assert (made.status, made.error) == (status, error)
+    assert made.status == status
+    assert made.error == f"The request failed, and nothing was changed. {error}"
 
 
 def test_an_unparseable_action_has_an_unknown_type() -> None:

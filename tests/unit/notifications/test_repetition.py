@@ -22,6 +22,7 @@ from tests.unit.notifications.bots.test_cards import BOT, text_of
 from tests.unit.view.test_net_change import env, patch, pod
 from tests.unit.view.test_steps import RESTART, scale, sequence, setting, workload_step
 
+OVERWRITTEN = "Another writer has overwritten the change."
 IMAGE = workload_step(
     "SetImage",
     with_={"images": [{"container": "main", "image": "web:2.1"}]},
@@ -84,19 +85,20 @@ def test_the_steps_are_listed_unless_the_title_has_their_order() -> None:
 @in_virtual_time
 async def test_a_result_states_the_change_once() -> None:
     message = about(await scaled())
-    assert all(text.count("replicas") == 1 and "Done." in text for text in texts(message))
-    assert cloud_event(message)["data"]["message"].startswith("Scale Deployment shop/web")
+    for text in texts(message):
+        assert (text.count("replicas"), text.count("The change is in place.")) == (1, 1)
+    assert cloud_event(message)["data"]["message"].count("The change is in place.") == 1
 
 
 @in_virtual_time
 async def test_a_later_revert_is_not_announced_as_a_change_that_did_not_help() -> None:
     success = await scaled()
-    for reason, event in (
-        ("Reverted", "⚠️ Reverted"),
-        ("Unhealthy", "❌ Did not help · Health: Failing"),
-    ):
+    for reason, symbol in (("Reverted", "🟠"), ("Unhealthy", "🔴")):
         message = about(answered_no(success, reason, "Evidence."), NewsKind.DID_NOT_HELP)
-        assert headline(message) == f"{event} · risk medium"
+        heading = headline(message)
+        assert heading.startswith(symbol)
+        assert (OVERWRITTEN in heading) == (reason == "Reverted")
+        assert ("did not help" in heading) == (reason == "Unhealthy")
         assert all("Evidence." in text for text in texts(message))
         data = cloud_event(message)["data"]
         assert (data["id"].split("/")[1], data["status"]) == ("did-not-help", "FAILED")
@@ -105,9 +107,10 @@ async def test_a_later_revert_is_not_announced_as_a_change_that_did_not_help() -
 @in_virtual_time
 async def test_a_revert_during_the_execution_is_announced_as_one() -> None:
     reverted = about(await overwritten(3))
-    assert headline(reverted) == "⚠️ Reverted · risk medium"
-    assert headline(reverted, Language(Locale.ZH_TW)).startswith("⚠️ 變更被還原")
-    assert headline(about(await overwritten(1))).startswith("❌ Executed: FAILED")
+    assert OVERWRITTEN in headline(reverted)
+    assert "變更已被其他寫入者覆寫" in headline(reverted, Language(Locale.ZH_TW))
+    assert all("was changed back" in text for text in texts(reverted))
+    assert all("was changed again" in text for text in texts(about(await overwritten(1))))
 
 
 @in_virtual_time
@@ -115,10 +118,10 @@ async def test_a_request_that_was_undone_is_neither_a_success_nor_a_failure() ->
     success = await scaled()
     undone = afterward(success, undoneBy="undo")
     repair = answered_no(undone, "Undone", "It was undone by request undo.")
-    assert headline(about(undone)) == "↩️ Undone · risk medium"
-    assert headline(about(repair, NewsKind.DID_NOT_HELP)) == "↩️ Undone · risk medium"
+    assert headline(about(undone)) == "⚪ The change was undone by undo."
+    assert headline(about(repair, NewsKind.DID_NOT_HELP)) == headline(about(undone))
     partly = afterward(success, undoneSteps=[{"step": 0, "by": "undo"}])
-    assert headline(about(partly)).startswith("↩️ Partly undone")
+    assert headline(about(partly)) == "⚪ Part of the change was undone by undo."
 
 
 def test_an_undo_is_recognizable_although_its_action_is_hidden() -> None:

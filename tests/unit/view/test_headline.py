@@ -9,6 +9,8 @@ from countersign.operations.objects.differences import differences
 from countersign.operations.objects.secrets import HIDDEN
 from countersign.view.headline import headline
 from countersign.view.request import view_of
+from countersign.view.result.build import result_of
+from countersign.view.result.message import result_text
 from countersign.view.state import state_of
 from tests.support.for_each import for_each
 from tests.support.objects.builders import item, pending, plan_step, scaled_back
@@ -171,7 +173,8 @@ def test_the_advice_to_end_a_hold_ends_with_it():
 def test_a_running_repair_names_the_workload_that_it_has_stopped():
     progress = {"writer": "w", "steps": [entry(0)]}
     request = sequence(*REPAIR, phase="Executing", progress=progress, message="Step 2.")
-    assert first_line(request) == ("Deployment shop/web is scaled to 0 replicas.", "Step 2.")
+    result = result_of(request)
+    assert (result.heading[0], result.account) == ("web is scaled to 0 replicas.", "Step 2.")
 
 
 def test_the_summary_says_whether_a_failure_rolls_back():
@@ -203,49 +206,51 @@ def hold(state):
     return {"hold": {"state": state, "message": f"{state}.", "until": TIME, "objects": []}}
 
 
-def reverted():
-    condition = item()["status"]["conditions"][0] | {"type": "Reverted", "message": "Reverted."}
-    return {"conditions": [condition]}
+def condition(kind, time=TIME):
+    fields = {"type": kind, "status": "True", "message": f"{kind}.", "lastTransitionTime": time}
+    return item()["status"]["conditions"][0] | fields
+
+
+FINISHED = condition("Finished", "2026-11-27T11:59:00Z")
+NO_HELP = {"answer": "No", "reason": "Unhealthy", "message": "Pods restart.", "at": TIME}
 
 
 @for_each(
-    ("status", "expected", "tone"),
+    ("status", "first", "account", "tone"),
     [
-        ({}, ("", DONE), "good"),
+        ({}, "The health of web is unknown.", DONE, "good"),
+        ({"helped": NO_HELP}, "web is failing.", "The change is in place. Pods restart.", "bad"),
         (
-            {
-                "helped": {
-                    "answer": "No",
-                    "reason": "Unhealthy",
-                    "message": "Pods restart.",
-                    "at": TIME,
-                }
-            },
-            ("It did not help. Pods restart.", ""),
+            {"conditions": [FINISHED, condition("Reverted")]},
+            "Another writer has overwritten the change.",
+            "Reverted.",
             "bad",
         ),
-        (reverted(), ("Reverted.", ""), "bad"),
-        ({"undoneBy": "undo-it"}, ("", "Undone by undo-it."), ""),
-        (hold("Held"), ("", f"Held. {DONE}"), "good"),
-        (hold("Expired"), ("Expired.", ""), "bad"),
+        ({"undoneBy": "undo-it"}, "The change was undone by undo-it.", "", ""),
+        (hold("Held"), "The health of web is unknown.", f"{DONE} Held.", "good"),
+        (hold("Expired"), "It is unknown whether the change is in place.", "Expired.", "bad"),
     ],
 )
-def test_after_a_success_the_headline_shows_the_latest_state(status, expected, tone):
+def test_after_a_success_the_result_shows_the_latest_state(status, first, account, tone):
     message = f"{plan_step()['summary']}: done; 5 of 5 replicas are available."
-    result = {
+    stored = {
         "durationMilliseconds": 1,
         "message": message,
         "changed": True,
         "note": {"state": DONE},
     }
-    request = pending(phase="Succeeded", status={"message": message, "result": result, **status})
-    assert (first_line(request), state_of(request)[1]) == (expected, tone)
+    ended = {"message": message, "result": stored, "conditions": [FINISHED]}
+    request = pending(phase="Succeeded", status=ended | status)
+    result = result_of(request)
+    assert (result.heading[0], result.account, state_of(request)[1]) == (first, account, tone)
 
 
-def test_during_a_rollback_the_headline_shows_the_cause_and_not_the_plan():
+def test_during_a_rollback_the_result_shows_the_cause_and_not_the_plan():
     ran = [entry(0, "Failed")]
     request = failed(ran, steps=(setting(),), phase="Executing", message="Step 2.")
-    assert first_line(request) == ("Rolling back. Cause: It broke.", "Step 2.")
+    assert (
+        result_text(request) == "The request failed, and the change is being rolled back. It broke."
+    )
     assert state_of(request) == ("Executing, rolling back", "bad")
 
 

@@ -14,8 +14,8 @@ from tests.support.harnesses.reconciler import OperatorHarness, ReconcilerHarnes
 from tests.support.objects.builders import after
 from tests.support.objects.rollout_history import keeper, template
 from tests.support.virtual_time import LoopClock, in_virtual_time
-from tests.unit.lifecycle.execution.test_note import failed
 from tests.unit.lifecycle.execution.test_rollback import IMAGE, spec_of
+from tests.unit.view.test_result import failed
 
 VIEWER = Permissions("ann", approve=False, cancel=False, propose=False)
 
@@ -49,7 +49,7 @@ async def test_an_observed_change_can_be_kept_or_rolled_back_now(roll_back, imag
     assert (pods.container["image"], request.progress.is_kept) == (image, not roll_back)
     assert harness.condition("Verified") == "False/Stopped"
     assert not request.status.result.note.needs_attention
-    assert "2 of 2 pods ready" in request.status.result.note.state
+    assert (harness.result.state, harness.counts()[-1]) == ("web is healthy.", "2/2")
     assert state_of(request)[0] == ("Failed, rolled back" if roll_back else "Failed, change kept")
 
 

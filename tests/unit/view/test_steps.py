@@ -3,9 +3,11 @@
 import io
 from datetime import UTC, datetime
 
+from countersign.api.outcome import ChangeState
 from countersign.cli.plugin.output.details import details
 from countersign.cli.plugin.output.progress import ProgressLog
 from countersign.cli.plugin.output.screen import Screen
+from countersign.client.goal import Goal
 from countersign.client.records import audit
 from countersign.i18n.language import Language, Locale
 from countersign.notifications.message import message_of
@@ -220,7 +222,7 @@ def test_the_outcome_reports_what_is_still_applied(ended, outcome, expected, can
 
 def test_wait_reports_each_result_once():
     written = io.StringIO()
-    log = ProgressLog(Screen(err=written))
+    log = ProgressLog(Screen(err=written), sequence(*REPAIR), Goal.END)
     progress = {"writer": "w", "steps": [entry(0), entry(1, "Applied")]}
     running = sequence(*REPAIR, phase="Executing", progress=progress)
     assert labels(running) == ["Succeeded", "Applied, being verified", "Waiting"]
@@ -244,10 +246,13 @@ def test_the_csv_has_repeated_commands_and_what_is_still_applied():
 
 
 def test_chat_reports_the_rollback_in_the_language_of_the_team():
-    message = message_of(failed(RAN, [entry(1), entry(0)]), "executed", "", NOW)
+    ended = failed(RAN, [entry(1), entry(0)])
+    result = ended.status.result.model_copy(update={"change": ChangeState.ROLLED_BACK})
+    ended = ended.with_status(ended.status.model_copy(update={"result": result}))
+    message = message_of(ended, "executed", "", NOW)
     text = slack_text(message, Language(Locale.ZH_TW))
     assert "步驟 2（失敗，已回復）：變更 app 的 mode" in text
-    assert "自動回復：所有變更都已回復。" in text
+    assert "變更已回復。" in text
 
 
 def test_chat_offers_to_undo_a_failure_that_can_be_undone_only_in_part():

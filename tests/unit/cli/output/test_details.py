@@ -197,7 +197,7 @@ def test_on_a_terminal_long_texts_are_wrapped_below_their_beginning(
     event = {"type": "exec", "status": "success", "title": "Done", "description": "word " * 12}
     event |= {"actor": "countersign", "actorRole": "executor", "time": "2026-11-27T11:59:00Z"}
     steps = [
-        {"target": "Deployment/web", "outcome": "Succeeded", "changed": True},
+        {"target": "Deployment/web", "outcome": "Failed", "message": "The result has this."},
         {"target": "Deployment/db", "outcome": "Failed", "message": "word " * 17},
     ]
     result = {"durationMilliseconds": 12, "message": "failed", "changed": True, "steps": steps}

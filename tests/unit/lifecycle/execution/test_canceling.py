@@ -58,7 +58,8 @@ async def test_canceling_ends_the_verification_but_not_the_rollout(action: str, 
     assert (harness.phase, harness.condition("Verified")) == (Phase.FAILED, "False/Stopped")
     assert harness.condition("Executed") == "True/Applied"
     note = harness.request.status.result.note
-    assert (BY_ALICE in note.cause, note.advice[0].reason) == (True, "Continues")
+    assert BY_ALICE in note.cause
+    assert [notice.reason for notice in note.advice[:2]] == ["NextStep", "Continues"]
     assert back in " ".join((harness.message, advised_undo(harness.request)))
     assert harness.clock.now() == before
     assert harness.request.status.result is not None

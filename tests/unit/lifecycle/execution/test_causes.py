@@ -126,7 +126,8 @@ async def test_users_can_end_the_observation_after_an_unknown_outcome(roll_back,
     attempt = asyncio.create_task(harness.reconciler.execute(harness.request, stop))
     await asyncio.sleep(90)
     assert offers(harness.request) == (STOP, ROLL_BACK)
-    assert harness.message.startswith("The request has failed, and is rolled back if it does harm")
+    assert "Step 2 failed." in harness.message
+    assert harness.message.endswith("The operator is deciding whether to roll it back.")
     stop.because("canceled", roll_back=roll_back)
     await attempt
     assert harness.verdict == verdict
@@ -202,7 +203,10 @@ async def test_the_rollback_does_not_stop_a_workload_again_that_the_request_has_
 async def test_a_workload_that_stays_stopped_is_named_first(worker, then, rollback):
     harness = await ended(STOP_WEB, worker, then=then, rollback=rollback)
     assert (replicas_of_web(harness), note(harness).needs_attention) == (0, True)
-    assert note(harness).state.startswith("Deployment shop/web was left with 0 replicas.")
+    assert harness.result.alarms[0] == "web was left with 0 replicas."
+    assert note(harness).state.startswith(f"{harness.result.state} {harness.result.alarms[0]}")
+    if harness.counts("Pods of worker")[-1] == "3/3":  # The request has repaired it.
+        assert "worker" not in harness.result.state
 
 
 # --- Bugs in the operator -------------------------------------------------------------------------

@@ -16,9 +16,9 @@ from countersign.i18n.language import Language, Locale
 from countersign.incidents.knowledge import execution_record
 from countersign.lifecycle.execution.engine import interruption
 from countersign.timing.stopping import Stop
-from countersign.view.headline import headline
 from countersign.view.offers import Permissions, offers
-from countersign.view.request import view_of
+from countersign.view.result.build import result_of
+from countersign.view.result.message import result_text
 from countersign.view.state import label_of, state_of
 from tests.support.cluster.steps import smoke
 from tests.support.fakes.api_server import unavailable
@@ -65,7 +65,7 @@ def keep(harness, stop, **cancel):
 
 
 def is_translated(harness):
-    chinese = Language(Locale.ZH_TW).translate(harness.message)
+    chinese = result_text(harness.request, Language(Locale.ZH_TW))
     return not any(word in chinese for word in ("Kept", "observation", "cut short", "healthy"))
 
 
@@ -77,9 +77,10 @@ async def test_a_healthy_change_succeeds_and_names_the_approver_and_the_checks()
         "alice",
         ("Succeeded, kept early", "good"),
     )
-    assert "Kept by alice, so it is not verified. The observation ended after 1" in harness.message
-    assert "Checks that were cut short: errors, cart." in harness.message
-    assert "passed" not in harness.message
+    assert harness.result.caveats == ("alice ended the observation early.",)
+    assert "Kept by alice, so it is not verified. The observation ended after 1" in harness.details
+    assert "Checks that were cut short: errors, cart." in harness.details
+    assert "passed" not in result_text(harness.request)
     assert harness.container["image"] == NEW_IMAGE
     assert is_translated(harness)
     exported = dict(zip(audit.COLUMNS, audit.row(harness.request), strict=True))
@@ -101,8 +102,8 @@ async def test_a_kept_repair_neither_earns_nor_costs_trust_whatever_the_later_ch
 @pytest.mark.parametrize(
     ("timeline", "sign"),
     [
-        (RELEASE.having(url=page(200, 502)), "0 of 20 now"),
-        (RELEASE.having(workloads=(Workload(3, new=Behavior(crashes_after=60)),)), "crashing"),
+        (RELEASE.having(url=page(200, 502)), "HTTP status 502"),
+        (RELEASE.having(workloads=(Workload(3, new=Behavior(crashes_after=60)),)), "exit code 1"),
     ],
     ids=["a URL", "a pod"],
 )
@@ -110,9 +111,9 @@ async def test_a_kept_repair_neither_earns_nor_costs_trust_whatever_the_later_ch
 async def test_a_change_that_shows_harm_stays_but_fails(timeline, sign):
     harness = await kept(timeline, when=lambda r: state_of(r)[1] == "bad", wait=0)
     assert state_of(harness.before) == ("Executing, failing", "bad")
-    first = headline(harness.before, view_of(harness.before))
-    assert sign in first.alarm + first.text
-    assert first.caution == "If it keeps failing, it is rolled back automatically."
+    first = result_of(harness.before)
+    assert (first.tone, sign in first.account) == ("bad", True)
+    assert first.account.endswith("If it keeps failing, it is rolled back automatically.")
     assert [offer.action for offer in offers(harness.before)] == ["stop", "roll-back"]
     assert state_of(harness.request) == ("Failed, change kept", "bad")
     assert sign in harness.message.partition("It is not known to be healthy.")[2]
@@ -150,7 +151,8 @@ async def test_a_check_that_fails_at_the_same_moment_is_harm():
     await harness.approve()
     await harness.reconciler.execute(harness.request, stop)
     assert (harness.phase, harness.request.kept_by) == ("Failed", None)
-    assert "It is not known to be healthy. Check errors has failed." in harness.message
+    assert "The metric check errors failed" in harness.message
+    assert "It is not known to be healthy. Check errors has failed." in harness.details
 
 
 @in_virtual_time

@@ -53,7 +53,7 @@ async def test_the_status_describes_a_success() -> None:
     assert (status.result.changed, status.result.message) == (True, harness.message)
     assert len(status.attempts) == 1
     assert status.attempts[0].error is None
-    assert "Scale Deployment shop/web from 3 to 5 replicas: done" in harness.message
+    assert "The change is in place. It was not verified." in harness.message
     assert "retr" not in harness.message
     assert step.requeue_at is None
     assert harness.events() == [("end", "Normal", "Succeeded")]
@@ -107,7 +107,7 @@ async def test_a_plan_that_changes_nothing_succeeds_without_a_write() -> None:
     assert harness.phase is Phase.SUCCEEDED
     assert harness.condition("Executed") == "True/NoChange"
     assert harness.cluster.calls == ["get"]
-    assert "nothing to change" in harness.message
+    assert harness.message == "Nothing had to be changed."
     assert harness.request.status.result is not None
     assert not harness.request.status.result.changed
     assert await harness.entry() is not None

@@ -270,7 +270,8 @@ async def test_a_long_error_does_not_hide_that_the_change_was_applied() -> None:
     harness.cluster.faults["evict"].append(ApiError("no " * 900, code=403, reason="Forbidden"))
     await harness.reconcile()
     assert "rejected the change: no no" in harness.message
-    assert harness.message.startswith("The change is applied, at least in part.")
+    assert "in place" in (start := harness.message.partition("The API server")[0])
+    assert "part" in start.lower(), start  # The node is cordoned, but no pod was evicted.
 
 
 @in_virtual_time

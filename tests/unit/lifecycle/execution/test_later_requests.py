@@ -15,8 +15,8 @@ from countersign.notifications.news import news
 from countersign.notifications.text import payload
 from countersign.operations.bases.stamp import STAMP
 from countersign.timing.stopping import Stop
-from countersign.view.headline import ending
 from countersign.view.request import view_of
+from countersign.view.result.build import result_of
 from countersign.view.state import label_of, state_of
 from tests.support.fakes.api_server import unavailable
 from tests.support.fakes.incident_pods import Behavior
@@ -97,11 +97,14 @@ async def test_the_first_request_is_overwritten_and_counts_for_nothing(command, 
     assert "Warning" not in {event.type for event in first.status_writer.posted}
     assert state_of(request)[1] == ""
     heading = payload.headline(message_of(request, "executed", "", first.clock.now()))
-    assert heading.startswith("↪️ Overwritten")
-    assert message_of(request, "executed", "", first.clock.now()).tone == ""
+    symbol, tone = ("🟢", "good") if request.status.outcome.health == "Healthy" else ("⚪", "")
+    assert heading.startswith(symbol)
+    assert "replaced by request second" in first.result.state + first.result.account
+    assert message_of(request, "executed", "", first.clock.now()).tone == tone
     assert "bad" not in {step.status.tone for step in view_of(request).steps}
-    shown = ending(request, Language(Locale.ZH_TW))
-    assert (shown.alarm, "申請 second" in shown.text) == ("", True)
+    shown = result_of(request, Language(Locale.ZH_TW))
+    assert (shown.alarms, shown.next_step) == ((), "")
+    assert "申請 second" in shown.state + shown.account
 
     assert {"success", "failure", "execution_failed"}.isdisjoint(entry.tags)
     assert in_text(entry.content)[1] == "Overwritten"

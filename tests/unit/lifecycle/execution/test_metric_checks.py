@@ -88,7 +88,8 @@ async def test_a_check_passes_after_all_its_measurements() -> None:
     )
     await harness.reconcile()
     assert (harness.phase, harness.replicas, metrics.answered) == ("Succeeded", 5, TIMES)
-    assert harness.message.endswith("All metric checks passed.")
+    assert (measured(harness).state, harness.result.tone) == ("Passed", "good")
+    assert harness.result.caveats == ()  # More than readiness was checked.
     result = (
         "Check passed: 5 of 5 measurements within the threshold. "
         "Last value 0.002 (lowest 0.001, highest 0.01)."
@@ -112,7 +113,8 @@ async def test_a_value_outside_the_threshold_rolls_back_even_after_missing_data(
     await harness.reconcile()
     assert (harness.condition("Verified"), harness.replicas) == ("False/CheckFailed", 3)
     assert (measured(harness).value, metrics.answered) == (value, TIMES[:3])
-    assert f"measured {value} at 2026-03-01T12:01:30Z; the value must be at most" in harness.message
+    assert f"The metric check errors failed at {value}, so" in harness.message
+    assert f"measured {value} at 2026-03-01T12:01:30Z; the value must be at most" in harness.details
     assert not harness.request.is_inconclusive
 
 
@@ -192,7 +194,7 @@ async def test_a_new_leader_does_not_extend_the_observation_period() -> None:
     harness.cluster.objects[harness.path]["status"] = {}
     await harness.reconcile()
     assert (harness.phase, harness.replicas) == ("Succeeded", 5)
-    assert "Observed for 30s" in harness.message
+    assert "Observed for 30s" in harness.details
 
 
 @for_each("metrics", [None, StoredMetrics(lambda _: [0])])

@@ -81,8 +81,8 @@ async def test_an_autoscaler_that_scales_further_leaves_the_request_unverified(w
     harness.later(10, scales(8, AUTOSCALER))
     await harness.reconcile()
     assert (harness.phase, harness.condition("Verified")) == (Phase.SUCCEEDED, None)
-    assert "applied, not verified" in harness.message
-    assert "it was scaled to 8 since" in harness.message
+    assert harness.result.caveats == ("It could not be verified.",)
+    assert "it was scaled to 8 since" in harness.details
 
 
 @every_form
@@ -112,7 +112,8 @@ async def test_a_third_value_later_in_the_observation_leaves_the_request_unverif
     harness.later(60, scales(1, "kubectl"))
     await harness.reconcile()
     assert (harness.phase, harness.condition("Verified")) == (Phase.SUCCEEDED, None)
-    assert "Observed for 2m: spec.replicas was changed again by kubectl." in harness.message
+    assert harness.result.alarms == ("Another writer, kubectl, has overwritten the change.",)
+    assert "Observed for 2m: spec.replicas was changed again by kubectl." in harness.details
 
 
 @pytest.mark.parametrize("written", ["action", "steps"])
@@ -122,8 +123,9 @@ async def test_an_overwritten_step_is_not_reported_as_still_applied(written):
     harness.later(10, scales(3, ARGO_CD))
     await harness.reconcile()
     note = harness.request.status.result.note
-    assert (
-        note.happened == "Failed after the last step. Still applied: step 2. Overwritten: step 1."
+    assert harness.result.alarms == (
+        "Another writer has overwritten values of step 1.",
+        "Step 2 is still in place.",
     )
     assert note.cause.startswith("Deployment shop/web: spec.replicas was changed back by argocd")
 
@@ -133,7 +135,7 @@ async def test_a_revert_by_another_writer_is_not_described_as_a_rollback():
     harness = await approved("rollback")
     harness.later(10, scales(3, ARGO_CD))
     await harness.reconcile()
-    assert "The change was overwritten" in harness.message
+    assert harness.result.alarms == ("Another writer has overwritten the change.",)
     assert "rolled back" not in harness.message
 
 

@@ -93,7 +93,7 @@ async def test_the_first_sentence_reports_that_a_workload_has_not_recovered(faul
     harness, pods = proposed(IMAGE)
     pods.fault_of = lambda _name, _container: fault if harness.clock.now() >= after(40) else None
     await executed(harness)
-    assert harness.message.startswith("Deployment shop/web has not recovered: "), harness.message
+    assert harness.message.startswith("web is down. "), harness.message
     assert harness.request.progress.rolled_back == (0,)
     assert harness.request.rollback_outcome == RollbackOutcome.FAILED
     assert harness.clock.now() < after(seconds)
@@ -104,7 +104,8 @@ async def test_without_verification_the_recovery_is_unknown():
     harness, pods = proposed(IMAGE, verify={"enabled": False})
     pods.fault_of = crashes_with_the_new_image(harness)
     await executed(harness)
-    assert harness.message.startswith("It is unknown whether Deployment shop/web has recovered")
+    assert harness.message.startswith("The health of web is unknown.")
+    assert [state.recovered for state in harness.request.progress.recovery] == [None]
 
 
 @in_virtual_time

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from countersign.api.progress import ExecutionProgress, Failure, Recovery, StepProgress
+from countersign.evidence.leftovers import kept_steps
 from countersign.lifecycle.execution.actions import Apply, Finish, Recover, StepRef, Verify
-from countersign.lifecycle.execution.rollback_order import kept_steps, next_of_rollback, recovering
+from countersign.lifecycle.execution.rollback_order import next_of_rollback, recovering
 from countersign.operations.model.change import Change
 from countersign.operations.model.target import ObjectReference
 from tests.support.for_each import for_each

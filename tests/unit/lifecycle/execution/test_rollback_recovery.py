@@ -88,8 +88,8 @@ async def test_a_stuck_pod_that_may_not_be_deleted_is_left_to_the_user(obstacle)
     cluster.faults["delete"].extend([forbidden()] * 50 if obstacle == "forbidden" else [])
     state = await recovery(harness)
     assert (state.recovered, state.deleted_pods) == (False, None)
-    assert "kubectl delete" in state.message
-    assert "db-0" in state.message
+    assert state.command == "kubectl delete pod/db-0 --namespace=shop"
+    assert state.command in harness.message
 
 
 @pytest.mark.parametrize(("error", "recovered"), [(unavailable(), True), (forbidden(), None)])

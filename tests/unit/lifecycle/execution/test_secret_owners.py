@@ -14,6 +14,7 @@ from countersign.cluster.kinds import Resource
 from countersign.i18n.language import Language, Locale
 from countersign.operations.delete_resource import DeleteResource
 from countersign.view.request import view_of
+from countersign.view.result.message import result_text
 from tests.support.harnesses.reconciler import ReconcilerHarness
 from tests.support.objects.builders import request
 from tests.support.virtual_time import LoopClock, in_virtual_time
@@ -76,7 +77,7 @@ async def test_a_rollback_deletes_only_the_owner_of_a_secret_without_its_depende
     await harness.reconcile()
     assert harness.policies_sent == ["Orphan" if is_owner else "Background"]
     assert (STAYS in harness.message) == is_owner
-    assert "wrote" not in Language(Locale.ZH_TW).translate(harness.message)
+    assert "wrote" not in result_text(harness.request, Language(Locale.ZH_TW))
 
 
 @pytest.mark.parametrize(

@@ -171,7 +171,7 @@ async def test_the_start_of_a_command_is_written_before_it_runs() -> None:
     assert harness.phase is Phase.SUCCEEDED
     assert harness.request.status.result is not None
     assert harness.request.status.result.output == "Tue"
-    assert "done; exit status 0" in harness.message
+    assert (harness.message, harness.details) == ("The command has run.", "Exit status 0.")
 
 
 @pytest.mark.parametrize("error", [conflict(), unavailable()], ids=["conflict", "down"])

@@ -113,7 +113,11 @@ async def test_a_step_that_a_user_has_reverted_during_the_stop_ends_the_request(
     harness.cluster.put(workload(name="web"))
     await getattr(harness, end)()
     assert (harness.phase, harness.both) == (Phase.FAILED, (3, 3))
-    assert "Overwritten: step 1. Not run: step 2." in harness.message
+    assert harness.result.alarms == ("Another writer has overwritten the change.",)
+    assert (harness.request.status.outcome.change, harness.step_states[1]) == (
+        "Overwritten",
+        "NotRun",
+    )
     assert UNDO not in offers(harness.request)
 
 

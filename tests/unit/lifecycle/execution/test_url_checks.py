@@ -102,7 +102,8 @@ async def test_a_total_failure_behind_ready_pods_is_rolled_back_within_45_second
         "A URL got worse. cart: 20 of 20 requests succeeded before, 0 of 20 with the change; "
         f"error: {error}."
     )
-    assert note.state.endswith("20 of 20 requests succeeded before, 20 of 20 after the rollback.")
+    before, worst, after_rollback = harness.counts("URL cart")
+    assert (before, worst.split()[0], after_rollback) == ("20/20", "0/20", "20/20")
     assert not note.needs_attention
 
 
@@ -111,7 +112,9 @@ async def test_a_rollback_that_does_not_bring_the_url_back_needs_attention():
     verdict, harness = await result_of(RELEASE.having(url=lambda _: 200 if now() < 60 else 503))
     note = harness.request.status.result.note
     assert (verdict, note.needs_attention) == (ROLLED_BACK, True)
-    assert note.state.endswith("before, 0 of 20 after the rollback; error: HTTP status 503.")
+    assert note.state == "The URL cart is failing."
+    before, _, after_rollback = harness.counts("URL cart")
+    assert (before, after_rollback) == ("20/20", "0/20 (HTTP status 503)")
 
 
 @pytest.mark.parametrize("seed", range(5))
@@ -131,18 +134,17 @@ async def test_without_a_rollback_a_worse_url_fails_the_request():
 async def test_a_mistyped_url_rolls_nothing_back_and_proves_nothing():
     verdict, harness = await result_of(RELEASE.having(url=lambda _: 404, rollback="required"))
     assert verdict == UNVERIFIED
-    counts = "cart: 0 of 20 requests succeeded before, 0 of 20 now; error: HTTP status 404."
-    assert f"A URL is failing. {counts}" in harness.message
+    assert harness.counts("URL cart") == ("0/20 (HTTP status 404)", None, "0/20 (HTTP status 404)")
     assert harness.request.status.result.note.needs_attention
     assert state_of(harness.request) == ("Succeeded, URL failing", "warn")
     assert (harness.request.status.outcome.health, harness.request.counts_as_success) == (
         "Unknown",
         True,
     )
-    assert "correct its URL" in harness.message
-    assert payload.headline(
-        message_of(harness.request, "executed", "", harness.clock.now())
-    ).startswith("⚠️")
+    assert "The URL cart failed before too, so check it" in harness.message
+    assert harness.request.status.result.note.advice[0].reason == "CheckUrl"
+    heading = payload.headline(message_of(harness.request, "executed", "", harness.clock.now()))
+    assert heading.startswith("🟠")
     assert ((answer := await helped(harness)).answer, answer.reason) == ("Unknown", "UrlFailing")
 
 
@@ -191,7 +193,7 @@ async def test_the_baseline_survives_a_restart(down_at):
 async def test_a_repaired_url_proves_that_the_request_helped():
     verdict, harness = await result_of(RELEASE.having(url=page(502, 200)))
     assert verdict == VERIFIED
-    assert "cart: 0 of 20 requests succeeded before, 20 of 20 now." in harness.message
+    assert harness.counts("URL cart") == ("0/20 (HTTP status 502)", None, "20/20")
     assert "readiness" not in harness.message
     answer = await helped(harness)
     assert (answer.answer, answer.proof, answer.url_proof) == ("Yes", None, "cart")
@@ -212,10 +214,9 @@ async def test_a_repaired_url_outweighs_failing_pods_unless_the_rollback_is_requ
     assert result == verdict
     note = harness.request.status.result.note
     assert note.needs_attention
-    is_explained = (
-        "kept because URL cart is better. Deployment shop/worker has 0 of 1" in note.state
-    )
-    assert is_explained == (verdict == KEPT)
+    assert harness.counts("Pods of worker")[1].startswith("0/1")
+    is_explained = "kept because the URL cart got better" in note.happened
+    assert is_explained == (harness.result.state == "worker is down.") == (verdict == KEPT)
 
 
 @in_virtual_time
@@ -232,7 +233,7 @@ async def test_a_gain_of_pods_stays_only_if_no_url_is_worse(after, verdict):
     partly = Workload(3, [OK, CRASHING], [OK, OK, CRASHING], kind="Recreate")
     timeline = Timeline("", (), partly, url=page(200, after), rollback="required")
     result, harness = await result_of(timeline)
-    assert (result, "A URL got worse." in harness.message) == (verdict, verdict == ROLLED_BACK)
+    assert (result, "A URL got worse." in harness.details) == (verdict, verdict == ROLLED_BACK)
 
 
 async def with_other_request(timeline, *, url=CART["url"], changed_at=30):
@@ -292,7 +293,7 @@ async def test_a_request_that_only_stops_a_workload_is_not_rolled_back_for_its_u
     verdict, harness = await result_of(STOP.having(rollback="required"))
     assert verdict == UNVERIFIED
     assert [notice.reason for notice in harness.request.status.plan.notices] == ["UrlsIgnored"]
-    assert "correct its URL" not in harness.message
+    assert "failed before too" not in harness.message
 
 
 @in_virtual_time
@@ -372,7 +373,8 @@ async def test_one_failing_url_keeps_another_from_proving_anything():
     await harness.approve()
     await harness.execute()
     assert (harness.verdict, (await helped(harness)).answer) == (UNVERIFIED, "Unknown")
-    assert harness.message.index("typo: 0 of 20") < harness.message.index("cart: 0 of 20")
+    assert [row.label for row in harness.result.table[1:]] == ["URL typo", "URL cart"]
+    assert "The URL typo failed before too" in harness.message
 
 
 @pytest.mark.parametrize(

@@ -12,6 +12,7 @@ from countersign.i18n.language import Language, Locale
 from countersign.timing.stopping import Stop
 from countersign.view.headline import headline
 from countersign.view.request import view_of
+from countersign.view.result.message import result_text
 from countersign.view.state import state_of
 from tests.support.cluster.steps import smoke
 from tests.support.fakes.pages import CART, served_by_pods
@@ -54,8 +55,8 @@ async def test_a_wait_after_the_last_change_does_not_postpone_the_rollback(then)
     assert verdict == ROLLED_BACK
     note = harness.request.status.result.note
     assert note.cause.startswith("A URL got worse. cart: 20 of 20 requests succeeded before, 0 of")
-    assert "test failed" not in harness.message
-    assert ("Failed after step 1." in note.happened) == then.startswith("sleep 15m\n")
+    assert "test failed" not in result_text(harness.request)
+    assert (harness.step_states[1:] == ["NotRun"]) == then.startswith("sleep 15m\n")
 
 
 @in_virtual_time
@@ -65,7 +66,8 @@ async def test_the_first_bad_round_of_a_wait_is_shown():
     await asyncio.sleep(20)
     request = harness.request
     assert (request.progress.failure, state_of(request)) == (None, ("Executing, failing", "bad"))
-    assert "0 of 20 now" in headline(request, view_of(request)).alarm
+    assert harness.result.state == "The URL cart is failing."
+    assert harness.counts("URL cart")[-1] == "0/20 (HTTP status 502)"
     await running
 
 
@@ -231,8 +233,8 @@ async def test_after_two_minutes_it_starts_anyway_and_says_so():
     await asyncio.gather(running, second.execute())
     assert 120 <= second.seconds(second.request.progress.steps[0].started_at) <= 130
     assert second.request.progress.url_checks[0].started_during == "shop/restart-web"
-    assert "It started after waiting two minutes for request shop/restart-web" in second.message
-    assert "correct its URL" not in second.message
+    assert "A URL was failing during request shop/restart-web already" in second.message
+    assert "CheckUrl" not in {notice.reason for notice in second.request.status.result.note.advice}
 
 
 @pytest.mark.parametrize("status", [200, 502], ids=["healthy", "down before both"])

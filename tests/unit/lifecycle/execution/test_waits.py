@@ -276,21 +276,30 @@ async def test_objects_that_cannot_be_read_leave_the_outcome_unknown(monkeypatch
 
 
 @pytest.mark.parametrize(
-    ("lines", "message"),
+    ("lines", "states", "message"),
     [
-        ((LABEL, "sleep 600", SCALE), "Stopped at step 2 of 2. Still applied: step 1. Not run"),
-        ((WAIT, LABEL, SCALE), "Stopped at step 1 of 2. Not run"),
-        ((LABEL, WAIT), "The request was stopped."),
+        ((LABEL, "sleep 600", SCALE), ["Succeeded", "NotRun"], "Step 1 is still in place."),
+        (
+            (WAIT, LABEL, SCALE),
+            ["NotRun", "NotRun"],
+            "The request was stopped, and nothing was changed.",
+        ),
+        (
+            (LABEL, WAIT),
+            ["Succeeded"],
+            "The request was stopped, and the change is still in place.",
+        ),
     ],
 )
 @in_virtual_time
-async def test_canceling_ends_a_wait_immediately(lines, message):
+async def test_canceling_ends_a_wait_immediately(lines, states, message):
     runbook = await started(*lines)
     spec = runbook.request.spec.model_copy(update={"cancelled": True})
     runbook.request = runbook.request.model_copy(update={"spec": spec})
     await settle(200)
     assert (runbook.phase, runbook.replicas) == (Phase.FAILED, 3)
-    assert runbook.request.status.result.note.happened.startswith(message)
+    assert runbook.step_states == states
+    assert runbook.message.startswith(message)
 
 
 @in_virtual_time

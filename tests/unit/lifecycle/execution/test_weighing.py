@@ -56,10 +56,8 @@ def reasons(harness):
 async def test_a_repair_that_helps_in_part_fails_and_stays():
     harness = await harness_of().repaired()
     assert (label_of(harness.request), harness.workload.serving[-1]) == ("Failed, change kept", 2)
-    assert harness.message.startswith(
-        "The change to Deployment shop/web was kept: it has 2 of 3 pods ready, and had 0 before "
-        "the request."
-    )
+    assert "the change was kept because it has helped" in harness.message
+    assert harness.counts() == ("0/3 (ImagePullBackOff)", None, "2/3 (exit code 2)")
     assert UNDO in offers(harness.request)
     assert ("Warning", "RollbackSkipped") not in reasons(harness)
 
@@ -112,7 +110,7 @@ async def test_a_later_step_that_no_ready_pod_runs_is_rolled_back():
     progress = harness.request.progress
     assert (progress.kept, progress.rolled_back) == ((0,), (1,)), harness.message
     assert harness.workload.serving[-1] == 4
-    assert "ready now, but not all changes were rolled back" in harness.message
+    assert harness.result.heading == ("Step 1 was kept.", "web is healthy again.")
 
 
 @in_virtual_time
@@ -139,10 +137,9 @@ async def test_a_step_that_helps_one_workload_and_harms_another_is_rolled_back()
     await asyncio.sleep(60)
     await harness.repaired()
     assert harness.request.progress.kept == ()
-    assert (
-        "The rollback undid a gain: with the change, Deployment shop/web had 3 of 3 pods ready, "
-        "instead of 0."
-    ) in harness.message
+    assert harness.result.caveats == ("With the change, web had more ready pods.",)
+    [gain] = harness.request.progress.improved
+    assert (gain.ready_before, gain.ready) == (0, 3)
 
 
 @pytest.mark.parametrize(
@@ -175,7 +172,7 @@ async def test_pods_gained_through_a_probe_do_not_override_a_required_rollback(c
     broken = incident(state="down", fault="probe", repair="partly right")
     harness = await harness_of(broken, patch(change), required=required).repaired()
     assert bool(harness.request.progress.kept) != required, harness.message
-    assert ("The rollback undid a gain" in harness.message) == required
+    assert ("With the change, web had more ready pods." in harness.message) == required
 
 
 @in_virtual_time

@@ -168,12 +168,14 @@ async def test_a_crash_loop_withdraws_the_success_everywhere() -> None:
     offer = f"To undo it: kubectl countersign undo {repair.request.metadata.name} -n shop"
     assert view_of(repair.request).warnings[0] == f"It did not help. {evidence}"
     [message] = [each for each in repair.notifier.messages if each.id.endswith("/did-not-help")]
-    assert headline(message).startswith("❌ Did not help")
+    assert headline(message).startswith("🔴 ")
+    assert "The change did not help." in headline(message)
     assert message.error == evidence
-    assert [each.text for each in result_lines(message, message.view_in(ENGLISH), ENGLISH, "")] == [
-        "Health: Failing, Change: Applied (at 2026-03-01T12:00:40Z)",
-        offer,
-    ]
+    outcome = repair.request.status.outcome
+    assert (outcome.health, outcome.change) == ("Failing", "Applied")
+    assert message.result_in(ENGLISH).observed_at.isoformat() == "2026-03-01T12:00:40+00:00"
+    lines = result_lines(message, message.view_in(ENGLISH), ENGLISH)
+    assert [each.text for each in lines] == [offer]
 
 
 def warnings(repair: Repair) -> list[tuple[str, str]]:

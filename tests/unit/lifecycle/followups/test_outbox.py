@@ -547,14 +547,12 @@ async def test_the_timeline_is_in_the_language_of_the_team_and_the_status_in_eng
         ("已提案", "Approved"),  # This is the requester's own text.
         ("已規劃", restart),
         ("已核准", "已由 alice, bob 核准。"),
-        (
-            "已執行",
-            f"Deployment/web @ shop，耗時 0 毫秒。{restart}：完成。未驗證結果。",
-        ),
+        ("已執行", "Deployment/web @ shop，耗時 0 毫秒"),
     ]
     assert tuple(await harness.store.timeline(UID)) == harness.request.status.timeline
     assert harness.request.status.message == (
-        "Restart Deployment shop/web (3 pods): done. Not verified."
+        "The health of web is unknown. The change was made. It was not verified. "
+        "Check whether it works."
     )
 
 

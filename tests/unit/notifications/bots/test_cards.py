@@ -137,9 +137,9 @@ def test_every_reply_names_the_cluster_and_the_request() -> None:
     due = [reply for state in states for reply in replies_to(state).values()]
     assert len(due) == 5
     for reply in due:
-        title, subject, *_ = text_of(reply.card).split("\n")
+        title, *lines = text_of(reply.card).split("\n")
         assert title.endswith(" · prod-eu")
-        assert subject == "Scale web from 3 to 5 replicas (shop/restart-web)"
+        assert lines.count("Scale web from 3 to 5 replicas (shop/restart-web)") == 1
     assert card_of(message_of(states[-1]), BOT).title.startswith("⚠️ The hold has ended")
 
 
