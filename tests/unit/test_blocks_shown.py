@@ -54,6 +54,6 @@ async def every_interface(harness, blocking, monkeypatch):
     assert message is not None
     return (
         await request_page.request(user_who_sees(request.to_json()), request.metadata.name),
-        " ".join(line.plain for line in brief(request)),
+        " ".join(line.plain for line in brief(request, request.metadata.creation_timestamp)),
         str(card_of(message, TelegramBot(CONFIG.bots["sre"], ENGLISH)).text),
     )

@@ -90,13 +90,16 @@ def final_pod_counts(request: ApprovalRequest) -> tuple[FinalPodCounts, ...]:
     if (progress := request.progress) is None:
         return ()
     recoveries = {recovery.workload: recovery for recovery in progress.recovery or ()}
-    symptom = progress.failure.symptom if progress.failure else None
+    failure = progress.failure
+    symptom = failure.symptom if failure else None
+    has_failed_for_pods = failure is not None and failure.may_be(Cause.UNHEALTHY, Cause.TIMEOUT)
 
     def is_current(record: WorkloadRecord) -> bool:
         if record.name in recoveries:
             return recoveries[record.name].recovered is not None
         is_cause = symptom is not None and symptom.workload == record.name
-        is_failing = (is_cause or record.trouble is not None) and not progress.rollback
+        is_short = has_failed_for_pods and record.ready < record.desired
+        is_failing = (is_cause or is_short or record.trouble is not None) and not progress.rollback
         return record.starting is not None or is_failing
 
     current = filter(is_current, request.status.workloads)

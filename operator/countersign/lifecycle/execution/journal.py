@@ -206,7 +206,7 @@ class Journal(ABC):
             failure = failure.model_copy(update={"harm": problem.failure.message})
         symptom = symptom_of(problem, self.plan, self.progress, self.workloads)
         decision = {
-            "symptom": failure.symptom or symptom,
+            "symptom": symptom or failure.symptom,
             "roll_back": failure.roll_back or response == "roll back",
             "observe": (response == "observe" and self._can_find_harm) or None,
         }

@@ -237,7 +237,8 @@ def note_verified_workloads(execution: Execution) -> None:
         return
     records = {record.name: record for record in journal.workloads}
     changes = changed_workloads(journal.plan, journal.progress.in_effect)
-    for workload in (change.workload for change in changes):
+    overwritten = set(journal.progress.overwritten)  # Those have changed since their verification.
+    for workload in (c.workload for c in changes if overwritten.isdisjoint(c.indexes)):
         snapshot, record = (
             execution.verified_workloads.get(workload),
             records.get(workload.described),

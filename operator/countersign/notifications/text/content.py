@@ -247,7 +247,9 @@ def details(message: Notification, view: RequestView, language: Language) -> Ite
     request = message.approval_request
     facts = [(Phrase("Approvals: {text}"), _signers(message, language))]
     if message.result_in(language) is not None:  # Other messages have it in their headline.
-        facts.insert(0, (Phrase("Status: {text}"), str(message.status or "")))
+        has_failed = message.phase is Phase.FAILED  # Even if the status blames the dry run.
+        status = "FAILED" if has_failed else str(message.status or "")
+        facts.insert(0, (Phrase("Status: {text}"), status))
         facts.insert(
             1, (Phrase("Risk: {text}"), language.translate(request.status.risk_level or ""))
         )

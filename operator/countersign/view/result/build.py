@@ -134,9 +134,11 @@ def _while_running(facts: Facts, result: ResultView, change: ChangeClause | None
     if not facts.has_result_so_far:
         # The message is then about what the operator does, and has no other part of the result.
         return replace(result, account=language.translate(request.status.message or ""))
-    account, has_quoted_cause = _account(facts, change)
-    outlook = _outlook(facts)
-    caveat = language.translate(request.suspension or "")
+    # While a step is unfinished, what it waits for says more than that its change is in place.
+    activity = _activity(facts)
+    account, has_quoted_cause = _account(facts, None if activity else change)
+    account = language.sentences((account, language.translate(activity)))
+    outlook, caveat = _outlook(facts), ""
     if request.is_observed and facts.observation is None and request.status.outcome is not None:
         longer = Phrase("It is observed for longer, until the pods show whether they stay ready.")
         caveat = language.word(longer)
@@ -149,6 +151,16 @@ def _while_running(facts: Facts, result: ResultView, change: ChangeClause | None
     )
 
 
+def _activity(facts: Facts) -> str:
+    """Return what the operator is doing during the steps. The condition that is open has it."""
+    if facts.failure is not None or facts.request.is_observed:
+        return ""
+    conditions = map(
+        facts.request.status.condition, (ConditionType.EXECUTED, ConditionType.VERIFIED)
+    )
+    return next((each.message for each in conditions if each and each.status == "Unknown"), "")
+
+
 def _outlook(facts: Facts) -> Phrase | None:
     """Say what becomes of the change of a running request if no user acts."""
     request, failure = facts.request, facts.failure
@@ -159,7 +171,9 @@ def _outlook(facts: Facts) -> Phrase | None:
         deciding = Phrase("The operator is deciding whether to roll it back.")
         return deciding if failure.observe or failure.roll_back else None
     if not is_worse_than_before(request):
-        return Phrase("If it fails, it is rolled back.") if request.has_rollback_left else None
+        # The pods and pages of a planned stop are meant to go down, which rolls nothing back.
+        may_roll_back = request.has_rollback_left and facts.outcome.health is not None
+        return Phrase("If it fails, it is rolled back.") if may_roll_back else None
     if request.has_rollback_left:
         return Phrase("If it keeps failing, it is rolled back automatically.")
     return Phrase("It has no automatic rollback. To reverse it, stop it first.")
@@ -168,12 +182,14 @@ def _outlook(facts: Facts) -> Phrase | None:
 def _account(facts: Facts, change: ChangeClause | None) -> tuple[str, bool]:
     """Join the cause and what has become of the change. Also return whether it quotes the failure.
 
-    A quoted message can be long, so it comes after the change.
+    A quoted message can be long, so it comes after the change, unless the alarms have that.
     """
     cause, language = cause_clause(facts), facts.language
     if cause is None:
         quoted = quoted_cause(facts, facts.failure) if facts.failure else ""
-        return language.sentences((_alone(facts, change), quoted)), bool(quoted)
+        texts = (_alone(facts, change), quoted)
+        is_in_alarms = facts.outcome.change in (ChangeState.PARTIAL, ChangeState.UNKNOWN)
+        return language.sentences(texts[::-1] if is_in_alarms else texts), bool(quoted)
     if change is None or change.after_cause is None:
         sentence = language.word(Phrase("{clause}.").of(clause=cause))
         return language.sentences((_alone(facts, change), sentence)), False

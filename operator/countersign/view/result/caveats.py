@@ -42,10 +42,13 @@ def _limits(facts: Facts) -> Iterator[Phrase]:
 
 def _rollback_errors(facts: Facts) -> Iterator[str]:
     """Yield the first error of the rollback. The list of the steps has the others."""
-    errors = (e.message for e in facts.progress.rollback_entries if e.state == "Failed")
-    if error := next(filter(None, errors), None):
-        yield facts.quoted(error)
-        return
+    for entry in facts.progress.rollback_entries:
+        if entry.state == "Failed" and entry.message:
+            text = Phrase("Rollback of step {number}: {text}")
+            yield facts.language.word(
+                text.of(number=entry.step + 1, text=facts.quoted(entry.message))
+            )
+            return
     faults = {pods.name: pods.fault for pods in incomplete_rollbacks(facts)}
     for recovery in facts.progress.recovery or ():
         if fault := faults.get(recovery.workload):
@@ -53,7 +56,8 @@ def _rollback_errors(facts: Facts) -> Iterator[str]:
             yield facts.language.word(text.of(reason=reason_of(facts, fault)))
             return
         if recovery.message and (recovery.recovered is None or recovery.workload in faults):
-            yield facts.quoted(recovery.message)
+            text = Phrase("After the rollback: {text}").of(text=facts.quoted(recovery.message))
+            yield facts.language.word(text)
             return
 
 
@@ -83,7 +87,7 @@ def _doubts(facts: Facts) -> Iterator[Phrase]:
 def _limits_of_success(facts: Facts) -> Iterator[Phrase]:
     request, plan = facts.request, facts.plan
     unverified = unverified_steps(plan, facts.progress)
-    is_in_place = facts.outcome.change == ChangeState.APPLIED
+    is_in_place = not facts.lost_steps
     untried = [short_name(pods.name) for pods in facts.pods if pods.untried]
     if not request.verification.enabled:
         yield Phrase("It was not verified.")

@@ -33,15 +33,33 @@ def change_clause(facts: Facts) -> ChangeClause | None:
         return ChangeClause(by_request)
     if facts.request.is_rolling_back:
         return ChangeClause(Phrase("the change is being rolled back"), _SO)
+    if recreated := [facts.plan.steps[index].target.name for index in facts.recreated_steps]:
+        text = Phrase(
+            "the deleted object {names} was created again",
+            "the deleted objects {names} were created again",
+        )
+        return ChangeClause(facts.about(text, recreated))
+    return _of_state(facts)
+
+
+def _of_state(facts: Facts) -> ChangeClause | None:
     match facts.outcome.change:
+        case ChangeState.ROLLED_BACK if incomplete_rollbacks(facts):
+            return ChangeClause(Phrase("the old values were restored"), _SO)
         case ChangeState.ROLLED_BACK:
             return ChangeClause(Phrase("the change was rolled back"), _SO)
         case ChangeState.APPLIED:
             return _in_place(facts)
         case ChangeState.NONE:
             return ChangeClause(_unchanged(facts))
-        case state:
-            return None if state == ChangeState.OVERWRITTEN else _in_part(facts)
+        case _:
+            return None if _is_all_overwritten(facts) else _in_part(facts)
+
+
+def _is_all_overwritten(facts: Facts) -> bool:
+    """Whether other writers have removed the whole change, without the request's own rollback."""
+    has_rolled_back = bool(facts.steps_that_are(ChangeState.ROLLED_BACK))
+    return facts.outcome.change == ChangeState.OVERWRITTEN and not has_rolled_back
 
 
 def _by_other_request(facts: Facts) -> Phrase | None:
@@ -65,12 +83,16 @@ def _in_place(facts: Facts) -> ChangeClause:
         return ChangeClause(_kept(facts), _BUT)
     first = facts.plan.steps[0]
     if facts.has_one_step and first.runs_program and facts.has_ended:
-        ran = Phrase("the Job has run") if first.creates_job else Phrase("the command has run")
+        ran = Phrase("the command has run") if first.operation.argv else Phrase("the Job has run")
         return ChangeClause(ran)
     if not any(step.operation.leaves_a_change for step in facts.plan.steps):
         return ChangeClause(Phrase("the change was made"))
+    if facts.failure is not None and facts.has_one_step and first.is_deletion:
+        return ChangeClause(Phrase("the deletion has started"))
     if facts.failure is not None and not progress.was_kept_early:
-        return ChangeClause(Phrase("the change is still in place"), _AND)
+        is_whole = progress.has_applied(len(facts.plan.steps)) or not facts.has_one_step
+        in_part = Phrase("the change is in place, at least in part")
+        return ChangeClause(Phrase("the change is still in place") if is_whole else in_part, _AND)
     return ChangeClause(Phrase("the change is in place"))
 
 
@@ -163,9 +185,12 @@ def _unknown(facts: Facts) -> Iterator[Phrase]:
         text = Phrase("The Job {name} was deleted, but what it did is not undone.")
         yield text.of(name=plan.steps[index].target.name)
     if unknown and facts.has_one_step:
-        is_program = plan.steps[0].runs_program
         text = Phrase("It is unknown whether the change is in place.")
-        yield Phrase("It is unknown what the command has changed.") if is_program else text
+        if plan.steps[0].operation.argv:
+            text = Phrase("It is unknown what the command has changed.")
+        elif plan.steps[0].runs_program:
+            text = Phrase("It is unknown what the Job has changed.")
+        yield text
     elif unknown:
         text = Phrase(
             "It is unknown whether step {numbers} is in place.",
@@ -212,8 +237,8 @@ def _overwritten(facts: Facts) -> Iterator[Phrase]:
         return
     failure = facts.failure
     is_deleted = failure is not None and failure.cause == Cause.TARGET_DELETED
-    lost = facts.steps_that_are(ChangeState.OVERWRITTEN, ChangeState.PARTIAL)
-    if facts.outcome.change == ChangeState.OVERWRITTEN:
+    lost = facts.lost_steps
+    if lost and _is_all_overwritten(facts):
         text = Phrase("Another writer has overwritten the change.")
         is_quoted = failure is not None or _is_reverted_later(facts)  # The quote names the writer.
         if facts.outcome.by and not is_quoted:

@@ -133,6 +133,20 @@ class Facts:
         """Return the indexes of the steps whose change is in one of these states."""
         return [index for index, state in enumerate(self._step_states) if state in states]
 
+    @property
+    def recreated_steps(self) -> list[int]:
+        """The deletions of a success whose object was created again, as its owner usually does."""
+        if not self.request.successful:
+            return []
+        overwritten = self.steps_that_are(ChangeState.OVERWRITTEN)
+        return [index for index in overwritten if self.plan.steps[index].is_deletion]
+
+    @property
+    def lost_steps(self) -> list[int]:
+        """The other steps of which another writer has replaced values."""
+        overwritten = self.steps_that_are(ChangeState.OVERWRITTEN, ChangeState.PARTIAL)
+        return [index for index in overwritten if index not in self.recreated_steps]
+
     @cached_property
     def _step_states(self) -> list[ChangeState]:
         return [step_state_of(self.request, step) for step in self.request.steps]

@@ -95,9 +95,7 @@ class ResultView:
 
     @property
     def heading(self) -> tuple[str, ...]:
-        """The sentences that come first. Only an outage is more urgent than the alarms."""
-        if self.tone == "bad":
-            return self.state, *self.alarms
+        """The sentences that come first."""
         return *self.alarms, self.state
 
     @property

@@ -25,7 +25,7 @@ def next_step_of(facts: Facts) -> Phrase | None:
         return None
     if facts.outcome.health == Health.FAILING:
         return _against_outage(facts)
-    if (url := doubtful_url(facts)) is not None:
+    if facts.outcome.health and (url := doubtful_url(facts)) is not None:
         text = Phrase("The URL {name} failed before too, so check it and the service.")
         return text.of(name=url.name)
     return _after_leftovers(facts) or _against_doubt(facts)
@@ -55,17 +55,15 @@ def _against_outage(facts: Facts) -> Phrase:
         return again if facts.progress.rolled_back else _RESTART
     if was_failing_before(facts) or facts.progress.kept:
         return Phrase("It needs another fix.")
-    return (
-        Phrase("It needs an undo or a fix.") if _can_be_undone(facts) else Phrase("Check it now.")
-    )
+    is_to_blame = is_left_by_failure(facts) and _can_be_undone(facts)
+    return Phrase("It needs an undo or a fix.") if is_to_blame else Phrase("Check it now.")
 
 
 def _after_leftovers(facts: Facts) -> Phrase | None:
     request = facts.request
     if request.rollback_outcome is RollbackOutcome.FAILED or incomplete_rollbacks(facts):
         return Phrase("Check it now.")
-    lost = facts.steps_that_are(ChangeState.OVERWRITTEN, ChangeState.PARTIAL)
-    is_overwritten = bool(lost) and request.later_request is None
+    is_overwritten = bool(facts.lost_steps) and request.later_request is None
     if facts.outcome.change == ChangeState.UNKNOWN or is_overwritten:
         return Phrase("Check the target before you propose the change again.")
     if is_left_by_failure(facts) and _can_be_undone(facts):

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from countersign.api.outcome import Health
-from countersign.evidence.health import is_worse_than_before
 from countersign.evidence.leftovers import stopped_workloads
 from countersign.evidence.urls import CheckedUrl
 from countersign.i18n.phrase import Phrase
+from countersign.view.result.change import incomplete_rollbacks
 from countersign.view.result.facts import Facts, Pods, short_name
+
+_DOWN = Phrase("{names} is down.", "{names} are down.")
 
 
 def state_of_production(facts: Facts) -> Phrase | None:
@@ -32,8 +34,8 @@ def _of_workloads(facts: Facts) -> Phrase | None:
 
 def _in_progress(facts: Facts) -> Phrase:
     symptom = facts.symptom
-    if is_worse_than_before(facts.request):
-        names = [short_name(symptom.workload)] if symptom and symptom.workload else facts.workloads
+    if symptom is not None:
+        names = [short_name(symptom.workload)] if symptom.workload else facts.workloads
         return facts.about(Phrase("{names} may be failing."), names)
     if lacking := [short_name(pods.name) for pods in _lacking(facts)]:
         return facts.about(
@@ -43,7 +45,7 @@ def _in_progress(facts: Facts) -> Phrase:
 
 
 def _healthy(facts: Facts) -> Phrase:
-    if not facts.has_ended:
+    if not facts.has_ended or incomplete_rollbacks(facts):
         return Phrase("{names} is healthy so far.", "{names} are healthy so far.")
     if was_failing_before(facts) or (facts.failure is not None and _had_outage(facts)):
         return Phrase("{names} is healthy again.", "{names} are healthy again.")
@@ -67,7 +69,7 @@ def _failing(facts: Facts) -> Phrase:
     lacking = _lacking(facts)
     if down := [pods for pods in lacking if not pods.ready_pods]:
         baselines = [facts.baseline(pods.name) for pods in down]
-        text = Phrase("{names} is down.", "{names} are down.")
+        text = _DOWN
         if all(
             baseline and baseline.lacks_pods and not baseline.ready_pods for baseline in baselines
         ):
@@ -87,9 +89,10 @@ def _failing(facts: Facts) -> Phrase:
         elif was_failing_before(facts):
             text = Phrase("{names} is still partly down.", "{names} are still partly down.")
         return facts.about(text, (short_name(pods.name) for pods in lacking))
-    if not facts.workloads:
-        return Phrase("A check is failing.")
-    return facts.about(Phrase("{names} is failing.", "{names} are failing."), facts.workloads)
+    if stopped := stopped_workloads(facts.plan, facts.progress) if facts.failure else ():
+        return facts.about(_DOWN, map(short_name, stopped))
+    text = Phrase("{names} is failing.", "{names} are failing.")
+    return facts.about(text, facts.workloads) if facts.workloads else Phrase("A check is failing.")
 
 
 def named_urls(facts: Facts) -> list[CheckedUrl]:

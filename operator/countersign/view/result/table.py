@@ -60,7 +60,8 @@ def _of_pods(facts: Facts, pods: Pods, label: Phrase) -> Measure:
         crashed = Phrase("{count} crashed recently").of(count=pods.crashed_recently)
         note = facts.language.labeled(facts.language.word(crashed), note)
     elif pods.fault and pods.ready >= pods.desired > 0:
-        note = ""  # The pods with the fault are extra ones of a rollout, and not among these.
+        # The pods with the fault are extra ones of a rollout, and not among these.
+        note = facts.language.word(Phrase("others: {reason}").of(reason=note))
     now = Cell(pods.ready_pods, pods.desired, note, tone)
     return Measure(facts.language.word(label), before, worst, now)
 
@@ -76,11 +77,12 @@ def _tone_of_pods(facts: Facts, pods: Pods) -> Tone:
 def _of_url(facts: Facts, url: CheckedUrl) -> Measure:
     progress, worst, now = url.progress, None, None
     before = _answers(progress.baseline, _note(facts, progress.baseline_error))
-    if url.worst_failures is not None:
+    is_judged = facts.outcome.health is not None  # The pages of a planned stop are not.
+    if url.worst_failures is not None and is_judged:
         worst = _answers(url.worst_failures, _lasting(facts, outage_of(facts, url)), "bad")
     if facts.is_current(url):
         tone: Tone = "warn" if url.seems_wrong else "bad" if url.is_down else "good"
-        now = _answers(progress.latest, _note(facts, progress.error), tone)
+        now = _answers(progress.latest, _note(facts, progress.error), tone if is_judged else "")
     label = Phrase("URL {name}").of(name=url.name)
     return Measure(facts.language.word(label), before, worst, now)
 

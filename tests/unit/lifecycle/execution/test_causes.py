@@ -204,7 +204,7 @@ async def test_a_workload_that_stays_stopped_is_named_first(worker, then, rollba
     harness = await ended(STOP_WEB, worker, then=then, rollback=rollback)
     assert (replicas_of_web(harness), note(harness).needs_attention) == (0, True)
     assert harness.result.alarms[0] == "web was left with 0 replicas."
-    assert note(harness).state.startswith(f"{harness.result.state} {harness.result.alarms[0]}")
+    assert note(harness).state.startswith("web was left with 0 replicas.")
     if harness.counts("Pods of worker")[-1] == "3/3":  # The request has repaired it.
         assert "worker" not in harness.result.state
 

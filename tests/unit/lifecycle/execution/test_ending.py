@@ -74,8 +74,8 @@ OUTCOMES = [
     (
         progress(DONE, BROKEN, reason="Timeout"),
         (
-            f"Steps 1 and 2 are still in place. {UNOBSERVED} Step 3 did not run. Step 2 failed. "
-            f"It was deleted. {DECIDE} {ORDER}"
+            f"Steps 1 and 2 are still in place. {UNOBSERVED} Step 2 failed. It was deleted. "
+            f"Step 3 did not run. {DECIDE} {ORDER}"
         ),
     ),
     (
@@ -89,8 +89,8 @@ OUTCOMES = [
     (
         progress(DONE, DONE, BROKEN, back={2: DONE}, reason="Degraded", roll_back=True),
         (
-            f"Steps 1 and 2 are still in place. {UNOBSERVED} Step 3 was rolled back. "
-            f"It was deleted. {DECIDE}"
+            f"Steps 1 and 2 are still in place. {UNOBSERVED} It was deleted. "
+            f"Step 3 was rolled back. {DECIDE}"
         ),
     ),
 ]
@@ -126,7 +126,7 @@ def test_a_failed_rollback_accounts_for_every_step() -> None:
         "The rollback failed.",
         "Step 2 is still in place.",
     )
-    assert result.account == "Step 3 was rolled back. It was deleted."
+    assert result.account == "It was deleted. Step 3 was rolled back."
     assert (request.phase, result.next_step) == ("Failed", "Check it now.")
     assert_translated(request)
 
