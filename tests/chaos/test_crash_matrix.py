@@ -138,7 +138,7 @@ def test_a_command_never_runs_twice_and_an_unknown_outcome_is_reported(crash: Cr
         assert reason != "OutcomeUnknown"
     else:
         assert reason == "OutcomeUnknown"
-        assert "It may or may not have run" in stay.status["message"]
+        assert "It is unknown whether the command has run" in stay.status["message"]
 
 
 @pytest.mark.parametrize("crash", ["after-the-effect"], indirect=True)

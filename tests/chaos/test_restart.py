@@ -23,6 +23,7 @@ from tests.support.cluster.audit_trail import AuditTrail, now
 from tests.support.cluster.caller import place
 from tests.support.cluster.own_operators import kill
 from tests.support.cluster.policies import delete_policies, name_of, policy_object
+from tests.support.cluster.results import step_report
 from tests.support.cluster.steps import steps
 from tests.support.cluster.team import Team, condition
 from tests.support.eventually import eventually
@@ -176,7 +177,8 @@ def test_a_later_change_by_a_user_is_not_overwritten(crashed: Crashed) -> None:
     status = crashed.after("changed")
     assert crashed.crowd.deployments()["changed"]["spec"]["replicas"] == 5
     assert status["phase"] == "Succeeded"
-    assert "not verified; it was scaled to 5 since" in status["message"]
+    assert condition(status, "Verified") == {}
+    assert "it was scaled to 5 since" in step_report(status)
 
 
 def test_a_crash_gives_no_one_more_attempts(crashed: Crashed) -> None:

@@ -14,7 +14,8 @@ import pytest
 
 from tests.chaos.conftest import SETTINGS
 from tests.support.cluster.own_operators import kill
-from tests.support.cluster.steps import steps
+from tests.support.cluster.results import health_and_change
+from tests.support.cluster.steps import states, steps
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 from tests.support.network.effect_proxy import EffectProxy, is_effect, of
@@ -90,9 +91,9 @@ def crashed(cluster):
 @pytest.mark.parametrize("point", POINTS, ids=" ".join)
 def test_nothing_runs_twice_and_no_copy_is_left_behind(crashed, point):
     proxy, team = crashed[0], crashed[1][point]
-    message = team.ended("fix")["message"]
-    assert " pods ready now." in message, message
-    assert "Rolled back: step 1, step 2." in message
+    status = team.ended("fix")
+    assert health_and_change(status) == ("Healthy", "RolledBack"), status["message"]
+    assert sorted(states(status, "rollback")) == [(0, "Succeeded"), (1, "Succeeded")]
     assert team.get("ConfigMap", "settings")["data"] == {"pool": "5"}
     assert team.get("StatefulSet", "db")["metadata"]["generation"] == 4
     assert proxy.effects[team.namespace] == len(WRITES)

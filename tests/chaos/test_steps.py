@@ -19,6 +19,7 @@ from devcluster import Cluster
 from tests.chaos.conftest import SETTINGS
 from tests.chaos.twins import leads, open_second_namespace
 from tests.support.cluster.own_operators import kill
+from tests.support.cluster.results import health_and_change
 from tests.support.cluster.steps import env_of, states, steps
 from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually
@@ -157,12 +158,14 @@ class Stage:
         state = (web["spec"]["replicas"], env_of(web), bool(team.find("ConfigMap", "settings")))
         changed = [each["changed"] for each in status["progress"]["steps"]]
         if actions == SUCCEEDS:
-            assert message.startswith("All 4 steps succeeded. Observed for 1s"), message
+            assert health_and_change(status) == ("Healthy", "Applied"), message
+            assert status["progress"]["observation"].startswith("Observed for 1s")
             assert (status["phase"], changed) == ("Succeeded", [True] * 4)
             assert (state, web["metadata"]["generation"]) == ((2, {"QUEUE": "orders"}, False), 3)
             assert status["result"]["output"].count("it ran") == 1
         else:
-            assert "ready now. Step 3 of 3 failed. Rolled back: step 1, step 2. C" in message
+            assert health_and_change(status) == ("Healthy", "RolledBack"), message
+            assert "The change was rolled back. Step 3 failed." in message
             assert (status["phase"], changed) == ("Failed", [True, True, False])
             assert states(status, "rollback") == [(1, "Succeeded"), (0, "Succeeded")]
             assert (state, web["metadata"]["generation"]) == ((3, {}, True), 5)
@@ -214,10 +217,10 @@ def test_an_interrupted_command_ends_the_request_without_a_rollback(
     team = crashed[point]
     status = team.ended("fix")
     assert condition(status, "Executed")["reason"] == "OutcomeUnknown"
-    assert status["result"]["note"]["happened"] == (
-        "Step 2 of 4 failed. Still applied: step 1. Unknown whether applied: step 2. "
-        "Not run: step 3, step 4."
-    )
+    note = status["result"]["note"]
+    assert "The command of step 2 may still be running. Step 1 is still in place." in note["state"]
+    assert note["happened"].startswith("Steps 3 and 4 did not run. Step 2 failed.")
+    assert status["result"]["change"] == "Unknown"
     assert stage.proxy.effects[team.namespace] == 1 + UNKNOWN[point]
 
 

@@ -7,7 +7,7 @@ import json
 import pytest
 
 from tests.support.cluster.plugin import People
-from tests.support.cluster.steps import steps
+from tests.support.cluster.steps import states, steps
 from tests.support.cluster.team import temporary_team
 from tests.support.objects.manifests import MANIFESTS, documents
 from tests.support.objects.workloads import config_map, workload
@@ -63,7 +63,7 @@ def upgrade(team, tmp_path):
 def test_after_a_rollback(team, upgrade):
     before = team.get("Deployment", "web")["spec"]
     status = team.executed("fix", **steps(*REPAIR, FAILS, rollbackOnFailure=True))
-    assert "Rolled back: step 1" in status["message"]
+    assert (0, "Succeeded") in states(status, "rollback"), status["message"]
     assert team.get("Deployment", "web")["spec"] == before
     assert upgrade(2).stderr == ""
 

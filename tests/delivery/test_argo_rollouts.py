@@ -11,8 +11,9 @@ from countersign.schema.resources import PROTECTION_LABEL, WRITERS_ANNOTATION
 from devcluster import Cluster, OperatorProcess
 from devcluster.delivery import ROLLOUTS_ACCOUNT
 from devcluster.system.processes import Process
+from tests.support.cluster.results import evidence, step_report
 from tests.support.cluster.steps import states, steps
-from tests.support.cluster.team import JsonObject, Team
+from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually
 from tests.support.services.argo_rollouts import paused_canary, reaches, release, rollout
 
@@ -60,7 +61,7 @@ def test_a_canary_in_a_protected_namespace_is_aborted_retried_and_promoted(team:
     assert images(team) == ["example/web:1", "example/web:2"]
 
     status = succeeds(team, "promote", f"{PLUGIN} promote web")
-    assert "it waits at revision 2, step 3 of 4" in status["message"]
+    assert "it waits at revision 2, step 3 of 4" in step_report(status)
 
     succeeds(team, "full", f"{PLUGIN} promote web --full")
     assert images(team) == ["example/web:2"] * 2
@@ -136,7 +137,7 @@ def test_commands_for_a_paused_rollout_take_effect_when_it_is_resumed(team: Team
         team.becomes("Rollout", "web", lambda live: ArgoRollout(live).is_observed, "to be seen")
         status = succeeds(team, words.split()[0], f"{PLUGIN} {words} web")
         assert "spec.paused" in status["plan"]["warnings"][0]
-        assert "applied, not verified" in status["message"]
+        assert (status["result"]["changed"], condition(status, "Verified")) == (True, {})
         assert images(team) == before
         pause(False)
         eventually(lambda after=after: images(team) == after, what=f"the effect of {words}")
@@ -149,7 +150,7 @@ def test_a_paused_rollout_is_restarted(team: Team) -> None:
     reaches(team, "Paused")
     status = succeeds(team, "restart", f"{PLUGIN} restart web")
     assert not status["plan"].get("warnings")
-    assert "not verified" not in status["message"]
+    assert condition(status, "Verified")["status"] == "True"
 
 
 def test_a_restart_evicts_nothing_while_too_few_pods_are_available(team: Team) -> None:
@@ -159,5 +160,5 @@ def test_a_restart_evicts_nothing_while_too_few_pods_are_available(team: Team) -
     status = team.executed("restart", action=f"{PLUGIN} restart web", verify={"timeout": "10s"})
     assert "evicts none" in status["plan"]["warnings"][0]
     assert status["phase"] == "Failed"
-    assert "0 of 2 replicas are available" in status["message"]
+    assert "0 of 2 replicas are available" in evidence(status)
     assert {pod["metadata"]["uid"] for pod in team.every("Pod")} == before

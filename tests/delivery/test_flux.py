@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from countersign.cluster.objects import strings
 from countersign.operations.flux import REQUESTED_AT
+from tests.support.cluster.results import step_report
 from tests.support.cluster.steps import steps
 from tests.support.cluster.team import JsonObject
 from tests.support.objects.workloads import workload
@@ -32,7 +33,7 @@ def test_a_resume_and_a_reconciliation_end_when_flux_has_corrected_the_drift(
         team.patch("Deployment", "web", {"spec": {"replicas": 2}})
         status = team.executed(verb, action=f"flux {verb} {app}")
         assert status["phase"] == "Succeeded", status["message"]
-        assert revision in status["message"]
+        assert revision in step_report(status)
         assert team.get("Deployment", "web")["spec"]["replicas"] == 1
 
 

@@ -62,7 +62,7 @@ def test_an_outcome_is_not_awaited_if_verification_is_off(team: Team) -> None:
     status = team.ended("r")
     assert status["phase"] == "Succeeded"
     assert condition(status, "Verified") == {}
-    assert "Not verified." in status["message"]
+    assert "It was not verified." in status["message"]
 
 
 @pytest.mark.parametrize("allowed", [False, True])

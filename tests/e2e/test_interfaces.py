@@ -190,7 +190,8 @@ def test_every_interface_shows_the_steps_and_the_rollback(cluster, operator):
     request = ApprovalRequest.model_validate(item)
     assert label_of(request) == "Failed, rolled back"
     note = request.status.result.note
-    assert request.status.message == note.written  # Webhooks have it beside the view.
+    # Webhooks have the message beside the view.
+    assert request.status.message == f"{note.state} {note.happened}"
     assert list(not_shown(item, "executed", [note.state, note.happened])) == ["webhook"]
     shown = interfaces(item, "executed")
     assert "RolledBack" in shown.pop("webhook")

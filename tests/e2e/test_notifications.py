@@ -157,7 +157,8 @@ def test_plan_decision_and_outcome_are_notified(setup: Setup) -> None:
     assert asked["view"]["missing"]
     eventually(lambda: setup.phones, what="the phones to ring")
     [rung] = map(json.loads, setup.phones)
-    assert rung["title"] == "✅ 已執行：成功 · 風險：中 · prod-eu"
+    assert rung["title"] == "🟢 web 運作正常。 · prod-eu"
+    assert "風險：中" in rung["message"]
     assert rung["message"].endswith(f"{uid}/executed")
     for headers, body in setup.received:
         signed = f"{headers['webhook-id']}.{headers['webhook-timestamp']}.".encode() + body

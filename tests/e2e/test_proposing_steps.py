@@ -74,7 +74,7 @@ def test_a_repair_is_learned_undone_and_proposed_again_as_a_whole(cluster, opera
     team.approve(name)
     team.when(name, lambda status: status.get("progress", {}).get("observedSince"), "to observe")
     team.kubectl("set", "env", "deployment/web", "QUEUE-")
-    assert "Rolled back: " in team.ended(name)["message"]
+    assert "was rolled back" in team.ended(name)["message"]
     team.becomes("Playbook", book, lambda _: counts() == (0, 2), "to count the rollback")
     assert "nothing left to undo" in people.run("agent", "undo", name).err
 

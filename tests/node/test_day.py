@@ -74,7 +74,9 @@ def delete_a_pod(day):
 def change_a_flag(day):
     day.deploy(deployment("flag"))
     status = day.change(day.command("Change a flag", api="flag"))
-    assert "cart: 20 of 20" in status["message"]
+    assert [check["name"] for check in status["plan"]["safeguards"]["urlChecks"]] == ["cart"]
+    [cart] = status["progress"]["urlChecks"]
+    assert (cart["rounds"][0]["failures"], cart["rounds"][-1]["failures"]) == (0, 0)
     assert day.run("olga", "kubectl exec deploy/flag -- sh -c 'echo $NEW_CART'") == "on\n"
 
 

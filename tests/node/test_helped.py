@@ -1,7 +1,10 @@
 """A container that becomes ready, and crashes 30 seconds later."""
 
+import re
+
 from tests.node.workloads import deployment
 from tests.support.cluster.policies import apply_policy
+from tests.support.cluster.results import evidence
 
 
 def answer(team, name, action):
@@ -33,7 +36,9 @@ def test_three_restarts_that_do_not_help_earn_no_trust(team):
             helped = team.when(f"restart-{number}", lambda status: status.get("helped"))["helped"]
             assert helped["answer"] == "No"
         else:
-            assert "pods ready (crashing" in status["message"]
+            assert re.search(
+                r"pods ready(, but \d+ crashed recently)? \(crashing", evidence(status)
+            )
     # Three successes would earn 0.44.
     apply_policy(team, autoApprove={"riskAtMost": "high", "trustAtLeast": 0.4})
     team.propose("fourth", action=restart)

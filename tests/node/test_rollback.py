@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 
 from tests.node.workloads import deployment
+from tests.support.cluster.results import evidence
 from tests.support.cluster.steps import states, steps
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
@@ -37,7 +38,7 @@ def test_a_mistyped_volume_is_rolled_back_long_before_the_timeout(team: Team) ->
     status = team.executed("typo", **steps(patch, rollbackOnFailure=True))
     assert status["progress"]["failure"]["reason"] == "Degraded", status["message"]
     assert [state["recovered"] for state in status["progress"]["recovery"]] == [True]
-    assert "FailedMount" in status["message"]
+    assert "FailedMount" in evidence(status)
 
 
 def test_the_plan_names_the_probe_that_keeps_restarting_a_container(team: Team) -> None:

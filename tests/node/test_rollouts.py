@@ -7,6 +7,7 @@ import re
 import pytest
 
 from tests.node.workloads import deployment
+from tests.support.cluster.results import evidence
 from tests.support.cluster.team import Team, condition
 from tests.support.objects.workloads import is_ready
 
@@ -33,7 +34,7 @@ def test_an_image_that_does_not_become_ready_fails_with_the_cause(
 
     assert status["phase"] == "Failed", status["message"]
     assert condition(status, "Verified")["status"] == "False"
-    assert re.search(cause, status["message"]), status["message"]
+    assert re.search(cause, evidence(status)), evidence(status)
     assert is_ready(team.get("Pod", old["metadata"]["name"]))
 
 

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from datetime import datetime, timedelta
 
 from tests.node.workloads import deployment
-from tests.support.cluster.steps import steps
+from tests.support.cluster.results import evidence, health_and_change
+from tests.support.cluster.steps import states, steps
 from tests.support.objects.workloads import config_map, cron_job
 
 
@@ -42,10 +44,9 @@ def test_a_crash_is_found_although_another_client_has_annotated_the_template(tea
     annotated = {"spec": {"template": {"metadata": {"annotations": {"example.com/config": "2"}}}}}
     team.patch("Deployment", "web", annotated, manager="reloader")
 
-    message = team.ended("release")["message"]
-    assert " pods ready now." in message, message
-    assert "The change was rolled back." in message
-    assert "pods ready (crashing" in message
+    status = team.ended("release")
+    assert health_and_change(status) == ("Healthy", "RolledBack"), status["message"]
+    assert re.search(r"pods ready(, but \d+ crashed recently)? \(crashing", evidence(status))
 
 
 def test_pods_serve_with_the_old_value_again_after_a_bad_one_has_crashed_them(team):
@@ -65,10 +66,10 @@ def test_pods_serve_with_the_old_value_again_after_a_bad_one_has_crashed_them(te
     team.approve("port")
     team.when("port", lambda status: status.get("progress", {}).get("failure"))
 
-    message = team.ended("port")["message"]
+    status = team.ended("port")
 
-    assert " pods ready now." in message, message
-    assert "Rolled back: step 1, step 2." in message
+    assert health_and_change(status) == ("Healthy", "RolledBack"), status["message"]
+    assert sorted(states(status, "rollback")) == [(0, "Succeeded"), (1, "Succeeded")]
     [pod] = team.every("Pod")
     fetch = "wget -q -O /dev/null http://127.0.0.1:$PORT/busybox && echo $PORT"
     served = team.kubectl("exec", pod["metadata"]["name"], "--", "sh", "-c", fetch)

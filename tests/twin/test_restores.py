@@ -10,6 +10,7 @@ from dataclasses import replace
 
 import pytest
 
+from countersign.api.progress import ExecutionProgress
 from tests.support.cluster.steps import planned_steps
 from tests.support.cluster.team import TERMINAL
 from tests.support.objects.workloads import config_map
@@ -52,18 +53,19 @@ def compare(cluster, directory, seed) -> Comparison:
             if "not validated" not in str(status["plan"].get("warnings")):
                 return Comparison(repair, "failed too early", status["message"])
             left, configurations = ours.state(), history.configuration_of_pods()
-            return _judged(repair, status, start, left, configurations, status["message"])
+            return _judged(repair, status, start, left, configurations, status)
         changed = ours.state()
         write_to(ours.team, [name for name in start if name in changed], chance)
         ours.settle()
         marks = marks_in(ours.state())
-        message = f"{ending}: {_take_back(ours, ending)}\n"
+        reversal = _take_back(ours, ending)
         ours.settle()
         left, status = ours.state(), ours.team.request("repair")["status"]
         configurations = history.configuration_of_pods()
     if marks_in(left) != marks:
-        return Comparison(repair, "lost another writer's change", f"{message}{marks}")
-    return _judged(repair, status, start, left, configurations, message)
+        details = f"{ending}: {reversal['message']}\n{marks}"
+        return Comparison(repair, "lost another writer's change", details)
+    return _judged(repair, status, start, left, configurations, reversal)
 
 
 def _planned(ours, commands, point, ending):
@@ -87,19 +89,23 @@ def _is_at_gate(status) -> bool:
     )
 
 
-def _take_back(ours, ending) -> str:
+def _take_back(ours, ending):
+    """Reverse the repair. Returns the status of the request that has done it."""
     if ending == "undo":
         status = ours.request_by("undo", "undo", "repair")
-        return (ours.approved("undo") if "plan" in status else status)["message"]
+        return ours.approved("undo") if "plan" in status else status
     if ending == "cancel":
         assert ours.plugin("cancel", "repair", "--roll-back") is None
     else:
         ours.team.patch("ConfigMap", "countersign-trap", {"metadata": {"labels": {"by": "test"}}})
         ours.team.patch("ConfigMap", "countersign-gate", {"metadata": {"finalizers": None}})
-    return ours.team.ended("repair", recorded=False)["message"]
+    return ours.team.ended("repair", recorded=False)
 
 
-def _judged(repair, status, start, left, configurations, message) -> Comparison:
+def _judged(repair, status, start, left, configurations, reversal) -> Comparison:
+    message = (
+        f"{'rollback' if reversal['uid'] == status['uid'] else 'undo'}: {reversal['message']}\n"
+    )
     steps = planned_steps(status)
     applied = [steps[e["step"]] for e in status["progress"]["steps"] if e.get("changed")]
     applied = [step for step in applied if not step["target"]["name"].startswith("countersign-")]
@@ -122,9 +128,18 @@ def _judged(repair, status, start, left, configurations, message) -> Comparison:
             outcome = "restored, except for pods that another writer restarted"
     if _comparable(start, set()) != _comparable(left, set()):
         outcome = "the plan named the step that stays"
-    elif "not recovered" in message or "Rollback of step" in message:
+    elif _reports_failed_rollback(reversal):
         return Comparison(repair, "restored, but reported as failed", message)
     return Comparison(repair, outcome)
+
+
+def _reports_failed_rollback(status) -> bool:
+    if "progress" not in status:
+        return False
+    progress = ExecutionProgress.model_validate(status["progress"])
+    has_error = any(entry.state == "Failed" for entry in progress.rollback_entries)
+    recoveries = progress.recovery or ()
+    return has_error or any(each.recovered is False and not each.as_before for each in recoveries)
 
 
 def _is_theirs(pod, applied) -> bool:

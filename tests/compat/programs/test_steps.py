@@ -16,7 +16,7 @@ from tests.support.cluster.audit_trail import OPERATOR
 from tests.support.cluster.caller import FORMS, place
 from tests.support.cluster.holds import argo_cd_applies, held, in_git, outcome, sync
 from tests.support.cluster.policies import apply_policy, delete_policies
-from tests.support.cluster.steps import partial_repair, pod_of_test, smoke, steps
+from tests.support.cluster.steps import partial_repair, pod_of_test, smoke, states, steps
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 from tests.support.objects.builders import approval_of
@@ -212,7 +212,7 @@ def test_a_request_that_0_3_0_planned_keeps_its_rollback(upgraded):
     status = team.ended("fix")
     delete_policies(team)
     assert status["plan"]["digest"] == plan["digest"]
-    assert "Rolled back: step 1, step 2." in status["message"]
+    assert sorted(states(status, "rollback")) == [(0, "Succeeded"), (1, "Succeeded")]
     assert team.get("Deployment", "web")["spec"] == before
 
 
@@ -227,7 +227,8 @@ def test_a_request_that_0_4_0_planned_is_rolled_back_although_it_has_helped(upgr
     status = team.ended("fix")
     assert status["plan"]["digest"] == plan["digest"]
     assert any(change["ready"] == 2 for change in status["workloads"][0]["readyChanges"])
-    assert "is still unhealthy, as before the request" in status["message"]
+    [recovery] = status["progress"]["recovery"]
+    assert (recovery["recovered"], recovery["asBefore"]) == (False, True)
     assert status["progress"]["rollback"][0]["state"] == "Succeeded"
 
 

@@ -72,6 +72,7 @@ ONLY_WHILE_OPEN = {
     "expiresBeforeStart",
     "nextAttemptAt",
     "waitingSince",
+    "observedUntil",
     "waitingForRequest",
 }
 WITH_OWN_RULES = {"uid", "phase", "conditions"}

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.support.cases import ONE_OF_EACH, Case, add_objects, state_of
+from tests.support.cluster.results import detailed_result
 from tests.support.cluster.team import TERMINAL, JsonObject, Team, condition
 
 EACH = {case.name.lower(): case for type_, case in ONE_OF_EACH.items() if type_ != "Exec"}
@@ -117,4 +118,4 @@ def test_a_target_that_is_deleted_after_the_plan_is_a_failure_unless_it_was_to_b
             assert condition(status, "Executed")["reason"] == "TargetNotFound"
             assert case.target(team)[1] in status["message"]
         else:
-            assert "was already deleted" in status["message"]
+            assert "was already deleted" in detailed_result(team, name)

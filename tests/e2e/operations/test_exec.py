@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from tests.support.cluster.results import step_report
 from tests.support.cluster.team import Team, condition
 from tests.support.objects.workloads import pod
 
@@ -26,7 +27,7 @@ def test_a_command_runs_once_and_what_it_has_written_is_kept(lone: Team) -> None
         REQUEST, operation={"type": "Exec", "target": POD, "exec": {"command": command}}
     )
     assert status["phase"] == "Succeeded", status["message"]
-    assert "exit status 0" in status["message"]
+    assert "exit status 0" in step_report(status)
     assert status["result"]["output"].split() == ["ran"]
     assert status["riskLevel"] in ("high", "critical")
     assert "undo" not in status

@@ -8,6 +8,7 @@ import pytest
 
 from countersign.operations.flux import REQUESTED_AT
 from devcluster import Cluster, OperatorProcess
+from tests.support.cluster.results import detailed_result
 from tests.support.cluster.team import JsonObject, Team
 
 REVISION = "main@sha1:5f2c7a"
@@ -108,7 +109,7 @@ def test_a_kustomization_is_suspended_and_resumed_by_the_undo(gitops: Team) -> N
     reconcile(gitops, "Kustomization", "app")
     status = gitops.ended("resume")
     assert status["phase"] == "Succeeded", status["message"]
-    assert REVISION in status["message"]
+    assert REVISION in detailed_result(gitops, "resume")
 
 
 @pytest.mark.core

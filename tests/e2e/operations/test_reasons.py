@@ -6,6 +6,7 @@ import json
 
 import pytest
 
+from tests.support.cluster.results import detailed_result, evidence
 from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import cron_job, workload
@@ -66,8 +67,9 @@ def test_a_stuck_rollout_reports_the_errors_of_its_pods_within_the_size_limit(
     assert status["phase"] == "Failed"
     verified = condition(status, "Verified")
     assert verified["reason"] == "Degraded"
-    assert "has 12 of" in verified["message"]
-    assert "ImagePullBackOff" in verified["message"]
+    assert "New pods could not pull their image" in verified["message"]
+    assert "has 12 of" in evidence(status)
+    assert "ImagePullBackOff" in evidence(status)
     assert len(status["message"]) <= 1024
     settled_again = team.executed("undo-it", operation=status["undo"])
     assert settled_again["phase"] == "Succeeded", settled_again["message"]
@@ -161,4 +163,4 @@ def test_the_end_of_a_job_s_log_is_kept(team: Team) -> None:
     assert job["metadata"]["name"].startswith("report-")
     owners = [(each["kind"], each["name"]) for each in job["metadata"]["ownerReferences"]]
     assert owners == [("CronJob", "report")]
-    assert job["metadata"]["name"] in status["message"]
+    assert job["metadata"]["name"] in detailed_result(team, REQUEST)

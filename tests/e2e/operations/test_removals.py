@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.support.cluster.audit_trail import AuditTrail, assert_cost, now
+from tests.support.cluster.results import detailed_result
 from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.objects.workloads import config_map, cron_job, disruption_budget, pod, workload
 
@@ -117,7 +118,7 @@ def test_another_pod_of_the_same_name_is_not_the_one_that_was_signed(team: Team)
     status = team.ended(REQUEST)
     assert status["phase"] == "Succeeded"
     assert status["result"]["changed"] is False
-    assert "was already deleted" in status["message"]
+    assert "was already deleted" in detailed_result(team, REQUEST)
     assert team.get("Pod", "lone")["metadata"]["uid"] == other
 
 

@@ -59,8 +59,8 @@ def test_a_failed_step_stops_the_rest_and_the_status_lists_what_ran(team: Team) 
         ("Deployment/a", "Failed"),
         ("Deployment/b", "NotRun"),
     ]
-    state = "Step 2 of 3 failed. Still applied: step 1, step 2. Not run: step 3."
-    assert status["result"]["note"]["happened"] == state
+    assert "Steps 1 and 2 are still in place." in status["result"]["note"]["state"]
+    assert "step 3 did not run" in status["result"]["note"]["happened"].lower()
     assert {name: is_restarted(team, name) for name in "abc"} == {"a": True, "b": False, "c": True}
 
 

@@ -88,7 +88,13 @@ def test_kubectl_countersign_proposes_approves_waits_and_undoes(people: People) 
     )
     waited = people.run("alice", "wait", name)
     assert waited.status == Exit.DONE, waited
-    assert waited.out.startswith(f"{place}/{name} is Succeeded. Scale Deployment {place}/web")
+    health, account, heading, pods, phase = (
+        " ".join(each.split()) for each in waited.out.splitlines()
+    )
+    assert health == "web is healthy."
+    assert account == "The change is in place. Only readiness was checked."
+    assert re.fullmatch(r"BEFORE AT \d\d:\d\dZ", heading)
+    assert (pods, phase) == ("Ready pods 1/1 5/5", f"{place}/{name} is Succeeded.")
 
     shown = people.run("eve", "show", f"{place}/{name}", "-o", "wide")
     assert "Links         graph: https://grafana.example/d/web?orgId=1\n" in shown.out

@@ -20,6 +20,7 @@ from tests.support.cluster.holds import (
     values,
 )
 from tests.support.cluster.plugin import People
+from tests.support.cluster.results import detailed_result
 from tests.support.cluster.steps import FAILING_ROLLOUT, partial_repair, steps
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import config_map
@@ -74,7 +75,7 @@ def test_a_request_does_not_fail_when_a_sync_reverts_a_field_that_is_left_out(te
     team.create(config_map("gate"))
     status = team.when("fix", lambda status: "hold" in status)
     assert (status["phase"], status["hold"]["state"]) == ("Succeeded", "Held"), status["message"]
-    assert "a field that is not held was overwritten" in status["message"]
+    assert "a field that is not held was overwritten" in detailed_result(team, "fix")
 
 
 def test_a_new_checksum_does_not_end_a_held_rollback(team):

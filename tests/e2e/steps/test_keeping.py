@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
+from countersign.cli.plugin.exits import Exit
 from countersign.lifecycle.execution.early_keep import KEEPING_POLICY
 from tests.support.cluster.caller import request_object
-from tests.support.cluster.plugin import People
+from tests.support.cluster.plugin import People, without_colours
 from tests.support.cluster.policies import wait_for_admission_policy
 from tests.support.cluster.steps import UNSCHEDULABLE, env_of, steps
 from tests.support.cluster.team import condition
@@ -36,8 +39,18 @@ def test_an_approver_keeps_a_healthy_change_and_the_pipeline_continues(web):
     assert "cancel fix" in people.run("alice", "show", "fix").out.partition("To keep it now")[2]
     assert "To keep it now" not in people.run("agent", "show", "fix").out
     assert "cannot end it as a success" in people.run("agent", "cancel", "fix", "--keep").err
+
+    left = people.typed("agent", "wait", "fix", keys="\x03", after=" more.", width=200)
+    watched = " ".join(without_colours(left.out).split())
+    assert left.status == Exit.INTERRUPTED
+    assert watched.count("The change is in place.") == 1
+    assert watched.count("The operator continues to observe it if you leave.") == 1
+    assert re.search(r"\[[#-]{20}\] Observing for (1h|5\dm(\d+s)?) more\.", watched)
+
     assert people.run("alice", "cancel", "fix", "--keep", "-m", "Looks good.").status == 0
-    assert people.run("agent", "wait", "fix").status == 0
+    waited = people.run("agent", "wait", "fix")
+    assert waited.status == 0
+    assert re.search(r"BEFORE +AT \d\d:\d\dZ\n +Ready pods +1/1 +1/1\n", waited.out)
     status = web.ended("fix")
     assert (status["progress"]["keptBy"], condition(status, "Verified")) == ("alice", {})
     assert env_of(web.get("Deployment", "web")) == {"QUEUE": "orders"}

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 import pytest
 
 from tests.support.cluster.steps import states, steps
-from tests.support.cluster.team import JsonObject, Team
+from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.objects.workloads import cron_job, node, on_node, pod, workload
 
 CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
@@ -91,7 +91,9 @@ def test_a_rollback_deletes_no_claims_that_the_plan_did_not_name(team: Team) -> 
     team.patch("StatefulSet", "db", {"spec": policy})
     cancellation = {"spec": {"cancelled": True, "rollBack": True}}
     team.patch("ApprovalRequest", "fix", cancellation, user="agent")
-    assert "Rollback of step 1: It would now also delete" in team.ended("fix")["message"]
+    status = team.ended("fix")
+    assert "The rollback failed." in status["message"]
+    assert "It would now also delete" in status["message"]
     assert team.get("StatefulSet", "db")["spec"]["replicas"] == 1
 
 
@@ -115,7 +117,7 @@ def test_a_pod_and_its_claim_are_deleted_in_any_order(
     team.approve("fix")
     status = team.when("fix", lambda each: "result" in each or each["plan"]["revision"] > 1)
     assert status["phase"] == "Succeeded", status["message"]
-    assert "not verified" not in status["message"]
+    assert condition(status, "Verified")["status"] == "True"
     assert team.find("Pod", "db") is team.find("PersistentVolumeClaim", "db") is None
     team.clean_up()
 

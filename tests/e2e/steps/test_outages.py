@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy, delete_policies
+from tests.support.cluster.results import final_pods
 from tests.support.cluster.steps import UNSCHEDULABLE, partial_repair, steps
 from tests.support.objects.workloads import workload
 
@@ -24,7 +25,8 @@ def test_a_repair_that_helps_in_part_stays_and_can_be_undone(team):
     status = team.ended("fix")
     delete_policies(team)
     assert (status["phase"], requested_cpu(team)) == ("Failed", "10m"), status["message"]
-    assert "was kept: it has 2 of 3 pods ready, and had 0 before" in status["message"]
+    assert "the change was kept because it has helped" in status["message"]
+    assert (status["workloads"][0]["baseline"]["ready"], final_pods(status)) == (0, [(2, 3)])
     team.assert_event("fix", "RollbackSkipped")
     assert people.run("agent", "undo", "fix", "--name", "back").status == 0
     assert team.planned("back")["plan"]["steps"][-1]["changes"][0]["after"] == "9k"
@@ -38,6 +40,7 @@ def test_wait_can_return_at_the_first_sign_of_trouble(team):
     said = People(team).run("agent", "wait", "release", "--fail-fast")
     assert said.status == 1
     error = " ".join(said.err.split())
-    assert "is failing (Unschedulable). To roll it back now:" in error
-    assert error.endswith("--roll-back.")
+    assert "web may be failing. New pods could not be scheduled" in error
+    assert "--roll-back" in error.partition("To roll it back now:")[2]
+    assert error.endswith("/release is still Executing.")
     assert team.request("release")["status"]["phase"] == "Executing"

@@ -10,7 +10,7 @@ import pytest
 from tests.support.cluster.caller import request_object
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy
-from tests.support.cluster.steps import planned_steps, steps
+from tests.support.cluster.steps import planned_steps, states, steps
 from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.objects.workloads import config_map, node, on_node, workload
 
@@ -60,9 +60,10 @@ def test_the_account_has_to_allow_each_step_when_it_is_planned_and_when_it_runs(
     rejected = web.ended("rejected")
     assert ("plan" not in rejected, rejected["message"][:10]) == (True, "Action 2: ")
     web.approve("revoked")
-    message = web.ended("revoked")["message"]
-    assert "Step 2 of 2 failed. Rolled back: step 1." in message
-    assert "SetEnv" in message
+    status = web.ended("revoked")
+    assert states(status, "rollback") == [(0, "Succeeded")]
+    assert "The change was rolled back. Step 2 failed." in status["message"]
+    assert "SetEnv" in status["message"]
     assert web.revisions() == 1
 
 

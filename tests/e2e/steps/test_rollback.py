@@ -9,6 +9,7 @@ import pytest
 
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy, delete_policies
+from tests.support.cluster.results import detailed_result, health_and_change
 from tests.support.cluster.steps import env_of, planned_steps, steps
 from tests.support.cluster.team import Team, condition
 from tests.support.eventually import eventually
@@ -209,7 +210,7 @@ def test_a_created_object_is_deleted_only_when_nothing_needs_it(team, is_changed
         "envFrom" in team.get("Deployment", "web")["spec"]["template"]["spec"]["containers"][0]
     )
     assert is_used == bool(team.find("ConfigMap", "new")) == is_changed_since, message
-    assert ("Kept because it is still in use: step 2." in message) == is_changed_since
+    assert ("Step 2 is still in use." in detailed_result(team, "fix")) == is_changed_since
 
 
 def test_a_created_object_stays_for_another_workload_that_has_started_to_use_it(team):
@@ -218,9 +219,10 @@ def test_a_created_object_stays_for_another_workload_that_has_started_to_use_it(
     other = workload("Deployment", "other")
     other["spec"]["template"]["spec"]["volumes"] = [{"name": "c", "configMap": {"name": "new"}}]
     team.add(other)
-    message = rolled_back(team)["message"]
-    assert "ready now, but not all changes were rolled back." in message
-    assert f"Deployment {team.namespace}/other uses ConfigMap" in message
+    status = rolled_back(team)
+    assert health_and_change(status) == ("Healthy", "Partial")
+    assert "Step 1 is still in place." in status["message"]
+    assert f"Deployment {team.namespace}/other uses ConfigMap" in status["message"]
     assert team.find("ConfigMap", "new")
 
 
@@ -228,8 +230,9 @@ def test_a_workload_that_was_paused_with_the_change_has_not_recovered(team):
     team.add(workload("Deployment"))
     observed(team, steps=[apply(config_map("new")), apply(consumer("new"))])
     team.patch("Deployment", "web", {"spec": {"paused": True}})
-    expected = "has not recovered: pods with the change still run; its rollout is paused"
-    assert expected in rolled_back(team)["message"]
+    message = rolled_back(team)["message"]
+    assert "The rollback of web is not complete." in message
+    assert "with the change still run; its rollout is paused" in message
     assert team.find("ConfigMap", "new"), "its pods still use it"
 
 

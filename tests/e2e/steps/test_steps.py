@@ -8,6 +8,7 @@ from datetime import datetime
 import pytest
 
 from tests.support.cluster.policies import apply_policy
+from tests.support.cluster.results import detailed_result
 from tests.support.cluster.steps import changes, env_of, planned_steps, states, steps
 from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import is_rolled_out
@@ -90,7 +91,7 @@ def test_a_failure_rolls_back_without_a_second_approval(web: Team) -> None:
     assert [each["summary"] for each in planned_steps(status) if "rollback" not in each] == []
     assert status["phase"] == "Failed"
     assert states(status, "rollback") == [(each, "Succeeded") for each in (4, 3, 2, 1, 0)], status
-    assert "Rolled back: step 1, step 2, step 3, step 4, step 5." in status["message"]
+    assert "the change was rolled back" in status["message"].lower()
     assert spec(web) == before
     assert web.find("ConfigMap", "new") is None
 
@@ -103,7 +104,8 @@ def test_a_rollback_leaves_a_later_change_alone(web: Team) -> None:
     web.kubectl("scale", "deployment/web", "--replicas=1")
     status = web.ended("fix")
     assert states(status, "rollback") == [(2, "Succeeded"), (1, "Failed"), (0, "Succeeded")], status
-    assert "Rolled back: step 1, step 3. Overwritten: step 2." in status["message"]
+    assert "Another writer has overwritten" in status["message"]
+    assert "step 3 was rolled back" in status["message"].lower()
     assert (spec(web)["replicas"], env(web)) == (1, {"QUEUE": "mine"})
 
 
@@ -112,7 +114,8 @@ def test_a_user_who_scales_to_zero_during_the_observation_keeps_that(web: Team) 
     observed(web, "fix", **steps(DOWN, QUEUE, UP, rollbackOnFailure=True, observeFor="15s"))
     web.kubectl("scale", "deployment/web", "--replicas=0")
     status = web.ended("fix")
-    assert "Applied, not verified: step 1, step 2, step 3." in status["message"]
+    assert (status["phase"], condition(status, "Verified")) == ("Succeeded", {})
+    assert [each.get("verified") for each in status["progress"]["steps"]] == [None] * 3
     assert (spec(web)["replicas"], env(web)) == (0, {"QUEUE": "orders"})
 
 
@@ -135,7 +138,7 @@ def test_an_autoscaler_or_a_later_release_triggers_no_rollback(team: Team) -> No
     for name in ("scaled", "released"):
         status, live = team.ended(name), team.get("Deployment", name)
         assert (status["phase"], env_of(live)) == ("Succeeded", {"QUEUE": "orders"}), status
-        assert "without new restarts" not in status["message"]
+        assert "without new restarts" not in detailed_result(team, name)
         assert not is_rolled_out(live)
 
 
@@ -188,4 +191,4 @@ def test_a_policy_adds_the_rollback_also_to_a_plan_that_is_waiting(web: Team) ->
     assert "nodeSelector" not in spec(web)["template"]["spec"]
     status = web.executed("good", action=UP)
     assert (status["phase"], status["plan"]["revision"]) == ("Succeeded", 1)
-    assert "Observed for 1s" in status["message"]
+    assert "Observed for 1s" in status["progress"]["observation"]

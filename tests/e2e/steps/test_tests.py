@@ -15,6 +15,7 @@ from countersign.operations.bases.manifest import TEST
 from countersign.parsing import parse
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy, delete_policies
+from tests.support.cluster.results import final_pods, health_and_change
 from tests.support.cluster.steps import env_of, planned_steps, pod_of_test, smoke, states, steps
 from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually
@@ -91,9 +92,9 @@ def test_a_failed_test_rolls_back_everything(shop):
     status = shop.executed("fix", **steps(FIX, FAILS, **ROLLBACK))
     assert failure(status) == ("CheckFailed", True)
     assert status["result"]["note"]["cause"].startswith("The test failed with exit code 22: No pro")
-    assert "Still applied" not in json.dumps(status)
+    assert (health_and_change(status), final_pods(status)) == (("Healthy", "RolledBack"), [(1, 1)])
     assert status["result"]["note"]["state"].endswith(
-        "ready now. The test was neither repeated nor rolled back."
+        "web is healthy. The test was neither repeated nor rolled back."
     )
     assert "Step 2 (Failed): Run" in People(shop).run("alice", "show", "fix").out
     assert not status["result"]["note"].get("needsAttention")
@@ -119,7 +120,7 @@ def test_a_test_gives_services_time_to_notice_the_step_before_it(shop):
 def test_a_failed_test_stops_the_later_steps_even_without_verification(shop):
     status = shop.executed("fix", **steps(FAILS, FIX, verify={"enabled": False}))
     assert (failure(status), states(status)) == (("CheckFailed", False), [(0, "Failed")])
-    assert status["result"]["note"]["state"] == "Nothing was changed, except by the test."
+    assert "nothing was changed, except by the test." in status["message"].lower()
 
 
 @pytest.mark.parametrize(("action", "phase"), [(PASSES, "Succeeded"), (FAILS, "Failed")])
@@ -162,7 +163,7 @@ def test_deleting_the_pod_of_a_test_does_not_avoid_a_required_rollback(shop):
 def test_a_cancellation_deletes_the_running_pod(shop):
     running(shop, **ROLLBACK)
     shop.patch("ApprovalRequest", "fix", {"spec": {"cancelled": True}}, user="agent")
-    assert "Still applied: step 1. " in shop.ended("fix")["message"]
+    assert "Step 1 is still in place." in shop.ended("fix")["message"]
     assert_pod_is_removed(shop)
 
 
