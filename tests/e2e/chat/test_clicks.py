@@ -176,7 +176,7 @@ def test_two_users_approve_through_crashes_and_the_messages_follow(chat: Chat) -
         ("bob", RELAY),
     }
     for service in (slack, telegram):
-        assert buttons(chat.message("both", "SUCCESS", service)) == {}
+        assert buttons(chat.message("both", "🟢 web is healthy.", service)) == {}
 
 
 def test_a_user_denies_and_then_revokes_the_link(chat: Chat) -> None:

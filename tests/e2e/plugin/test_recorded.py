@@ -20,6 +20,7 @@ _BLOCK = re.compile(r"(<!-- recorded: \S+ -->\n```console\n)(.*?)(```\n)", re.DO
 _VOLATILE = (
     (re.compile(r"sha256:[0-9a-f]{64}"), "DIGEST"),
     (re.compile(r"\d{4}-\d\d-\d\dT[\d:]+Z"), "TIME"),
+    (re.compile(r"\bAT \d\d:\d\dZ"), "AT TIME"),
     (re.compile(r"\b(\d+(\.\d+)?(ms|[smhd]))+\b"), "TIME"),
     (re.compile(r"\b(undo-scale-web)-[a-z0-9]{5}\b"), r"\1-xxxxx"),
     (re.compile(r" +"), " "),

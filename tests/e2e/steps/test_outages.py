@@ -40,7 +40,8 @@ def test_wait_can_return_at_the_first_sign_of_trouble(team):
     said = People(team).run("agent", "wait", "release", "--fail-fast")
     assert said.status == 1
     error = " ".join(said.err.split())
-    assert "web may be failing. New pods could not be scheduled" in error
+    assert "web may be failing." in error
+    assert "New pods could not be scheduled." in error
     assert "--roll-back" in error.partition("To roll it back now:")[2]
     assert error.endswith("/release is still Executing.")
     assert team.request("release")["status"]["phase"] == "Executing"

@@ -8,7 +8,6 @@ from datetime import datetime
 import pytest
 
 from tests.support.cluster.policies import apply_policy
-from tests.support.cluster.results import detailed_result
 from tests.support.cluster.steps import changes, env_of, planned_steps, states, steps
 from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import is_rolled_out
@@ -138,7 +137,7 @@ def test_an_autoscaler_or_a_later_release_triggers_no_rollback(team: Team) -> No
     for name in ("scaled", "released"):
         status, live = team.ended(name), team.get("Deployment", name)
         assert (status["phase"], env_of(live)) == ("Succeeded", {"QUEUE": "orders"}), status
-        assert "without new restarts" not in detailed_result(team, name)
+        assert condition(status, "Verified") == {}
         assert not is_rolled_out(live)
 
 

@@ -163,7 +163,7 @@ def test_deleting_the_pod_of_a_test_does_not_avoid_a_required_rollback(shop):
 def test_a_cancellation_deletes_the_running_pod(shop):
     running(shop, **ROLLBACK)
     shop.patch("ApprovalRequest", "fix", {"spec": {"cancelled": True}}, user="agent")
-    assert "Step 1 is still in place." in shop.ended("fix")["message"]
+    assert "The change is still in place." in shop.ended("fix")["message"]
     assert_pod_is_removed(shop)
 
 
