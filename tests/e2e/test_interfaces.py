@@ -191,7 +191,8 @@ def test_every_interface_shows_the_steps_and_the_rollback(cluster, operator):
     assert label_of(request) == "Failed, rolled back"
     note = request.status.result.note
     # Webhooks have the message beside the view.
-    assert request.status.message == f"{note.state} {note.happened}"
+    advice = (notice.written for notice in note.advice)
+    assert request.status.message == " ".join((note.state, note.happened, *advice))
     assert list(not_shown(item, "executed", [note.state, note.happened])) == ["webhook"]
     shown = interfaces(item, "executed")
     assert "RolledBack" in shown.pop("webhook")
