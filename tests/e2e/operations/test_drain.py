@@ -110,7 +110,8 @@ def test_a_drain_that_a_budget_blocks_names_the_budget_and_can_be_canceled(busy:
     assert status["phase"] == "Failed"
     assert condition(status, "Verified")["reason"] == "Stopped"
     assert "cancelled by agent (Later)" in status["message"]
-    assert status["result"]["note"]["advice"][0]["text"] == "The node stays cordoned."
+    advice = (each for each in status["result"]["note"]["advice"] if each["reason"] != "NextStep")
+    assert next(advice)["text"] == "The node stays cordoned."
     assert status["message"].count("1 pod is left") == 1
     assert "initially" not in status["message"]
     assert status["undo"]["type"] == "UncordonNode"
