@@ -219,7 +219,8 @@ def test_an_interrupted_command_ends_the_request_without_a_rollback(
     assert condition(status, "Executed")["reason"] == "OutcomeUnknown"
     note = status["result"]["note"]
     assert "The command of step 2 may still be running. Step 1 is still in place." in note["state"]
-    assert note["happened"].startswith("Steps 3 and 4 did not run. Step 2 failed.")
+    assert note["happened"].startswith("Step 2 failed.")
+    assert note["happened"].endswith("Steps 3 and 4 did not run.")
     assert status["result"]["change"] == "Unknown"
     assert stage.proxy.effects[team.namespace] == 1 + UNKNOWN[point]
 
