@@ -6,9 +6,11 @@ derived from its conditions while it runs, and from ``status.result`` afterward.
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Literal
+from functools import wraps
+from typing import Literal, TypeVar
 
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.causes import Failure
@@ -19,6 +21,8 @@ from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.api.status import Result, StepResult
 from countersign.errors import OUTCOME_UNKNOWN
 from countersign.operations.model.plan import Plan, PlanStep
+
+T = TypeVar("T")
 
 StepState = Literal[
     "Waiting",
@@ -83,6 +87,25 @@ class Step:
         )
 
 
+def _once_per_status(
+    derive: Callable[[ApprovalRequestStatus], T],
+) -> Callable[[ApprovalRequestStatus], T]:
+    """Keep the value for the latest status, which cannot change. One result asks for it often."""
+    latest: list[tuple[ApprovalRequestStatus, T]] = []
+
+    @wraps(derive)
+    def derived(status: ApprovalRequestStatus) -> T:
+        for known, value in latest:
+            if known is status:
+                return value
+        value = derive(status)
+        latest[:] = [(status, value)]
+        return value
+
+    return derived
+
+
+@_once_per_status
 def steps_of(status: ApprovalRequestStatus) -> tuple[Step, ...]:
     """Return each step of the plan with its state; empty without a plan."""
     planned, progress = status.plan.steps if status.plan else (), progress_of(status)
@@ -138,6 +161,7 @@ def suspension_of(status: ApprovalRequestStatus) -> str | None:
 # --- The record of a single action ----------------------------------------------------------------
 
 
+@_once_per_status
 def progress_of(status: ApprovalRequestStatus) -> ExecutionProgress | None:
     """The record of the execution; None until that has started."""
     plan, executed = status.plan, status.condition(ConditionType.EXECUTED)
