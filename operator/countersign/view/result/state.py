@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from countersign.api.outcome import Health
+from countersign.api.outcome import ChangeState, Health
 from countersign.evidence.leftovers import stopped_workloads
 from countersign.evidence.urls import CheckedUrl
 from countersign.i18n.phrase import Phrase
@@ -14,11 +14,23 @@ _DOWN = Phrase("{names} is down.", "{names} are down.")
 
 def state_of_production(facts: Facts) -> Phrase | None:
     """Put the health into words; None if nothing is measured, or if an undo has measured it."""
-    if facts.outcome.health is None or facts.request.undone_by:
+    if facts.request.undone_by:
         return None
+    if facts.outcome.health is None:
+        return _planned_stop(facts)
     if facts.outcome.health == Health.FAILING:
         return _failing(facts)
     return _of_workloads(facts) if facts.workloads else _without_workloads(facts)
+
+
+def _planned_stop(facts: Facts) -> Phrase | None:
+    stopped = stopped_workloads(facts.plan, facts.progress)
+    if not (stopped and facts.request.successful and facts.outcome.change == ChangeState.APPLIED):
+        return None
+    text = Phrase(
+        "{names} is scaled to zero, as planned.", "{names} are scaled to zero, as planned."
+    )
+    return facts.about(text, map(short_name, stopped))
 
 
 def _of_workloads(facts: Facts) -> Phrase | None:

@@ -24,11 +24,16 @@ _SAME_DAY = timedelta(hours=12)
 
 
 def result_lines(result: ResultView, now: datetime) -> Iterator[Line]:
-    """Yield a result without its details. The first line says whether users have to act."""
-    heading = " ".join(filter(None, (*result.heading, result.next_step)))
+    """Yield a result without its details.
+
+    The next step is in the first line, unless it would push the account out of the first two.
+    """
+    heading, next_step = " ".join(result.heading), result.next_step
+    if len(heading) + len(next_step) < _WIDTH:
+        heading, next_step = f"{heading} {next_step}", ""
     yield sentences((heading, f"bold {TONES[result.tone]}".strip()))
     left = time_left(result.observation, now) if result.observation else ""
-    if account := " ".join(filter(None, (result.account, left, *result.caveats))):
+    if account := " ".join(filter(None, (result.account, left, next_step, *result.caveats))):
         yield sentences(account)
     for notice in result.advice:
         yield sentences(notice.text, notice.command and ": ", (notice.command, "cyan"))
