@@ -160,7 +160,7 @@ def check_wording(request):
     assert message.startswith(" ".join((*result.heading, result.account)).strip())
     if request.progress.rolled_back:
         cause = r"crashed|could not|not ready|were missing|failed|did not finish|cancelled"
-        other = r"timed out|No pod is known|matches no pod"
+        other = r"timed out|No pod is known|lost all its ready"
         assert re.search(f"{cause}|{other}", " ".join(words[:25])), message
     chinese = result_of(request, Language(Locale.ZH_TW))
     for text in (*chinese.heading, chinese.account, chinese.next_step, *chinese.caveats):

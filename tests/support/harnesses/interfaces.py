@@ -43,7 +43,7 @@ _CHANGE = {
     "Unknown": r"It is unknown (whether|what) |but what it did is not undone",
     "Partial": r"Steps? [^.]*(still in place|w(as|ere) kept)\.|part of the change|values of step",
     "Overwritten": r"has overwritten the change|no longer in place|replaced by request",
-    "RolledBack": r"he change was rolled back|he old values were restored",
+    "RolledBack": r"he change was rolled back",
     "Applied": r"he change (is (still )?in place|was (made|kept))",
 }
 

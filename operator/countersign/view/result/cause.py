@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from countersign.api.causes import Cause, Failure, Symptom
+from countersign.cluster.metadata import Workload
 from countersign.evidence.pod_state import (
     CANNOT_CREATE,
     CANNOT_PULL,
@@ -75,9 +76,8 @@ def _of_pods(facts: Facts, symptom: Symptom) -> Phrase:
     # After a timeout, a fault of the old pods is usually what the request was meant to repair.
     if has_timed_out and not symptom.in_new_pods and fault != CANNOT_CREATE:
         return Phrase("The rollout did not finish in time")
-    if (symptom.workload or "").startswith("Service ") and fault:
-        text = Phrase("The Service had no ready pod ({reason})")
-        return text.of(reason=reason_of(facts, fault))
+    if Workload.parse(symptom.workload or "").kind == "Service":
+        return Phrase("The Service {name} lost all its ready pods").of(name=name)
     pods = Phrase("New pods") if symptom.in_new_pods else Phrase("Pods")
     if len(facts.workloads) > 1:
         text = Phrase("New pods of {name}") if symptom.in_new_pods else Phrase("Pods of {name}")

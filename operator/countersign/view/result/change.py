@@ -45,7 +45,7 @@ def change_clause(facts: Facts) -> ChangeClause | None:
 def _of_state(facts: Facts) -> ChangeClause | None:
     match facts.outcome.change:
         case ChangeState.ROLLED_BACK if incomplete_rollbacks(facts):
-            return ChangeClause(Phrase("the old values were restored"), _SO)
+            return ChangeClause(Phrase("the change was rolled back, but not in all pods"), _SO)
         case ChangeState.ROLLED_BACK:
             return ChangeClause(Phrase("the change was rolled back"), _SO)
         case ChangeState.APPLIED:

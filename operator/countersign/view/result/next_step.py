@@ -63,9 +63,12 @@ def _after_leftovers(facts: Facts) -> Phrase | None:
     request = facts.request
     if request.rollback_outcome is RollbackOutcome.FAILED or incomplete_rollbacks(facts):
         return Phrase("Check it now.")
-    is_overwritten = bool(facts.lost_steps) and request.later_request is None
-    if facts.outcome.change == ChangeState.UNKNOWN or is_overwritten:
+    if facts.outcome.change == ChangeState.UNKNOWN:
         return Phrase("Check the target before you propose the change again.")
+    if facts.lost_steps and request.later_request is None:
+        return Phrase("Decide whether to propose the change again.")
+    if facts.progress.kept and facts.outcome.change == ChangeState.PARTIAL:
+        return Phrase("Decide whether the other steps are still needed.")
     if is_left_by_failure(facts) and _can_be_undone(facts):
         return Phrase("Decide whether to keep or undo the change.")
     return None
