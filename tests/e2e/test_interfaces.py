@@ -192,7 +192,8 @@ def test_every_interface_shows_the_steps_and_the_rollback(cluster, operator):
     note = request.status.result.note
     # Webhooks have the message beside the view.
     advice = (notice.written for notice in note.advice)
-    assert request.status.message == " ".join((note.state, note.happened, *advice))
+    assert request.status.message.startswith(f"{note.state} {note.happened}")
+    assert all(text in request.status.message for text in advice)
     assert list(not_shown(item, "executed", [note.state, note.happened])) == ["webhook"]
     shown = interfaces(item, "executed")
     assert "RolledBack" in shown.pop("webhook")

@@ -23,9 +23,15 @@ def symptom_of(
         return None
     if problem.step is None:
         return symptom_of_pods(r for r in records if r.trouble or (r.fault and not r.ready))
+    return _of_step(problem, plan, problem.step, records)
+
+
+def _of_step(
+    problem: Problem, plan: Plan, index: int, records: Sequence[WorkloadRecord]
+) -> Symptom | None:
     # A step can fail for a reason of its own, such as a Job's error, while some pod has a fault.
-    affected = {entry.name for entry in affected_by(plan, problem.step)}
-    step, is_harm = plan.steps[problem.step], problem.cause is Cause.UNHEALTHY
+    affected = {entry.name for entry in affected_by(plan, index)}
+    step, is_harm = plan.steps[index], problem.cause is Cause.UNHEALTHY
 
     def is_involved(record: WorkloadRecord) -> bool:
         is_worse = record.short_since is not None or not step.runs_program

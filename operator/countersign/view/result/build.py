@@ -24,7 +24,7 @@ from countersign.view.result.caveats import caveats_of, details_of
 from countersign.view.result.change import ChangeClause, alarms_of, change_clause
 from countersign.view.result.facts import Facts
 from countersign.view.result.model import ResultView
-from countersign.view.result.next_step import next_step_of
+from countersign.view.result.next_step import NO_ACTION, next_step_of
 from countersign.view.result.state import state_of_production
 from countersign.view.result.table import table_of
 
@@ -112,6 +112,10 @@ def _what_to_do(facts: Facts, result: ResultView) -> tuple[str, tuple[Notice, ..
     if exact is not None and result.tone != "bad":
         return exact.text, tuple(notice for notice in advice if notice is not exact)
     next_step = next_step_of(facts)
+    # After a failure, readers cannot tell from the lack of a next step that there is none.
+    is_settled = result.tone == "good" and not advice and facts.request.later_request is None
+    if next_step is None and facts.failure is not None and is_settled:
+        next_step = NO_ACTION
     return facts.language.word(next_step) if next_step else "", tuple(advice)
 
 

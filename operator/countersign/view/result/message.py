@@ -12,7 +12,7 @@ from countersign.text.untrusted import MESSAGE_LIMIT, clip, clip_words
 from countersign.view.result.build import facts_of, result_from
 from countersign.view.result.facts import Facts
 from countersign.view.result.model import ResultView
-from countersign.view.result.next_step import doubtful_url, is_left_by_failure
+from countersign.view.result.next_step import doubtful_url, is_left_by_failure, next_step_of
 from countersign.view.result.table import outage_in_between
 
 
@@ -54,7 +54,7 @@ def _stored_advice(
 ) -> tuple[Notice, ...]:
     """Put the next step before the operator's other advice, unless it is one of those."""
     is_stored = result.tone != "bad" and any(notice.reason == CHECK_TARGET for notice in advice)
-    if not result.next_step or is_stored:
+    if is_stored or next_step_of(facts) is None:
         return advice
     is_about_url = result.tone != "bad" and doubtful_url(facts) is not None
     next_step = Notice.of(CHECK_URL if is_about_url else NEXT_STEP, result.next_step)

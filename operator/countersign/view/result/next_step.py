@@ -15,6 +15,7 @@ from countersign.view.result.change import incomplete_rollbacks
 from countersign.view.result.facts import Facts
 from countersign.view.result.state import was_failing_before
 
+NO_ACTION = Phrase("No action is needed now.")
 _CHECK = Phrase("Check whether it works.")
 _RESTART = Phrase("Restart its pods, so that they read the change.")
 
