@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
@@ -14,10 +15,16 @@ def headline(request: ApprovalRequest, view: RequestView, language: Language = E
     if is_only_planned(request):
         return _planned(request, view, language)
     message = language.translate(request.status.message or "")
-    if request.phase is Phase.FAILED and request.status.plan is None:
+    if request.phase is Phase.FAILED and _has_failed_in_planning(request):
         unchanged = language.word(Phrase("Nothing was changed."))
         return Headline("", language.sentences((unchanged, message)))
     return Headline(message, "") if request.phase is Phase.FAILED else Headline("", message)
+
+
+def _has_failed_in_planning(request: ApprovalRequest) -> bool:
+    """Whether it has no plan, or none could be made after its approved plan had become stale."""
+    planned = request.status.condition(ConditionType.PLANNED)
+    return request.status.plan is None or (planned is not None and planned.status == "False")
 
 
 def _planned(request: ApprovalRequest, view: RequestView, language: Language) -> Headline:

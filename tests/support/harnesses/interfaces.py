@@ -40,11 +40,11 @@ _HEALTH = {
     "Healthy": r"(is|are) healthy( again| so far)?\.",
 }
 _CHANGE = {
-    "Unknown": r"It is unknown (whether|what) |but what it did is not undone",
+    "Unknown": r"It is unknown (whether|what) |but what it did is not undone|may still be running",
     "Partial": r"Steps? [^.]*(still in place|w(as|ere) kept)\.|part of the change|values of step",
     "Overwritten": r"has overwritten the change|no longer in place|replaced by request",
     "RolledBack": r"he change was rolled back",
-    "Applied": r"he change (is (still )?in place|was (made|kept))",
+    "Applied": r"he change (is (still )?in place|was (made|kept))|was deleted\.",
 }
 
 
@@ -54,6 +54,8 @@ def in_words(text):
         next((value for value, words in table.items() if re.search(words, text)), None)
         for table in (_HEALTH, _CHANGE)
     )
+    if "left with 0 replicas" in text:  # That sentence can stand for both.
+        return health or "Failing", change or "Partial"
     return health, change or "None"
 
 

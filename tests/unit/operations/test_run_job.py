@@ -424,7 +424,7 @@ async def test_progress_reports_what_the_job_is_waiting_for() -> None:
     harness.cluster.change(path, run)
     assert (
         await harness.round(outcome)
-    ).message == "1 of its pods are pending or running, 2 have failed"
+    ).message == "1 of its pods is pending or running, 2 have failed"
 
 
 async def test_a_404_on_planning_is_passed_on() -> None:

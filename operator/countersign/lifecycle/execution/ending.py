@@ -85,7 +85,8 @@ def _advice(plan: Plan, progress: ExecutionProgress, failure: Failure) -> Iterat
         yield Notice.of("DeletePods", text, recovery.workload, recovery.command or "")
     has_waited = failure.may_be(Cause.TIMEOUT, Cause.WAIT_FAILED, Cause.UNHEALTHY)
     has_later_steps = any(step.stays_applied for step in plan.steps[len(progress.steps) :])
-    if failure.step is not None and has_waited and has_later_steps and not progress.overwritten:
+    is_plausible = has_waited and has_later_steps and not progress.overwritten
+    if failure.step is not None and is_plausible and not plan.steps[failure.step].runs_program:
         number = failure.step + 1
         text = f"If step {number} needs a later step, reorder the steps or split the request."
         yield Notice.of("Reorder", text)

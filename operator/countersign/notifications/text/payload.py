@@ -67,7 +67,9 @@ def split_heading(result: ResultView, language: Language) -> tuple[str, str]:
 
     The health comes first, because the notification on a phone shows only the start.
     """
-    texts = [text for text in (result.state, *result.alarms, result.next_step) if text]
+    texts = [
+        text for text in dict.fromkeys((result.state, *result.alarms, result.next_step)) if text
+    ]
     ends = range(len(texts), 0, -1)
     count = next((n for n in ends if len(language.sentences(texts[:n])) <= _HEADING_LIMIT), 0)
     heading = language.sentences(texts[:count]) or clip_words(result.state, _HEADING_LIMIT)

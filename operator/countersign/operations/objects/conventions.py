@@ -62,7 +62,10 @@ def job_progress(live: JsonObject) -> Progress:
         return Progress("underway", "it is suspended: resume it (kubectl patch) to let it run")
     active, failed = number(status, "active"), number(status, "failed")
     suffix = f", {failed} have failed" if failed else ""
-    return Progress("underway", f"{active} of its pods are pending or running{suffix}")
+    pods = f"{active} of its pods are pending or running"
+    if active == 1:
+        pods = "1 of its pods is pending or running"
+    return Progress("underway", f"{pods}{suffix}")
 
 
 def _pod(planned: PlannedChange, pod: Pod) -> Progress:

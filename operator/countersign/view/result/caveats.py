@@ -115,7 +115,9 @@ def _limits_of_success(facts: Facts) -> Iterator[Phrase]:
 
 def _lost_gain(facts: Facts) -> Iterator[Phrase]:
     improved = facts.progress.improved or ()
-    lost = [short_name(state.workload) for state in improved if not state.kept_steps]
+    # The pods that a scale-up adds to a healthy workload are no repair that could be lost.
+    lacked = {record.name for record in facts.request.status.workloads if record.lacked_pods}
+    lost = [short_name(s.workload) for s in improved if s.workload in lacked and not s.kept_steps]
     if lost and not incomplete_rollbacks(facts):
         yield facts.about(Phrase("With the change, {names} had more ready pods."), lost)
 
@@ -158,7 +160,10 @@ def details_of(facts: Facts, *, has_quoted_cause: bool) -> Iterator[str]:
     progress, failure, word = facts.progress, facts.failure, facts.language.word
     if failure is not None:
         messages = [text for text in (failure.harm, failure.explanation) if text]
-        yield from map(facts.quoted, messages[has_quoted_cause:])
+        evidence = facts.language.sentences(map(facts.quoted, messages[has_quoted_cause:]))
+        if evidence and progress.rolled_back:  # It is in the present tense, and no longer true.
+            evidence = word(Phrase("Before the rollback: {text}").of(text=evidence))
+        yield from filter(None, [evidence])
     if not facts.has_ended:
         return
     reports = (entry.message for entry in progress.steps if _is_worth_reporting(facts, entry))

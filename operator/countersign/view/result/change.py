@@ -5,10 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from countersign.api.causes import Cause
+from countersign.api.causes import Cause, Failure
 from countersign.api.conditions import ConditionType
 from countersign.api.outcome import ChangeState
-from countersign.evidence.leftovers import command_may_still_run, stopped_workloads
+from countersign.evidence.leftovers import (
+    command_may_still_run,
+    stopped_workloads,
+    unverified_steps,
+)
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.stops import only_stops_workloads
 from countersign.view.result.facts import Facts, Pods, short_name
@@ -87,8 +91,11 @@ def _in_place(facts: Facts) -> ChangeClause:
         return ChangeClause(ran)
     if not any(step.operation.leaves_a_change for step in facts.plan.steps):
         return ChangeClause(Phrase("the change was made"))
-    if facts.failure is not None and facts.has_one_step and first.is_deletion:
-        return ChangeClause(Phrase("the deletion has started"))
+    if facts.has_one_step and first.is_deletion:
+        is_complete = facts.has_ended and not unverified_steps(facts.plan, progress)
+        done = Phrase("the {kind} {name} was deleted")
+        done = done.of(kind=first.target.kind, name=first.target.name)
+        return ChangeClause(done if is_complete else Phrase("the deletion has started"))
     if facts.failure is not None and not progress.was_kept_early:
         is_whole = progress.has_applied(len(facts.plan.steps)) or not facts.has_one_step
         in_part = Phrase("the change is in place, at least in part")
@@ -158,9 +165,17 @@ def _stopped(facts: Facts) -> Iterator[Phrase]:
     if not facts.has_ended and not only_stops_workloads(facts.plan.steps):
         text = Phrase("{names} is scaled to 0 replicas.", "{names} are scaled to 0 replicas.")
         yield facts.about(text, names)
-    elif facts.has_ended and facts.failure is not None and not facts.progress.was_kept_early:
-        text = Phrase("{names} was left with 0 replicas.", "{names} were left with 0 replicas.")
-        yield text.of(names=facts.language.listed(names), count=len(names))
+    elif (left := left_stopped(facts)) is not None:
+        yield left
+
+
+def left_stopped(facts: Facts) -> Phrase | None:
+    """Name all workloads that a failure has left without replicas; None if there is none."""
+    names = [short_name(name) for name in stopped_workloads(facts.plan, facts.progress)]
+    if not (names and facts.has_ended and facts.failure) or facts.progress.was_kept_early:
+        return None
+    text = Phrase("{names} was left with 0 replicas.", "{names} were left with 0 replicas.")
+    return text.of(names=facts.language.listed(names), count=len(names))
 
 
 def _unknown(facts: Facts) -> Iterator[Phrase]:
@@ -168,16 +183,7 @@ def _unknown(facts: Facts) -> Iterator[Phrase]:
     unknown = facts.steps_that_are(ChangeState.UNKNOWN)
     if failure is not None and failure.step is not None and command_may_still_run(plan, progress):
         unknown = [index for index in unknown if index != failure.step]
-        text = Phrase("The command of step {number} may still be running.")
-        if facts.has_one_step:
-            text = Phrase("The command may still be running.")
-        if (
-            facts.has_one_step
-            and failure.may_be(Cause.COMMAND_UNKNOWN)
-            and not facts.request.output
-        ):
-            text = Phrase("It is unknown whether the command has run, or is still running.")
-        yield text.of(number=failure.step + 1)
+        yield _still_running(facts, failure, failure.step)
     for index in [
         at for at in unknown if plan.steps[at].creates_job and at in progress.rolled_back
     ]:
@@ -202,6 +208,16 @@ def _unknown(facts: Facts) -> Iterator[Phrase]:
                 "It is unknown what steps {numbers} have changed.",
             )
         yield facts.about_steps(text, unknown)
+
+
+def _still_running(facts: Facts, failure: Failure, index: int) -> Phrase:
+    if (step := facts.plan.steps[index]).creates_job:
+        return Phrase("The Job {name} may still be running.").of(name=step.target.name)
+    if not facts.has_one_step:
+        return Phrase("The command of step {number} may still be running.").of(number=index + 1)
+    if failure.may_be(Cause.COMMAND_UNKNOWN) and not facts.request.output:
+        return Phrase("It is unknown whether the command has run, or is still running.")
+    return Phrase("The command may still be running.")
 
 
 def _unfinished_rollback(facts: Facts) -> Iterator[Phrase]:
@@ -260,7 +276,10 @@ def _stayed(facts: Facts) -> Iterator[Phrase]:
     is_mixed = facts.outcome.change in (ChangeState.PARTIAL, ChangeState.UNKNOWN)
     is_own_failure = facts.failure is not None and facts.request.later_request is None
     stayed = facts.steps_that_are(ChangeState.APPLIED)
-    if is_mixed and is_own_failure and stayed:
+    is_told = all(facts.plan.steps[index].scales_to_zero for index in stayed) and left_stopped(
+        facts
+    )
+    if is_mixed and is_own_failure and stayed and not is_told:
         text = Phrase("Step {numbers} is still in place.", "Steps {numbers} are still in place.")
         if set(stayed) <= set(facts.progress.kept):
             text = Phrase("Step {numbers} was kept.", "Steps {numbers} were kept.")

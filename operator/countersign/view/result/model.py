@@ -95,8 +95,8 @@ class ResultView:
 
     @property
     def heading(self) -> tuple[str, ...]:
-        """The sentences that come first."""
-        return *self.alarms, self.state
+        """The sentences that come first. The state can be one of the alarms."""
+        return tuple(dict.fromkeys((*self.alarms, self.state)))
 
     @property
     def has_worst(self) -> bool:

@@ -9,6 +9,7 @@ from countersign.api.causes import Cause
 from countersign.api.outcome import ChangeState, Health
 from countersign.api.progress import RollbackOutcome
 from countersign.evidence.changed_workloads import changed_workloads
+from countersign.evidence.leftovers import command_may_still_run
 from countersign.evidence.urls import CheckedUrl
 from countersign.i18n.phrase import Phrase
 from countersign.view.result.change import incomplete_rollbacks
@@ -65,7 +66,15 @@ def _after_leftovers(facts: Facts) -> Phrase | None:
     if request.rollback_outcome is RollbackOutcome.FAILED or incomplete_rollbacks(facts):
         return Phrase("Check it now.")
     if facts.outcome.change == ChangeState.UNKNOWN:
+        if command_may_still_run(facts.plan, facts.progress):
+            return Phrase("Wait for its end, or stop it.")
         return Phrase("Check the target before you propose the change again.")
+    return _decision(facts)
+
+
+def _decision(facts: Facts) -> Phrase | None:
+    """Return what users have to decide about a change that is not as they had planned it."""
+    request = facts.request
     if facts.lost_steps and request.later_request is None:
         return Phrase("Decide whether to propose the change again.")
     if facts.progress.kept and facts.outcome.change == ChangeState.PARTIAL:

@@ -6,7 +6,7 @@ from countersign.api.outcome import ChangeState, Health
 from countersign.evidence.leftovers import stopped_workloads
 from countersign.evidence.urls import CheckedUrl
 from countersign.i18n.phrase import Phrase
-from countersign.view.result.change import incomplete_rollbacks
+from countersign.view.result.change import incomplete_rollbacks, left_stopped
 from countersign.view.result.facts import Facts, Pods, short_name
 
 _DOWN = Phrase("{names} is down.", "{names} are down.")
@@ -41,7 +41,7 @@ def _of_workloads(facts: Facts) -> Phrase | None:
     # A workload that the plan has stopped does not count as failing, but it does not work either.
     stopped = set(map(short_name, stopped_workloads(facts.plan, facts.progress)))
     running = [name for name in facts.workloads if name not in stopped]
-    return facts.about(_healthy(facts), running) if running else None
+    return _healthy(facts, running) if running else None
 
 
 def _in_progress(facts: Facts) -> Phrase:
@@ -56,12 +56,18 @@ def _in_progress(facts: Facts) -> Phrase:
     return facts.about(Phrase("The health of {names} is not known yet."), facts.workloads)
 
 
-def _healthy(facts: Facts) -> Phrase:
+def _healthy(facts: Facts, names: list[str]) -> Phrase:
+    """Say that all workloads are healthy. Those that have recovered are named first."""
+    lacked = {short_name(r.name) for r in facts.request.status.workloads if r.lacked_pods}
+    lacked |= {short_name(pods.name) for pods in facts.pods if pods.missing_pods and facts.failure}
+    names = sorted(names, key=lambda name: name not in lacked)
+    has_recovered = was_failing_before(facts) or (facts.failure is not None and _had_outage(facts))
+    text = Phrase("{names} is healthy.", "{names} are healthy.")
     if not facts.has_ended or incomplete_rollbacks(facts):
-        return Phrase("{names} is healthy so far.", "{names} are healthy so far.")
-    if was_failing_before(facts) or (facts.failure is not None and _had_outage(facts)):
-        return Phrase("{names} is healthy again.", "{names} are healthy again.")
-    return Phrase("{names} is healthy.", "{names} are healthy.")
+        text = Phrase("{names} is healthy so far.", "{names} are healthy so far.")
+    elif has_recovered and (not lacked or lacked.issuperset(names)):  # None was well all along.
+        text = Phrase("{names} is healthy again.", "{names} are healthy again.")
+    return facts.about(text, names)
 
 
 def _without_workloads(facts: Facts) -> Phrase:
@@ -79,6 +85,12 @@ def _without_workloads(facts: Facts) -> Phrase:
 def _failing(facts: Facts) -> Phrase:
     """Name what is failing: workloads without pods first, then URLs, then any other workload."""
     lacking = _lacking(facts)
+    if not lacking and not named_urls(facts) and (stopped := left_stopped(facts)) is not None:
+        return stopped  # It is also the first alarm, and is told once.
+    return _named_failure(facts, lacking)
+
+
+def _named_failure(facts: Facts, lacking: list[Pods]) -> Phrase:
     if down := [pods for pods in lacking if not pods.ready_pods]:
         baselines = [facts.baseline(pods.name) for pods in down]
         text = _DOWN
@@ -101,8 +113,6 @@ def _failing(facts: Facts) -> Phrase:
         elif was_failing_before(facts):
             text = Phrase("{names} is still partly down.", "{names} are still partly down.")
         return facts.about(text, (short_name(pods.name) for pods in lacking))
-    if stopped := stopped_workloads(facts.plan, facts.progress) if facts.failure else ():
-        return facts.about(_DOWN, map(short_name, stopped))
     text = Phrase("{names} is failing.", "{names} are failing.")
     return facts.about(text, facts.workloads) if facts.workloads else Phrase("A check is failing.")
 

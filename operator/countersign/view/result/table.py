@@ -55,6 +55,9 @@ def _of_pods(facts: Facts, pods: Pods, label: Phrase) -> Measure:
     if missing is not None and (baseline is None or missing.fewest_ready < baseline.ready_pods):
         lasting = _lasting(facts, shortage_of(facts, pods))
         worst = Cell(missing.fewest_ready, pods.desired, lasting, "bad")
+    elif (number := _stopping_step(facts, pods)) is not None:
+        stopped = Phrase("stopped by step {number}").of(number=number)
+        worst = Cell(0, pods.desired, facts.language.word(stopped))
     note, tone = _note(facts, pods.fault), _tone_of_pods(facts, pods)
     if pods.crashed_recently:
         crashed = Phrase("{count} crashed recently").of(count=pods.crashed_recently)
@@ -64,6 +67,13 @@ def _of_pods(facts: Facts, pods: Pods, label: Phrase) -> Measure:
         note = facts.language.word(Phrase("others: {reason}").of(reason=note))
     now = Cell(pods.ready_pods, pods.desired, note, tone)
     return Measure(facts.language.word(label), before, worst, now)
+
+
+def _stopping_step(facts: Facts, pods: Pods) -> int | None:
+    """Return the number of the step that had scaled a workload to zero, if it has pods again."""
+    steps = (step for step in facts.request.steps if step.forward and step.forward.verified)
+    stopping = (s for s in steps if s.planned.scales_to_zero and s.planned.described == pods.name)
+    return next((step.number for step in stopping), None) if pods.desired else None
 
 
 def _tone_of_pods(facts: Facts, pods: Pods) -> Tone:
@@ -102,6 +112,8 @@ def _lasting(facts: Facts, duration: timedelta) -> str:
 
 def outage_in_between(facts: Facts) -> Phrase | None:
     """Report the longest outage that is over, for readers who do not get the table."""
+    if facts.outcome.health is None:
+        return None
     urls = [url for url in facts.urls if url.worst_failures is not None and not url.is_down]
     if urls:
         url = max(urls, key=lambda url: outage_of(facts, url))

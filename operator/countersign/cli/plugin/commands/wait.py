@@ -191,6 +191,8 @@ async def _report_failure(client: Client, request: ApprovalRequest) -> str:
     state = f"is {label_of(request)}" if request.phase.terminal else f"is still {request.phase}"
     if request.phase == "Failed" and request.status.plan is None:
         state = "could not be planned"
+    elif request.phase == "Failed" and result is None and request.current_plan is None:
+        state = "could not be planned again, so nothing was changed"
     elif request.phase == "Succeeded":
         state = f"has succeeded, but {_why_not_healthy(request)}"
     reason = request.status.message or "no reason was reported."
