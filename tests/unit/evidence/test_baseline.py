@@ -412,7 +412,7 @@ async def test_failing_pods_get_the_time_that_a_mounted_file_needs():
     later(85, read_the_file)
     await harness.repaired()
     assert harness.phase == "Succeeded", harness.message
-    assert any("Observing for longer" in status.message for status in harness.status_writer.saved)
+    assert any("observed for longer" in status.message for status in harness.status_writer.saved)
 
 
 @in_virtual_time
