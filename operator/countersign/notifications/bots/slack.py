@@ -301,8 +301,9 @@ def message_content(card: Card, language: Language) -> Json:
         for ticket in card.tickets
     ]
     blocks = [_body(card), *_prompt(card), *_actions(*buttons, *_link(card))]
+    separator = " – " if card.text.result else ": "  # The title of a result ends with a period.
     # Phones show this text in their notifications.
-    text = escape(": ".join(filter(None, (card.title, card.text.subject))))
+    text = escape(separator.join(filter(None, (card.title, card.text.subject))))
     return {"text": text, "blocks": blocks, **_NO_MARKUP}
 
 

@@ -37,12 +37,24 @@ def cause_clause(facts: Facts) -> Phrase | None:
         return _of_url(facts, symptom) if symptom.url_check else _of_pods(facts, symptom)
     if facts.failure is not None and facts.failure.cause == Cause.UNTRIED:
         return Phrase("No pod is known to have read the new values")
+    if (job := _timed_out_job(facts)) is not None:
+        return Phrase("The Job {name} did not finish in time").of(name=job)
     checks = zip(facts.plan.safeguards.checks, facts.progress.checks, strict=False)
     for check, measured in checks:
         if measured.state == "Failed":
             text = Phrase("The metric check {name} failed at {value}")
             return text.of(name=check.name, value=measured.value)
     return None
+
+
+def _timed_out_job(facts: Facts) -> str | None:
+    """Return the Job that a rollback has deleted. The failure's message has its pods."""
+    failure = facts.failure
+    if failure is None or failure.step is None or failure.cause != Cause.TIMEOUT:
+        return None
+    step = facts.plan.steps[failure.step]
+    is_deleted = step.creates_job and failure.step in facts.progress.rolled_back
+    return step.target.name if is_deleted else None
 
 
 def quoted_cause(facts: Facts, failure: Failure) -> str:

@@ -29,6 +29,7 @@ def caveats_of(facts: Facts) -> Iterator[str]:
 
 def _limits(facts: Facts) -> Iterator[Phrase]:
     yield from _doubts(facts) if not facts.has_later_news else ()
+    yield from _failing_extra_pods(facts)
     yield from _lost_gain(facts)
     yield from _spared_secrets(facts)
     if _ends_hold(facts):
@@ -42,20 +43,16 @@ def _limits(facts: Facts) -> Iterator[Phrase]:
 
 def _rollback_errors(facts: Facts) -> Iterator[str]:
     """Yield the first error of the rollback. The list of the steps has the others."""
-    for entry in facts.progress.rollback_entries:
+    for entry in facts.rollback_entries:
         if entry.state == "Failed" and entry.message:
             text = Phrase("Rollback of step {number}: {text}")
             yield facts.language.word(
                 text.of(number=entry.step + 1, text=facts.quoted(entry.message))
             )
             return
-    faults = {pods.name: pods.fault for pods in incomplete_rollbacks(facts)}
+    unexplained = {pods.name for pods in incomplete_rollbacks(facts) if not pods.fault}
     for recovery in facts.progress.recovery or ():
-        if fault := faults.get(recovery.workload):
-            text = Phrase("Other pods are failing ({reason}).")
-            yield facts.language.word(text.of(reason=reason_of(facts, fault)))
-            return
-        if recovery.message and (recovery.recovered is None or recovery.workload in faults):
+        if recovery.message and (recovery.recovered is None or recovery.workload in unexplained):
             text = Phrase("After the rollback: {text}").of(text=facts.quoted(recovery.message))
             yield facts.language.word(text)
             return
@@ -111,6 +108,13 @@ def _limits_of_success(facts: Facts) -> Iterator[Phrase]:
     are_seen = (s.planned.affects is not None and s.forward and s.forward.verified for s in drains)
     if not all(are_seen) and not plan.safeguards.observe_seconds and not request.status.helped:
         yield Phrase("Check that the evicted pods run on other nodes.")
+
+
+def _failing_extra_pods(facts: Facts) -> Iterator[Phrase]:
+    """Yield that a workload has all its ready pods, but the pods that are to replace them fail."""
+    faults = (pods.fault for pods in facts.pods if pods.ready >= pods.desired > 0)
+    if fault := next(filter(None, faults), None):
+        yield Phrase("Other pods are failing ({reason}).").of(reason=reason_of(facts, fault))
 
 
 def _lost_gain(facts: Facts) -> Iterator[Phrase]:

@@ -15,6 +15,7 @@ from countersign.evidence.leftovers import (
 )
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.stops import only_stops_workloads
+from countersign.operations.model.operation import Polled
 from countersign.view.result.facts import Facts, Pods, short_name
 
 
@@ -73,6 +74,8 @@ def _by_other_request(facts: Facts) -> Phrase | None:
         if not request.status.undone_by:
             text = Phrase("part of the change was undone by {names}")
         return facts.about(text, request.undone_by)
+    if facts.running_undo is not None:
+        return Phrase("request {name} has started to undo the change").of(name=facts.running_undo)
     if request.later_request is None:
         return None
     text = Phrase("the change was replaced by request {name}")
@@ -181,7 +184,7 @@ def left_stopped(facts: Facts) -> Phrase | None:
 def _unknown(facts: Facts) -> Iterator[Phrase]:
     plan, progress, failure = facts.plan, facts.progress, facts.failure
     unknown = facts.steps_that_are(ChangeState.UNKNOWN)
-    if failure is not None and failure.step is not None and command_may_still_run(plan, progress):
+    if failure is not None and failure.step is not None and _may_still_run(facts, failure.step):
         unknown = [index for index in unknown if index != failure.step]
         yield _still_running(facts, failure, failure.step)
     for index in [
@@ -210,6 +213,15 @@ def _unknown(facts: Facts) -> Iterator[Phrase]:
         yield facts.about_steps(text, unknown)
 
 
+def _may_still_run(facts: Facts, index: int) -> bool:
+    """Whether the failed step has left a program running. A cancellation stops only a RunJob."""
+    step, progress = facts.plan.steps[index], facts.progress
+    is_left = index in progress.in_effect and index not in progress.ended_jobs
+    is_stopped = facts.failure is not None and facts.failure.may_be(Cause.STOPPED)
+    is_abandoned = is_stopped and step.creates_job and not isinstance(step.operation, Polled)
+    return command_may_still_run(facts.plan, progress) or (is_left and is_abandoned)
+
+
 def _still_running(facts: Facts, failure: Failure, index: int) -> Phrase:
     if (step := facts.plan.steps[index]).creates_job:
         return Phrase("The Job {name} may still be running.").of(name=step.target.name)
@@ -221,7 +233,7 @@ def _still_running(facts: Facts, failure: Failure, index: int) -> Phrase:
 
 
 def _unfinished_rollback(facts: Facts) -> Iterator[Phrase]:
-    entries = facts.progress.rollback_entries
+    entries = facts.rollback_entries
     if any(entry.state == "Failed" and entry.changed for entry in entries):
         yield Phrase("The old values are back, but their verification failed.")
     elif any(entry.state == "Failed" for entry in entries):

@@ -7,14 +7,14 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.causes import Failure, Symptom
+from countersign.api.causes import Cause, Failure, Symptom
 from countersign.api.conditions import ConditionType
 from countersign.api.outcome import ChangeState, Health, RequestOutcome
-from countersign.api.progress import ExecutionProgress
+from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.api.workloads import Baseline, FinalPodCounts, WorkloadRecord
 from countersign.cluster.metadata import Workload
 from countersign.evidence.change_state import step_state_of
-from countersign.evidence.changed_workloads import workloads_of
+from countersign.evidence.changed_workloads import existing_workloads, workloads_of
 from countersign.evidence.failure_symptom import symptom_of_pods, symptom_of_url
 from countersign.evidence.health import is_worse_than_before, worse_urls
 from countersign.evidence.outcome import outcome_of
@@ -22,6 +22,7 @@ from countersign.evidence.urls import CheckedUrl, checked_urls
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.plan import Plan
+from countersign.operations.reverse.dependencies import is_created
 from countersign.schema.notices import sentence
 from countersign.view.result.model import ObservationPeriod
 from countersign.view.title import joined, some
@@ -127,7 +128,30 @@ class Facts:
     def workloads(self) -> list[str]:
         """The names of the workloads that it is judged by. A Service can share its pods' name."""
         recorded = [Workload.parse(record.name) for record in self.request.status.workloads]
-        return list(dict.fromkeys(each.name for each in recorded or workloads_of(self.plan)))
+        existing = (w for w in recorded or workloads_of(self.plan) if w not in self.removed)
+        return list(dict.fromkeys(workload.name for workload in existing))
+
+    @cached_property
+    def removed(self) -> list[Workload]:
+        """The workloads that the request has created, and that its rollback has deleted again."""
+        steps = (self.plan.steps[index] for index in self.progress.rolled_back)
+        created = {step.described for step in steps if is_created(step)}
+        existing = existing_workloads(self.plan)
+        return [w for w in workloads_of(self.plan) if w.described in created and w not in existing]
+
+    @property
+    def rollback_entries(self) -> list[StepProgress]:
+        """What the rollback has started, except for a target that another writer had deleted."""
+        is_deleted = self.failure is not None and self.failure.cause == Cause.TARGET_DELETED
+        gone = self.lost_steps if is_deleted else ()
+        return [entry for entry in self.progress.rollback_entries if entry.step not in gone]
+
+    @property
+    def running_undo(self) -> str | None:
+        """The undo that had replaced its values, but had not ended, at the operator's last look."""
+        if self.request.undone_by:
+            return None
+        return next((s.request for s in self.request.status.overwritten_steps if s.is_undo), None)
 
     def steps_that_are(self, *states: ChangeState) -> list[int]:
         """Return the indexes of the steps whose change is in one of these states."""
@@ -143,7 +167,9 @@ class Facts:
 
     @property
     def lost_steps(self) -> list[int]:
-        """The other steps of which another writer has replaced values."""
+        """The other steps of which another writer has replaced values. An undo is none."""
+        if self.running_undo is not None:
+            return []
         overwritten = self.steps_that_are(ChangeState.OVERWRITTEN, ChangeState.PARTIAL)
         return [index for index in overwritten if index not in self.recreated_steps]
 

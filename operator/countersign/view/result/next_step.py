@@ -23,7 +23,7 @@ _RESTART = Phrase("Restart its pods, so that they read the change.")
 
 def next_step_of(facts: Facts) -> Phrase | None:
     """Return the next step in a short sentence; None if there is nothing to do."""
-    if facts.request.undone_by:
+    if facts.request.undone_by or facts.running_undo:
         return None
     if facts.outcome.health == Health.FAILING:
         return _against_outage(facts)
@@ -86,6 +86,8 @@ def _decision(facts: Facts) -> Phrase | None:
 
 def _against_doubt(facts: Facts) -> Phrase | None:
     if facts.outcome.health != Health.UNKNOWN or facts.request.later_request is not None:
+        return None
+    if facts.removed and not facts.workloads:
         return None
     untried = {pods.name for pods in facts.pods if pods.untried}
     changes = changed_workloads(facts.plan, facts.progress.in_effect)

@@ -20,6 +20,9 @@ def state_of_production(facts: Facts) -> Phrase | None:
         return _planned_stop(facts)
     if facts.outcome.health == Health.FAILING:
         return _failing(facts)
+    if facts.removed and not facts.workloads:
+        text = Phrase("{names} was removed again.", "{names} were removed again.")
+        return facts.about(text, (workload.name for workload in facts.removed))
     return _of_workloads(facts) if facts.workloads else _without_workloads(facts)
 
 
