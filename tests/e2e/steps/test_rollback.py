@@ -353,3 +353,19 @@ def test_a_change_that_admission_undoes_is_not_offered_for_approval(team):
     planned = condition(status, "Planned")
     assert (status["phase"], planned["reason"]) == ("Failed", "Invalid")
     assert "Admission undoes" in planned["message"]
+
+
+def test_a_workload_that_the_rollback_has_deleted_is_not_called_healthy(team):
+    observed(team, steps=[apply(workload("Deployment"))])
+    message = rolled_back(team)["message"]
+    assert team.find("Deployment", "web") is None
+    assert message.startswith("web was removed again. The change was rolled back."), message
+
+
+def test_a_target_that_another_writer_has_deleted_is_no_error_of_the_rollback(team):
+    team.add(workload("Deployment"))
+    observed(team, **steps(QUEUE))
+    team.kubectl("delete", "deployment/web")
+    message = team.ended("fix")["message"]
+    assert message.startswith("The change is no longer in place."), message
+    assert "rollback" not in message.lower()

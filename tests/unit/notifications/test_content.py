@@ -95,7 +95,7 @@ def test_a_result_is_its_outcome_the_title_and_small_print(chat: str) -> None:
     before = approved(request(action=SCALE), risky(warnings=()))
     result = about(before, finished(before))
     heading, account, title, small_print = CHATS[chat](result).split("\n")
-    assert (heading, account) == ("⚪ The change is in place.", result.message)
+    assert (heading, account) == ("⚪ web is scaled to zero, as planned.", result.message)
     assert view_of(before).title in title
     assert small_print.endswith(result.id)
 

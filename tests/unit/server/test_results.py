@@ -77,13 +77,15 @@ async def test_the_result_comes_first_and_the_change_before_the_chart(page_with)
 async def test_only_the_account_is_folded_and_all_texts_stay_text(page_with):
     long = "<i>The API server rejected it.</i> " * 20
     row = Measure("<i>", Cell(0, 1, "<i>"), None, None)
-    result = ResultView("warn", long, (long,), long, long, (long,), table=(row,), details=(long,))
+    result = ResultView(
+        "warn", long, (long.upper(),), long, long, (long,), table=(row,), details=(long,)
+    )
     page = await page_with(result)
     card = between(page, 'class="result"')
     assert card.count("<details") == 1
-    assert text_of(between(card, 'class="verdict', "<details")) == (long * 2).strip()
+    assert text_of(between(card, 'class="verdict', "<details")) == (long.upper() + long).strip()
     assert text_of(card.partition("</details>")[2]).startswith(long)
-    assert "<i>" not in page
+    assert "<i>" not in page.lower()
 
 
 async def test_the_table_has_a_middle_column_only_if_something_was_worse(page_with):

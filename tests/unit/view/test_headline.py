@@ -219,7 +219,12 @@ NO_HELP = {"answer": "No", "reason": "Unhealthy", "message": "Pods restart.", "a
     ("status", "first", "account", "tone"),
     [
         ({}, "The health of web is unknown.", DONE, "good"),
-        ({"helped": NO_HELP}, "web is failing.", "The change is in place. Pods restart.", "bad"),
+        (
+            {"helped": NO_HELP},
+            "The change did not help.",
+            "The change is in place. Pods restart.",
+            "bad",
+        ),
         (
             {"conditions": [FINISHED, condition("Reverted")]},
             "Another writer has overwritten the change.",

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import timedelta
 
+from countersign.api.causes import Cause
 from countersign.api.outcome import ChangeState, Health
 from countersign.api.phase import Phase
 from countersign.api.progress import Recovery, StepProgress
@@ -50,6 +51,8 @@ def _rollback_errors(facts: Facts) -> Iterator[str]:
                 text.of(number=entry.step + 1, text=facts.quoted(entry.message))
             )
             return
+    if facts.failure is not None and facts.failure.cause == Cause.TARGET_DELETED:
+        return  # That explains why its recovery is unknown.
     unexplained = {pods.name for pods in incomplete_rollbacks(facts) if not pods.fault}
     for recovery in facts.progress.recovery or ():
         if recovery.message and (recovery.recovered is None or recovery.workload in unexplained):
