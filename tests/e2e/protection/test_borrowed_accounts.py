@@ -135,7 +135,7 @@ def test_an_approved_drain_evicts_pods_of_a_protected_namespace(shop: Team) -> N
     with may_drain(shop, executor):
         ended = team.executed("drain", action=f"kubectl drain {team.node} --ignore-daemonsets")
     assert ended["phase"] == "Succeeded", ended
-    assert f"Deployment {shop.namespace}/drained is not observed" in ended["message"]
+    assert "drained was not observed." in ended["message"]
     assert shop.find("Pod", before["metadata"]["name"]) is None
     team.clean_up()
 

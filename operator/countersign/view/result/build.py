@@ -21,7 +21,12 @@ from countersign.view.model import Tone
 from countersign.view.outcome import tone_of
 from countersign.view.result.cause import cause_clause, quoted_cause
 from countersign.view.result.caveats import caveats_of, details_of
-from countersign.view.result.change import ChangeClause, alarms_of, change_clause
+from countersign.view.result.change import (
+    ChangeClause,
+    alarms_of,
+    change_clause,
+    incomplete_rollbacks,
+)
 from countersign.view.result.facts import Facts
 from countersign.view.result.model import ResultView
 from countersign.view.result.next_step import NO_ACTION, next_step_of
@@ -192,7 +197,8 @@ def _account(facts: Facts, change: ChangeClause | None) -> tuple[str, bool]:
     if cause is None:
         quoted = quoted_cause(facts, facts.failure) if facts.failure else ""
         texts = (_alone(facts, change), quoted)
-        is_in_alarms = facts.outcome.change in (ChangeState.PARTIAL, ChangeState.UNKNOWN)
+        is_mixed = facts.outcome.change in (ChangeState.PARTIAL, ChangeState.UNKNOWN)
+        is_in_alarms = is_mixed or bool(incomplete_rollbacks(facts))
         return language.sentences(texts[::-1] if is_in_alarms else texts), bool(quoted)
     if change is None or change.after_cause is None:
         sentence = language.word(Phrase("{clause}.").of(clause=cause))

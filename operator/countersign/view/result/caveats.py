@@ -10,6 +10,7 @@ from countersign.api.outcome import ChangeState, Health
 from countersign.api.phase import Phase
 from countersign.api.progress import Recovery, StepProgress
 from countersign.evidence.baseline import stay_up_time
+from countersign.evidence.changed_workloads import all_affected
 from countersign.evidence.leftovers import kept_steps, unverified_steps
 from countersign.evidence.verdicts import checks_only_readiness
 from countersign.i18n.phrase import Phrase
@@ -91,6 +92,10 @@ def _limits_of_success(facts: Facts) -> Iterator[Phrase]:
     untried = [short_name(pods.name) for pods in facts.pods if pods.untried]
     if not request.verification.enabled:
         yield Phrase("It was not verified.")
+    elif unobserved := [short_name(e.name) for _, e in all_affected(plan) if e.unobserved]:
+        yield facts.about(
+            Phrase("{names} was not observed.", "{names} were not observed."), unobserved
+        )
     elif untried and facts.outcome.health == Health.UNKNOWN:
         yield facts.about(Phrase("No pod of {names} is known to run the change yet."), untried)
     elif unverified and facts.outcome.health in (Health.HEALTHY, None) and is_in_place:
