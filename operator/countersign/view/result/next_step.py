@@ -28,7 +28,7 @@ def next_step_of(facts: Facts) -> Phrase | None:
     if facts.outcome.health == Health.FAILING:
         return _against_outage(facts)
     if facts.outcome.health and (url := doubtful_url(facts)) is not None:
-        text = Phrase("The URL {name} failed before too, so check it and the service.")
+        text = Phrase("The URL {name} failed before too, so check it.")
         return text.of(name=url.name)
     return _after_leftovers(facts) or _against_doubt(facts)
 
