@@ -213,7 +213,7 @@ def test_the_timeline_ends_with_the_execution(record: Record, case: Case) -> Non
     assert (event["actor"], event["actorRole"]) == ("countersign", "executor")
     if case.success:
         where = f"Deployment/{case.name} @ {record.of(case).namespace}"
-        assert re.match(rf"{where}, \d+ ms\.", event["description"])
+        assert re.fullmatch(rf"{where}, \d+ ms", event["description"])
     else:
         assert "forbidden" in event["description"].lower()
 
