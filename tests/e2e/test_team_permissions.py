@@ -19,7 +19,7 @@ from countersign.cli.plugin.exits import Exit
 from countersign.client.api import connect
 from countersign.client.namespaces import GRANT_INDEX
 from countersign.client.records.audit import cluster_name
-from countersign.reconciler.namespace_index import NamespaceIndex
+from countersign.runtime.namespace_index import NamespaceIndex
 from countersign.schema.resources import DEFAULT_NAMESPACE, INDEX_KEY, INDEX_NAME
 from countersign.server.history import Filter, history, spreadsheet
 from countersign.server.inbox import inbox

@@ -12,7 +12,7 @@ from countersign.cluster.leader_election import LEASE, STALLED
 from countersign.cluster.transport.credentials import load_context
 from countersign.cluster.transport.https import HttpsConnection
 from countersign.errors import ConfigError
-from countersign.reconciler.leadership import Leadership
+from countersign.runtime.leadership import Leadership
 from countersign.settings import Settings
 from tests.support.cluster.caller import Caller
 from tests.support.eventually import eventually
@@ -75,7 +75,7 @@ async def test_the_lease_is_renewed_and_given_up_while_the_event_loop_is_blocked
 async def test_a_standby_for_namespaces_that_the_leader_does_not_serve_fails(
     replica, monkeypatch, own
 ):
-    monkeypatch.setattr("countersign.reconciler.leadership._LEASES_PER_ROLLOUT", 0)
+    monkeypatch.setattr("countersign.runtime.leadership._LEASES_PER_ROLLOUT", 0)
     await (await replica("shop")).acquire()
     with pytest.raises(ConfigError, match="The leader serves only the namespaces shop, and"):
         await (await replica(*own)).acquire()
@@ -85,7 +85,7 @@ async def test_a_standby_for_namespaces_that_the_leader_does_not_serve_fails(
 async def test_a_standby_whose_namespaces_are_served_takes_over(
     lease, replica, monkeypatch, served_by_leader, own
 ):
-    monkeypatch.setattr("countersign.reconciler.leadership._LEASES_PER_ROLLOUT", 0)
+    monkeypatch.setattr("countersign.runtime.leadership._LEASES_PER_ROLLOUT", 0)
     await (await replica(*served_by_leader)).acquire()
     lease.change(leaseDurationSeconds=1)  # It is not renewed.
     await (await replica(*own)).acquire()

@@ -13,7 +13,7 @@ import pytest
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.i18n.language import Language, Locale
-from countersign.notifications.news import news
+from countersign.notifications.request_updates import news
 from countersign.view.offers import KEEP, offers
 from countersign.view.result.build import result_of
 from countersign.view.state import state_of

@@ -45,7 +45,7 @@ def run() -> None:
     Configure it with COUNTERSIGN_* environment variables. See docs/reference/settings.md.
     """
     gc.disable()  # Imports create no garbage; looking for it takes a tenth of the start.
-    from countersign.reconciler.operator import run as run_operator
+    from countersign.runtime.operator import run as run_operator
 
     gc.freeze()
     gc.enable()
@@ -118,7 +118,7 @@ async def search(wanted: knowledge.SearchOptions) -> None:
     Reads the store that COUNTERSIGN_STORE selects (docs/guides/knowledge.md), and otherwise works
     like kubectl countersign search. Exits with status 1 if nothing is found.
     """
-    from countersign.reconciler.bootstrap import opened_store
+    from countersign.runtime.bootstrap import opened_store
 
     settings = read_settings(Settings)
     with _exits_with_2(CountersignError):

@@ -20,9 +20,9 @@ from countersign.evidence.changed_workloads import (
 from countersign.evidence.comparison import Period
 from countersign.evidence.completion import maturity_of, relocation_of, removal_of, replacement_of
 from countersign.evidence.pod_state import STEADY
-from countersign.evidence.position import Position
-from countersign.evidence.reading import Evidence, leaving_pods, pods_of
+from countersign.evidence.reader import Evidence, leaving_pods, pods_of
 from countersign.evidence.services import ServiceSnapshot, service_progress
+from countersign.evidence.step_position import Position
 from countersign.evidence.waits import matching
 from countersign.operations.model.change import touches
 from countersign.operations.model.outcome import Progress

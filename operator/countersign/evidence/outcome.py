@@ -10,9 +10,9 @@ from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
-from countersign.api.changes import status_changes
 from countersign.api.conditions import ConditionType
 from countersign.api.outcome import ChangeState, Health, RequestOutcome
+from countersign.api.status_updates import status_changes
 from countersign.cluster.interface import JsonObject
 from countersign.evidence.change_state import change_state_of
 from countersign.evidence.health import health_of

@@ -15,17 +15,17 @@ from countersign.cluster.metadata import Workload
 from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError
 from countersign.evidence.baseline import Snapshot, with_snapshot
+from countersign.evidence.blocking_pods import deletion_of_blocking_pods
 from countersign.evidence.changed_workloads import is_released, selects_nodes, workload_of
 from countersign.evidence.comparison import Period
 from countersign.evidence.completion import completion_of, interruption_of, updated_pods
 from countersign.evidence.diagnosis.causes import diagnose
 from countersign.evidence.diagnosis.next_step import continuation, deleting_pods
 from countersign.evidence.effect import IN_EFFECT, Effect, effect_of
-from countersign.evidence.forced_rollback import deletion_of_blocking_pods
 from countersign.evidence.indirect_effects import IndirectEffects
 from countersign.evidence.pod_state import CRASH_LOOP_RESTARTS, crashes
-from countersign.evidence.position import Position
-from countersign.evidence.reading import Evidence
+from countersign.evidence.reader import Evidence
+from countersign.evidence.step_position import Position
 from countersign.evidence.verdicts import progress_of, with_advice
 from countersign.operations.bases.pod_test import PodTest
 from countersign.operations.model.operation import Polled

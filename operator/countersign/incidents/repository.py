@@ -16,15 +16,15 @@ from countersign.api.approval_request_status import (
     OLD_VALUES_STATE,
     ApprovalRequestStatus,
 )
-from countersign.api.changes import (
+from countersign.api.incident import Incident, IncidentStatus
+from countersign.api.playbook import Playbook, PlaybookSpec, PlaybookState, PlaybookStatus
+from countersign.api.status_updates import (
     changed_fields,
     original_mark,
     precondition,
     read_as,
     status_changes,
 )
-from countersign.api.incident import Incident, IncidentStatus
-from countersign.api.playbook import Playbook, PlaybookSpec, PlaybookState, PlaybookStatus
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import part

@@ -7,8 +7,8 @@ from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
-from countersign.api.changes import original_mark, precondition, read_as
 from countersign.api.events import EventDraft, Noted, event_object
+from countersign.api.status_updates import original_mark, precondition, read_as
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.errors import ApiError

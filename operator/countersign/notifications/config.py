@@ -17,8 +17,8 @@ from countersign.api.phase import Phase
 from countersign.errors import ConfigError
 from countersign.network.http import address
 from countersign.notifications.message import Notification, NotificationStep
-from countersign.notifications.news import DEFAULT_LEAD
 from countersign.notifications.protection import Message, ProtectionNotification
+from countersign.notifications.request_updates import DEFAULT_LEAD
 from countersign.operations.model.risk import Risk
 from countersign.schema.resources import DEFAULT_NAMESPACE
 from countersign.text.files import read_text, read_yaml

@@ -9,8 +9,8 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
 from countersign.api.events import EventDraft, event_regarding
 from countersign.api.hold import HoldCause, HoldStatus
-from countersign.notifications.news import is_withdrawn
 from countersign.notifications.protection import ProtectionNotification, ProtectionState
+from countersign.notifications.request_updates import is_withdrawn
 
 
 def warnings_since(before: ApprovalRequest, after: ApprovalRequest) -> tuple[EventDraft, ...]:

@@ -21,7 +21,7 @@ from countersign.api.status import ApprovalMode
 from countersign.evidence.outcome import outcome_of
 from countersign.i18n.language import ENGLISH, Language
 from countersign.incidents.status import incident_name, is_automatic
-from countersign.notifications.news import News, NewsKind, named_news
+from countersign.notifications.request_updates import News, NewsKind, named_news
 from countersign.notifications.summary import RequestSummary
 from countersign.operations.model.plan import MeasuredRadius
 from countersign.operations.objects.secrets import HIDDEN, without_secrets

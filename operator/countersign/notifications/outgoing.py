@@ -18,8 +18,8 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import Phase
 from countersign.api.tasks import MESSAGE, TaskResult, TaskState, pending
 from countersign.notifications.message import message_about, message_of
-from countersign.notifications.news import news, news_since
 from countersign.notifications.notifier import Notifier
+from countersign.notifications.request_updates import news, news_since
 from countersign.parsing.request_secrets import public_action
 from countersign.telemetry.metrics import PrometheusMeter
 from countersign.timing.clock import Clock

@@ -20,8 +20,8 @@ from itertools import chain
 import structlog
 from aiohttp import web
 
-from countersign.api.changes import precondition, read_as
 from countersign.api.incident import Incident, IncidentPhase, Signal
+from countersign.api.status_updates import precondition, read_as
 from countersign.client.api import Client
 from countersign.cluster.callers import Callers
 from countersign.cluster.connection import Call, Connection

@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 import pytest
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.changes import status_changes
+from countersign.api.status_updates import status_changes
 from countersign.client import split_steps
 from countersign.lifecycle.approval import transitions
 from countersign.parsing import parse

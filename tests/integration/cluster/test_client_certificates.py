@@ -18,7 +18,7 @@ from countersign.cluster.connection import Call
 from countersign.cluster.transport.credentials import load_context
 from countersign.cluster.transport.https import HttpsConnection
 from countersign.errors import ApiError
-from countersign.reconciler.kopf_runtime import log_in
+from countersign.runtime.kopf_runtime import log_in
 from devcluster import Options, start
 
 KEY = ec.generate_private_key(ec.SECP256R1())

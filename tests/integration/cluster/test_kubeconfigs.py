@@ -22,7 +22,7 @@ from countersign.cluster.connection import Call
 from countersign.cluster.transport.credentials import load_context
 from countersign.cluster.transport.https import HttpsConnection
 from countersign.errors import ApiError
-from countersign.reconciler.kopf_runtime import log_in
+from countersign.runtime.kopf_runtime import log_in
 from devcluster import Cluster
 from tests.support.eventually import eventually
 from tests.support.network.fault_proxy import Fault, FaultProxy, refused

@@ -8,9 +8,9 @@ from kopf._core.engines.indexing import OperatorIndexers
 from kopf._core.reactor.inventory import ResourceMemories
 from kopf._core.reactor.processing import process_resource_event
 
-from countersign.reconciler.handlers import handlers
-from countersign.reconciler.kopf_runtime import kopf_settings, without_finalizers
-from countersign.reconciler.namespace_index import NamespaceIndex
+from countersign.runtime.handlers import handlers
+from countersign.runtime.kopf_runtime import kopf_settings, without_finalizers
+from countersign.runtime.namespace_index import NamespaceIndex
 from countersign.schema.resources import GROUP, PLURAL, VERSION
 from countersign.settings import Settings
 

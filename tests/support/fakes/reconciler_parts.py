@@ -10,7 +10,7 @@ from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.status import KnowledgeReference, TimelineEvent
 from countersign.cluster.connection import Call
 from countersign.notifications.message import Notification
-from countersign.notifications.news import DEFAULT_LEAD
+from countersign.notifications.request_updates import DEFAULT_LEAD
 from countersign.policy.assessment import PolicyContext
 from countersign.stores.records import Execution, KnowledgeEntry
 from tests.support.fakes.memory_store import MemoryStore

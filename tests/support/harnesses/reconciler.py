@@ -35,7 +35,7 @@ from countersign.operations.model.operation import OPERATIONS, Draft, Operation
 from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.target import Target
-from countersign.reconciler.controller import RequestController
+from countersign.runtime.controller import RequestController
 from countersign.stores.records import KnowledgeEntry
 from countersign.timing.stopping import Stop
 from countersign.view.result.build import result_of

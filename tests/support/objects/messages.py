@@ -12,8 +12,8 @@ from countersign.notifications.channels.apprise import plain_text, plain_title
 from countersign.notifications.channels.discord import discord_body
 from countersign.notifications.channels.slack import slack_body
 from countersign.notifications.message import Notification, message_about, message_of
-from countersign.notifications.news import news_since
 from countersign.notifications.protection import Message
+from countersign.notifications.request_updates import news_since
 from countersign.operations.model.change import Change
 from tests.support.objects.builders import RESTART_WEB, plan, planned, request
 from tests.support.virtual_time import START

@@ -11,7 +11,7 @@ from typer.testing import CliRunner
 
 from countersign.cli.app import app
 from countersign.errors import ConfigError, StoreError
-from countersign.reconciler import operator as operator_module
+from countersign.runtime import operator as operator_module
 from tests.support.fakes.memory_store import MemoryStore
 from tests.support.for_each import for_each
 
@@ -75,7 +75,7 @@ def test_the_operators_exit_status_is_the_commands(monkeypatch: pytest.MonkeyPat
 @for_each(
     ("command", "starts", "error"),
     [
-        ("run", "countersign.reconciler.operator.run", StoreError),
+        ("run", "countersign.runtime.operator.run", StoreError),
         ("server", "countersign.server.cluster.run", ConfigError),
     ],
 )

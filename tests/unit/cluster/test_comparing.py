@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from countersign.api.approval_request_status import ApprovalRequestStatus
-from countersign.api.changes import status_changes
+from countersign.api.status_updates import status_changes
 from countersign.lifecycle.approval import transitions
 from countersign.operations.model.risk import Risk
 from countersign.policy.decision import Deny

@@ -17,7 +17,7 @@ from countersign.cluster.connection import Call
 from countersign.cluster.transport.credentials import load_context
 from countersign.cluster.transport.https import HttpsConnection
 from countersign.cluster.transport.kubeconfig import Context, with_token
-from countersign.reconciler.kopf_runtime import log_in
+from countersign.runtime.kopf_runtime import log_in
 from tests.support.services.old_authority import old_authority
 
 

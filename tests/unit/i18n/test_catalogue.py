@@ -56,7 +56,7 @@ READ_BY_PEOPLE = (
     "operations",
     "parsing",
     "policy",
-    "reconciler",
+    "runtime",
 )
 """What is written here gets into chat messages, timelines and knowledge entries."""
 READ_ELSEWHERE = {
@@ -74,10 +74,10 @@ READ_ELSEWHERE = {
     "policy/summary.py",
     "policy/requirements/time_windows.py",
     "policy/requirements/url_checks.py",
-    "reconciler/leadership.py",
-    "reconciler/operator.py",
+    "runtime/leadership.py",
+    "runtime/operator.py",
     "lifecycle/approval/policy_cache.py",
-    "reconciler/policy_status.py",
+    "runtime/policy_status.py",
 }
 NO_SENTENCES = {
     # What Kubernetes writes, and is looked for.

@@ -9,8 +9,8 @@ from pathlib import Path
 from typing import Any
 
 from countersign.api.playbook import PlaybookSpec
-from countersign.reconciler import operator
-from countersign.reconciler.kopf_runtime import kopf_settings
+from countersign.runtime import operator
+from countersign.runtime.kopf_runtime import kopf_settings
 from countersign.server.settings import ServerSettings
 from countersign.settings import Settings
 from tests.support.for_each import for_each

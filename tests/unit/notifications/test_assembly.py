@@ -10,7 +10,7 @@ from typer.testing import CliRunner
 from countersign.cli.app import app
 from countersign.errors import ConfigError
 from countersign.notifications.notifier import notifier_from
-from countersign.reconciler import bootstrap
+from countersign.runtime import bootstrap
 from countersign.settings import Settings
 from tests.support.fakes.reconciler_parts import FakeMeter
 from tests.support.virtual_time import FakeClock

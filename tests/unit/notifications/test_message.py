@@ -16,7 +16,7 @@ from countersign.notifications.message import (
     NotificationStep,
     message_of,
 )
-from countersign.notifications.news import news_since
+from countersign.notifications.request_updates import news_since
 from countersign.operations.label import LabelParameters
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.model.plan import MeasuredRadius

@@ -7,7 +7,7 @@ from datetime import timedelta
 from countersign.api.hold import HoldStatus
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode
-from countersign.notifications.news import latest_news, named_news, news, news_since
+from countersign.notifications.request_updates import latest_news, named_news, news, news_since
 from tests.support.objects.builders import after, approved, finished, planned, request, with_status
 from tests.support.virtual_time import START
 

@@ -8,7 +8,7 @@ from countersign.notifications.bots.cards import card_of
 from countersign.notifications.bots.confirmation import whole_plan
 from countersign.notifications.channels.webhook import cloud_event
 from countersign.notifications.message import message_about, message_of
-from countersign.notifications.news import News, NewsKind
+from countersign.notifications.request_updates import News, NewsKind
 from countersign.notifications.text.payload import headline
 from countersign.operations.objects.secrets import HIDDEN
 from tests.support.for_each import for_each

@@ -8,7 +8,7 @@ import pytest
 
 from countersign.api.phase import Phase
 from countersign.cluster.interface import OUTPUT_LIMIT, CommandResult
-from countersign.notifications.news import news
+from countersign.notifications.request_updates import news
 from countersign.policy.explain import explain
 from countersign.policy.facts import past_approval
 from countersign.policy.replay import DifferenceKind, Replay, finished_request

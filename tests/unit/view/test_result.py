@@ -9,7 +9,7 @@ from countersign.cli.plugin.output.details import details
 from countersign.i18n.language import Language, Locale
 from countersign.mcp import answers
 from countersign.notifications.message import message_about
-from countersign.notifications.news import latest_news
+from countersign.notifications.request_updates import latest_news
 from countersign.view.result.build import result_of
 from tests.support.harnesses.incidents import IncidentHarness, incident
 from tests.support.harnesses.terminals import plain

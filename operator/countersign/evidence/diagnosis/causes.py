@@ -18,7 +18,7 @@ from countersign.cluster.objects import listed, part
 from countersign.cluster.pods import Pod, list_pods
 from countersign.errors import ApiError, RejectedError
 from countersign.evidence.pod_state import is_created_since
-from countersign.evidence.reading import pods_of
+from countersign.evidence.reader import pods_of
 from countersign.evidence.symptoms import (
     cannot_start,
     describe_event,

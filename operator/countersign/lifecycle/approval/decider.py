@@ -9,8 +9,8 @@ from typing import TypeVar
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.lifecycle.approval.approvers import ApproverFinder
+from countersign.lifecycle.approval.chat_approvals import RelayedEntries
 from countersign.lifecycle.approval.policy_cache import PolicyCache
-from countersign.lifecycle.approval.relayed import RelayedEntries
 from countersign.lifecycle.approval.undone_requests import UndoneRequests
 from countersign.lifecycle.ports import TrustSource
 from countersign.policy.assessment import PolicyContext

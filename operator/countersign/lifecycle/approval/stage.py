@@ -17,12 +17,12 @@ from countersign.lifecycle.approval.decider import Decider
 from countersign.lifecycle.approval.transitions import Transition, event_draft
 from countersign.lifecycle.planning.actions import parse_operations
 from countersign.lifecycle.planning.missing_permissions import with_advice
-from countersign.lifecycle.planning.own_rules import (
+from countersign.lifecycle.planning.planner import Planner, Wanted
+from countersign.lifecycle.planning.self_protection import (
     check_role_bindings,
     namespace_objection,
     remaining_steps,
 )
-from countersign.lifecycle.planning.planner import Planner, Wanted
 from countersign.lifecycle.ports import Followups
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import Plan, PlanStep

@@ -1,1 +1,1 @@
-"""Executes approved requests. Read ``engine.py``, ``next_action.py`` and ``step.py`` first."""
+"""Executes approved requests. Read ``engine.py``, ``next_action.py`` and ``steps/`` first."""

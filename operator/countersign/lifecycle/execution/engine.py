@@ -25,7 +25,7 @@ from countersign.evidence.outcome import outcome_of
 from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.approval.stage import ApprovalStage, HeldBackError
 from countersign.lifecycle.approval.transitions import Transition, event_draft
-from countersign.lifecycle.execution import result, status
+from countersign.lifecycle.execution import messages, status
 from countersign.lifecycle.execution.actions import (
     Abort,
     Action,
@@ -40,29 +40,24 @@ from countersign.lifecycle.execution.actions import (
     Verify,
     Weigh,
 )
+from countersign.lifecycle.execution.context import Execution, Sources
 from countersign.lifecycle.execution.ending import ending_of
-from countersign.lifecycle.execution.health_watch import stay_up_of
-from countersign.lifecycle.execution.helm_fields import release_helm_fields
 from countersign.lifecycle.execution.journal import Journal, TakenOverError, journal_of
-from countersign.lifecycle.execution.looking import (
+from countersign.lifecycle.execution.next_action import finished_tests, next_action
+from countersign.lifecycle.execution.observation.health_watch import stay_up_of
+from countersign.lifecycle.execution.observation.observer import Observation
+from countersign.lifecycle.execution.observation.poll_targets import (
     look_at_neighbors,
     note_verified_workloads,
     recheck,
 )
-from countersign.lifecycle.execution.next_action import finished_tests, next_action
-from countersign.lifecycle.execution.observation import Observation
-from countersign.lifecycle.execution.recovery import recover
-from countersign.lifecycle.execution.step import (
-    Execution,
-    RetryError,
-    Sources,
-    StepRunner,
-    SuspendedError,
-)
-from countersign.lifecycle.execution.url_baselines import record_url_baselines
-from countersign.lifecycle.execution.url_checks import look_at_urls_after_rollback
-from countersign.lifecycle.execution.waiting import run_check, run_wait
-from countersign.lifecycle.execution.weighing import weigh
+from countersign.lifecycle.execution.observation.url_baselines import record_url_baselines
+from countersign.lifecycle.execution.observation.url_checks import look_at_urls_after_rollback
+from countersign.lifecycle.execution.rollback.helm_fields import release_helm_fields
+from countersign.lifecycle.execution.rollback.partial_rollback import weigh
+from countersign.lifecycle.execution.rollback.recovery import recover
+from countersign.lifecycle.execution.steps.step_runner import RetryError, StepRunner, SuspendedError
+from countersign.lifecycle.execution.steps.waits import run_check, run_wait
 from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.ports import Followups
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
@@ -302,7 +297,7 @@ class Engine:
         return Transition(stale, events=(event,))
 
     async def _suspend(self, journal: Journal, suspension: SuspendedError) -> Transition:
-        message = result.suspended_message(journal.progress, suspension.step, suspension.reason)
+        message = messages.suspended_message(journal.progress, suspension.step, suspension.reason)
         await journal.checkpoint(message)
         waiting = status.suspended(journal.recorded, suspension.reason, message, self._clock.now())
         event = event_draft(f"suspended-{suspension.step}", "Suspended", waiting)

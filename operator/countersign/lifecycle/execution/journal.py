@@ -19,10 +19,10 @@ import structlog
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.causes import Problem, response_to
-from countersign.api.changes import read_as
 from countersign.api.phase import Phase
 from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.api.status_draft import StatusDraft
+from countersign.api.status_updates import read_as
 from countersign.api.workloads import WorkloadRecord
 from countersign.cluster.interface import OUTPUT_LIMIT, ServiceAccount
 from countersign.errors import ApiError, CountersignError, is_transient

@@ -16,7 +16,7 @@ from countersign.evidence.changed_workloads import all_affected, changed_workloa
 from countersign.evidence.comparison import Period
 from countersign.evidence.neighbors import lost_neighbors, outage_message
 from countersign.evidence.net_change import watched_steps
-from countersign.evidence.reading import Evidence, QuietWorkloads
+from countersign.evidence.reader import Evidence, QuietWorkloads
 from countersign.evidence.urls import checked_urls
 from countersign.evidence.verdicts import (
     Finding,
@@ -29,7 +29,7 @@ from countersign.evidence.verdicts import (
 from countersign.incidents.knowledge import finished_at
 from countersign.incidents.repair import ExecutedRequest
 from countersign.incidents.withdrawal import is_routine
-from countersign.lifecycle.execution.overwriters import Overwriters
+from countersign.lifecycle.execution.later_requests import Overwriters
 from countersign.operations.model.plan import Plan
 from countersign.text.untrusted import clip
 

@@ -23,7 +23,7 @@ from countersign.evidence.changed_workloads import workloads_of
 from countersign.evidence.verdicts import Finding
 from countersign.incidents.backends import Backends
 from countersign.incidents.repair import ExecutedRequest, retry_conflicts
-from countersign.lifecycle.execution.overwriters import Overwriters
+from countersign.lifecycle.execution.later_requests import Overwriters
 from countersign.lifecycle.followups.helped import EarlierLooks, preview_helped, task_result
 from countersign.lifecycle.followups.hold import LOOK_EVERY, as_deleted, follow_hold, next_look
 from countersign.lifecycle.followups.task_status import with_message, with_results

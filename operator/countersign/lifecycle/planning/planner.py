@@ -13,18 +13,18 @@ from countersign.api.duration import format_duration
 from countersign.cluster.interface import Cluster, ServiceAccount
 from countersign.errors import ApiError, RejectedError
 from countersign.lifecycle.planning.actions import in_action, parse_actions
-from countersign.lifecycle.planning.affected import with_affected
+from countersign.lifecycle.planning.affected_workloads import with_affected
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.lifecycle.planning.dry_runs import explained, split
 from countersign.lifecycle.planning.formats import with_format
 from countersign.lifecycle.planning.holds import changed_objects, with_held_fields, with_hold
-from countersign.lifecycle.planning.lookup import look_up
 from countersign.lifecycle.planning.missing_config_maps import missing_config_maps
 from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.planning.plan_builder import PlanBuilder
-from countersign.lifecycle.planning.ranking import with_notices
 from countersign.lifecycle.planning.rollback_plan import RollbackPlanner
+from countersign.lifecycle.planning.target_lookup import look_up
 from countersign.lifecycle.planning.waits import WaitPlanner
+from countersign.lifecycle.planning.warning_order import with_notices
 from countersign.operations.impact import overwriting
 from countersign.operations.impact.assessment import Assessor
 from countersign.operations.impact.blast_radius import Impact, measure

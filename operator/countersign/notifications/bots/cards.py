@@ -15,7 +15,7 @@ from countersign.notifications.bots.confirmation import ChatLimits
 from countersign.notifications.bots.ticket import ChatDecision, Ticket
 from countersign.notifications.config import NotificationConfig, Route
 from countersign.notifications.message import Notification, message_about
-from countersign.notifications.news import NewsKind, latest_news, news
+from countersign.notifications.request_updates import NewsKind, latest_news, news
 from countersign.notifications.text import content
 from countersign.notifications.text.content import ChatLine
 from countersign.notifications.text.layout import (

@@ -22,7 +22,7 @@ from countersign.notifications.bots.source import RequestSource, Subject
 from countersign.notifications.bots.threads import ChatThread, Threads
 from countersign.notifications.health import DeliveryHealth
 from countersign.notifications.message import Notification
-from countersign.notifications.news import approval_reply
+from countersign.notifications.request_updates import approval_reply
 from countersign.notifications.text.content import asks_for_approval
 from countersign.notifications.text.layout import ChatMessage
 from countersign.telemetry.metrics import PrometheusMeter

@@ -11,8 +11,8 @@ from pathlib import Path
 import pytest
 
 from countersign.api.causes import Cause, response_to
-from countersign.evidence import reading
-from countersign.lifecycle.execution import recovery
+from countersign.evidence import reader
+from countersign.lifecycle.execution.rollback import recovery
 from countersign.operations.model.safeguards import Safeguards
 from countersign.timing.stopping import Stop
 from countersign.view.offers import ROLL_BACK, STOP, offers
@@ -236,7 +236,7 @@ async def test_a_bug_in_the_judge_fails_the_request_and_turns_off_no_rollback(
     monkeypatch, workload, rollback, times, verdict
 ):
     harness = await approved(workload, rollback=rollback)
-    monkeypatch.setattr(reading, "compare", bug(reading.compare, times))
+    monkeypatch.setattr(reader, "compare", bug(reader.compare, times))
     await harness.execute()
     assert (harness.phase, harness.verdict) == ("Failed", verdict)
     assert harness.request.progress.failure.reason == "InternalError"

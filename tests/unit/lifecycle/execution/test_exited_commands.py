@@ -7,7 +7,7 @@ from unittest.mock import patch
 
 import pytest
 
-from countersign.lifecycle.execution import waiting
+from countersign.lifecycle.execution.steps import waits
 from tests.support.fakes.api_server.errors import forbidden
 from tests.support.fakes.commands import TOOLBOX
 from tests.support.harnesses.timelines import Timeline, Workload, proposed
@@ -38,7 +38,7 @@ async def maintenance(middle, *, is_unreadable=False, is_verified=True):
             complete = {"conditions": [{"type": "Complete", "status": "True"}]}
             cluster.change(job, lambda live, status=complete: live.update(status=status))
     if is_unreadable:
-        with patch.object(waiting, "why_waiting", side_effect=forbidden()):
+        with patch.object(waits, "why_waiting", side_effect=forbidden()):
             await execution
     await execution
     return harness

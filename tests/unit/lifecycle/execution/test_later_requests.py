@@ -11,7 +11,7 @@ from countersign.client.records import audit
 from countersign.i18n.language import Language, Locale
 from countersign.incidents.repository import IncidentRepository
 from countersign.notifications.message import message_of
-from countersign.notifications.news import news
+from countersign.notifications.request_updates import news
 from countersign.notifications.text import payload
 from countersign.operations.bases.stamp import STAMP
 from countersign.timing.stopping import Stop

@@ -1,0 +1,182 @@
+"""Decides which steps of a failed request stay, because a rollback could undo a repair."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from countersign.api.progress import Improvement
+from countersign.api.workloads import Gain
+from countersign.cluster.metadata import Workload
+from countersign.cluster.objects import part
+from countersign.cluster.pod_spec import references
+from countersign.evidence.changed_workloads import ChangedWorkload, workload_of
+from countersign.evidence.pod_state import NOT_READY, is_created_since
+from countersign.evidence.reader import Evidence
+from countersign.operations.model.affected_pods import USED_BY_PODS
+from countersign.operations.model.plan import Plan
+from countersign.operations.reverse.dependencies import with_needed
+
+
+@dataclass(frozen=True)
+class Keeping:
+    """One comparison of all changed workloads. The rollout of one can have ``timed_out``."""
+
+    plan: Plan
+    applied: tuple[int, ...]
+    changes: Sequence[ChangedWorkload]
+    evidence: Evidence
+    timed_out: Workload | None
+    command_may_still_run: bool = False
+    needs_earned_gain: bool = False
+    """Whether only the steps of an earned gain can stay."""
+    better_url: str | None = None
+    """The URL check for which all steps stay."""
+
+    @property
+    def has_earned_gain(self) -> bool:
+        return any(gain and gain.earned for gain in map(self._gain, self.evidence.comparisons))
+
+    @property
+    def is_urgent(self) -> bool:
+        """Whether a workload has lost pods for too long, so that its rollback must not wait.
+
+        An optional one does wait for unready pods, if it would only trade them for a gain.
+        """
+        comparisons, is_required = self.evidence.comparisons, self.plan.safeguards.rollback_required
+        gained = {at for c in comparisons if self._gain(c) for at in self._steps_of(c)}
+        return self.better_url is None and any(
+            is_required or c.record.fault != NOT_READY or not gained >= self._steps_of(change)
+            for change, c in comparisons.items()
+            if c.result == "worse" and c.record.short_since
+        )
+
+    @property
+    def is_open(self) -> bool:
+        """Whether a workload can still become better, or a shortage that would undo a gain end."""
+        comparisons = self.evidence.comparisons
+        has_gain = any(map(self._gain, comparisons))
+        return any(
+            (c.may_improve and (c.record.lacked_pods or self._has_failed(change)))
+            or (has_gain and c.record.short_since)
+            for change, c in comparisons.items()
+        )
+
+    def improvements(self) -> Iterator[Improvement]:
+        """Yield the workloads that keep their steps, and those that lose a gain.
+
+        Steps stay for a better workload, with all earlier ones, and for a failing one whose
+        pods cannot show whether they help. Steps that are involved in harm do not stay.
+        """
+        if self.better_url is not None:
+            yield from self._all_kept()
+            return
+        harmful = {at for c in self.changes if self._is_harmed(c) for at in self._steps_of(c)}
+        for change, comparison in self.evidence.comparisons.items():
+            record, gain, steps = comparison.record, self._gain(change), self._steps_of(change)
+            if gain is not None:
+                steps -= {*change.indexes}.difference(gain.steps)
+            is_kept = self._may_stay(change) and not steps & harmful
+            if gain and is_kept and not self.needs_earned_gain:
+                earlier = {at for at in self.applied if at < max(gain.steps, default=0)}
+                steps |= self._reversible(earlier) - harmful
+            steps = self._without_temporary_stops(steps, harmful)
+            if record.baseline and steps and (gain or is_kept):
+                yield Improvement(
+                    workload=record.name,
+                    ready_before=record.baseline.ready,
+                    ready=record.ready,
+                    most_ready=gain.ready
+                    if gain and record.ready <= record.baseline.ready
+                    else None,
+                    desired=record.desired,
+                    kept_steps=tuple(sorted(steps)) if is_kept else (),
+                )
+
+    def _all_kept(self) -> Iterator[Improvement]:
+        steps = self._without_temporary_stops(self._reversible({*self.applied}), set())
+        for record in (comparison.record for comparison in self.evidence.comparisons.values()):
+            yield Improvement(
+                workload=record.name,
+                ready_before=record.baseline.ready if record.baseline else 0,
+                ready=record.ready,
+                desired=record.desired,
+                kept_steps=tuple(sorted(steps)),
+                url_check=self.better_url if steps else None,
+            )
+
+    def _without_temporary_stops(self, kept: set[int], harmful: set[int]) -> set[int]:
+        """Return the steps to keep, so that no workload stays stopped that the plan starts again.
+
+        A start that has run stays with its stop. Otherwise, the stop is rolled back, unless a
+        command may still be running that needs it, such as a migration.
+        """
+        steps, result = self.plan.steps, set(kept)
+        for stop in (index for index in kept if steps[index].scales_to_zero):
+            starts = (
+                index
+                for index, step in enumerate(steps)
+                if index > stop and step.target.key == steps[stop].target.key and step.scales_up
+            )
+            if (start := next(starts, None)) is None:
+                continue
+            if start in self.applied and start not in harmful:
+                result.add(start)
+            elif not self.command_may_still_run:
+                result.remove(stop)
+        return result
+
+    def _may_stay(self, change: ChangedWorkload) -> bool:
+        comparison, gain = self.evidence.comparisons[change], self._gain(change)
+        if self.needs_earned_gain:
+            return gain is not None and gain.earned
+        # If the rollback cannot wait, pods count that have only just become ready.
+        is_early = self.is_urgent and comparison.may_improve and comparison.record.ready > 0
+        is_in_doubt = is_early or comparison.is_mostly_ready or not comparison.is_tried
+        is_failing = comparison.record.lacked_pods or comparison.result == "down"
+        return gain is not None or (is_failing and is_in_doubt)
+
+    def _gain(self, change: ChangedWorkload) -> Gain | None:
+        """Return the gain of a workload.
+
+        One that the request has started from zero does not keep running after a failure elsewhere,
+        because the rollback may start its predecessor again.
+        """
+        record = self.evidence.comparisons[change].record
+        was_stopped = record.baseline and record.baseline.was_stopped
+        return None if was_stopped and not self._has_failed(change) else record.gain
+
+    def _has_failed(self, change: ChangedWorkload) -> bool:
+        is_worse = self.evidence.comparisons[change].result == "worse"
+        return is_worse or change.workload == self.timed_out
+
+    def _is_harmed(self, change: ChangedWorkload) -> bool:
+        """Whether a workload has lost pods, was healthy and has failed, or cannot be read."""
+        if (comparison := self.evidence.comparisons.get(change)) is None:
+            return True
+        was_healthy = not (comparison.record.lacked_pods or self._gain(change))
+        return bool(comparison.record.short_since) or (was_healthy and self._has_failed(change))
+
+    def _steps_of(self, change: ChangedWorkload) -> set[int]:
+        """Return the reversible steps on a workload, and on the objects that its pods use.
+
+        A Service also needs the steps that have started its ready pods.
+        """
+        plan, workload, needed = self.plan, change.workload, {*change.indexes}
+        if (snapshot := self.evidence.snapshots.get(workload)) and snapshot.live is not None:
+            spec = part(snapshot.live, "spec", "template", "spec")
+            new = (pod for pod in snapshot.serving if is_created_since(pod, plan.planned_at))
+            owners = {workload, *(pod.workload for pod in new if pod.workload)}
+
+            def is_needed(index: int) -> bool:
+                step, target = plan.steps[index], plan.steps[index].target
+                if target.kind in USED_BY_PODS and target.namespace == workload.namespace:
+                    return target.name in references(spec, target.kind)
+                return index in change.indexes or workload_of(step) in owners
+
+            needed = set(filter(is_needed, self.applied))
+        return self._reversible(needed)
+
+    def _reversible(self, indexes: set[int]) -> set[int]:
+        needed = with_needed(self.plan, self.applied, indexes)
+        return {index for index in needed if self.plan.steps[index].rollback}

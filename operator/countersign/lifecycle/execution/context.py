@@ -1,0 +1,88 @@
+"""What the parts of the engine share during one attempt."""
+
+from __future__ import annotations
+
+import asyncio
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass, field
+from datetime import datetime
+from functools import cached_property
+
+from countersign.cluster.interface import Cluster
+from countersign.cluster.metadata import Workload
+from countersign.evidence.baseline import Snapshot
+from countersign.lifecycle.approval.stage import ApprovalStage
+from countersign.lifecycle.execution.actions import StepRef
+from countersign.lifecycle.execution.journal import Journal
+from countersign.lifecycle.execution.later_requests import Overwriters
+from countersign.lifecycle.ports import RequestReader
+from countersign.network.prometheus import Prometheus
+from countersign.network.url_rounds import UrlRounds
+from countersign.operations.model.outcome import Outcome
+from countersign.policy.facts import PastApproval, past_approval
+from countersign.timing.clock import Clock
+from countersign.timing.stopping import Stop
+
+
+@dataclass(frozen=True)
+class Sources:
+    """What the checks of all requests read. ``rounds_of`` takes a URL and its timeout."""
+
+    prometheus: Prometheus | None
+    rounds_of: Callable[[str, int], UrlRounds]
+    requests: RequestReader
+    approvals: Callable[[], Iterable[PastApproval]]
+    """It lacks the progress of a request while an attempt runs. ``running`` has that, by UID."""
+    running: dict[str, Journal] = field(default_factory=dict)
+
+    def current_approvals(self, now: datetime) -> Iterator[PastApproval]:
+        yield from (past for past in self.approvals() if past.facts.uid not in self.running)
+        yield from filter(None, (past_approval(j.request, now) for j in self.running.values()))
+
+
+@dataclass
+class UrlSeries:
+    """The rounds that this process has made on a URL in a row."""
+
+    failures: list[int] = field(default_factory=list)
+    """The number of failed requests in each round."""
+    next_start: float = 0.0
+    """When the next round is due, as a time of the event loop."""
+
+
+@dataclass
+class TrailingWaits:
+    """The URL rounds during the waits after the last change.
+
+    They continue from one wait to the next, so that many short waits hide no more than a long one.
+    """
+
+    since: datetime
+    series: defaultdict[int, UrlSeries] = field(default_factory=lambda: defaultdict(UrlSeries))
+    """By the index of the URL check."""
+
+
+@dataclass
+class Execution:
+    """What the steps of one attempt share. ``slots`` limits concurrent changes of all requests."""
+
+    cluster: Cluster
+    clock: Clock
+    approval: ApprovalStage
+    slots: asyncio.Semaphore
+    sources: Sources
+    journal: Journal
+    stop: Stop
+    outcomes: dict[StepRef, Outcome] = field(default_factory=dict)
+    """The responses to the changes that this attempt has made or found."""
+    error: Exception | None = None
+    """The error that made a step fail."""
+    trailing_waits: TrailingWaits | None = None
+    """Set when this attempt starts its first wait after the last change."""
+    verified_workloads: dict[Workload, Snapshot] = field(default_factory=dict)
+    """The workloads of the steps that have succeeded, as their verifications last saw them."""
+
+    @cached_property
+    def overwriters(self) -> Overwriters:
+        return Overwriters(self.sources.requests)

@@ -1,0 +1,4 @@
+"""Watches pods, URLs, metrics and other writers for signs that a change has done harm.
+
+Start at ``observer.py``.
+"""

@@ -1,0 +1,65 @@
+"""Ends the observation of a healthy change as a success, for an approver who keeps it now."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import timedelta
+
+from countersign.api.duration import format_duration
+from countersign.errors import ApiError
+from countersign.evidence.health import objections_to_keeping
+from countersign.evidence.urls import CheckedUrl, checked_urls
+from countersign.lifecycle.execution.context import Execution
+from countersign.lifecycle.execution.journal import Journal
+from countersign.lifecycle.execution.observation.poll_targets import Look
+from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.text.untrusted import clip
+
+KEEPING_POLICY = "countersign-keeping"
+"""The admission policy that checks who sets ``spec.keep``."""
+
+
+async def keep_early(execution: Execution, seen: Look, period: timedelta) -> str | None:
+    """Record the success in the journal, or return a sentence on why it is none.
+
+    ``seen`` is the present state of the targets, and ``period`` the approved observation.
+    """
+    journal = execution.journal
+    problem = seen.failure() or seen.unreadable()
+    if harm := problem.message if problem else next(objections_to_keeping(journal.current), None):
+        return f"It is not known to be healthy. {harm}"
+    try:
+        is_checked = await execution.sources.requests.is_checked_by(KEEPING_POLICY, journal.request)
+    except ApiError as error:
+        return f"The admission policy {KEEPING_POLICY} could not be read: {error}"
+    if not is_checked:
+        return f"spec.keep is ignored, because the request predates the policy {KEEPING_POLICY}."
+    seen.record_evidence()
+    user = execution.stop.kept_by
+    sentences = (f"Kept by {user}, so it is not verified.", *_cut_short(journal, period))
+    counts = (f"{record.compared}." for record in journal.workloads[:1])
+    urls = (
+        url.model_copy(update={"result": "StillFailing"})
+        if url.was_requested_again and CheckedUrl("", url).is_down
+        else url
+        for url in journal.progress.url_checks
+    )
+    observation = clip(" ".join((*sentences, *counts)), VALUE_LIMIT)
+    journal.update(kept_by=user, observation=observation, url_checks=tuple(urls))
+    return None
+
+
+def _cut_short(journal: Journal, period: timedelta) -> Iterator[str]:
+    progress, now = journal.progress, journal.clock.now()
+    if (elapsed := now - (progress.observed_since or now)) < period:
+        observed = format_duration(timedelta(seconds=int(elapsed.total_seconds())))
+        yield f"The observation ended after {observed} of {format_duration(period)}."
+    names = [name for name, state in _metric_states(journal).items() if state != "Passed"]
+    names += (url.name for url in checked_urls(journal.plan, progress) if not url.progress.result)
+    if names:
+        yield f"Checks that were cut short: {', '.join(names)}."
+
+
+def _metric_states(journal: Journal) -> dict[str, str]:
+    checks = zip(journal.plan.safeguards.checks, journal.progress.checks, strict=True)
+    return {check.label: measured.state for check, measured in checks}

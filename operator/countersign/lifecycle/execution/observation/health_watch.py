@@ -1,0 +1,161 @@
+"""Polls the changed workloads while a step is verified or waits, and reports one that is worse."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Coroutine, Sequence
+from dataclasses import replace
+from datetime import datetime, timedelta
+from typing import Any, TypeVar
+
+from countersign.cluster.interface import Cluster
+from countersign.errors import CountersignError
+from countersign.evidence.baseline import stay_up_time, with_starting_pods, without_trouble
+from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads, due_after
+from countersign.evidence.comparison import Comparison, Period
+from countersign.evidence.reader import Evidence, QuietWorkloads
+from countersign.lifecycle.execution.journal import Journal
+from countersign.operations.model.operation import Polled
+
+T = TypeVar("T")
+
+INTERVAL = timedelta(seconds=5)
+_FIRST_POLL = timedelta(seconds=1.5)
+"""Just before a verification first reports its progress, which then includes the result."""
+
+
+class HarmError(CountersignError):
+    """The request has harmed a workload, so waiting any longer would prolong an outage."""
+
+    def __init__(self, change: ChangedWorkload, comparison: Comparison) -> None:
+        super().__init__(comparison.message)
+        self.workload = change.workload
+
+
+def new_evidence(
+    cluster: Cluster, journal: Journal, quiet: QuietWorkloads | None = None
+) -> Evidence:
+    """Return a look, as the executor service account, that continues the journal's records."""
+    api = cluster.acting_as(journal.request.service_account)
+    return Evidence.after(journal.workloads, api, quiet)
+
+
+def period_of(journal: Journal, since: datetime) -> Period:
+    plan, verification = journal.plan, journal.request.verification
+    return Period(
+        journal.approved_at,
+        since,
+        journal.clock.now(),
+        max(map(verification.timeout_of, plan.steps)),
+        {entry.step: entry.started_at for entry in journal.progress.steps},
+        has_rollback=plan.has_rollback,
+        is_required=plan.has_rollback and bool(plan.safeguards.rollback_required),
+    )
+
+
+async def poll(
+    evidence: Evidence, journal: Journal, workloads: Sequence[ChangedWorkload], period: Period
+) -> None:
+    """Compare some workloads with their baselines, and add the result to the journal's records."""
+    await evidence.add_comparisons(workloads, period, journal.progress.pod_specs)
+    journal.note_workloads(evidence.records.values())
+
+
+def stay_up_of(journal: Journal) -> timedelta:
+    """Return how long the workloads must run, because their earlier faults take time to return."""
+    limit = journal.request.verification.timeout
+    times = {record.name: stay_up_time(record.baseline, limit) for record in journal.workloads}
+    if not any(times.values()):
+        return timedelta()
+    changes = changed_workloads(journal.plan, journal.progress.in_effect)
+    running = (c.workload.described for c in changes if c.is_observed and not c.is_stopped)
+    return max((times.get(name, timedelta()) for name in running), default=timedelta())
+
+
+async def unless_harmed(
+    work: Coroutine[Any, Any, T],
+    cluster: Cluster,
+    journal: Journal,
+    index: int,
+    *other_watches: Coroutine[Any, Any, None],
+) -> T:
+    """Await the work of the step with this index. Raises ``HarmError`` and ``TakenOverError``.
+
+    The ``other_watches`` run beside it, and can also interrupt it by raising an error.
+    """
+    working = asyncio.create_task(work)
+    watches = map(asyncio.create_task, (_watch(cluster, journal, index), *other_watches))
+    tasks: set[asyncio.Task[Any]] = {working, *watches}
+    try:
+        running = tasks
+        while True:
+            ended, running = await asyncio.wait(running, return_when=asyncio.FIRST_COMPLETED)
+            if working in ended:
+                return working.result()
+            for watch in ended:
+                watch.result()
+    finally:
+        for task in tasks:
+            task.cancel()
+        await asyncio.gather(*tasks, return_exceptions=True)
+
+
+async def _watch(cluster: Cluster, journal: Journal, index: int) -> None:
+    plan, started = journal.plan, len(journal.progress.steps)
+    workloads = [
+        change
+        for change in changed_workloads(plan, journal.progress.in_effect)
+        if due_after(plan, change.indexes[-1], change.entries[-1]) < started
+    ]
+    quiet = QuietWorkloads()
+    await asyncio.sleep(_FIRST_POLL.total_seconds())
+    while workloads and journal.request.verification.enabled:
+        evidence = new_evidence(cluster, journal, quiet)
+        period = replace(period_of(journal, journal.clock.now()), is_running=True)
+        await poll(evidence, journal, workloads, period)
+        excused = {c.workload.described for c in workloads if not _is_due(journal, c, index)}
+        journal.note_workloads(
+            without_trouble(r) if r.name in excused else r for r in journal.workloads
+        )
+        _note_completed(journal, evidence)
+        for change, comparison in evidence.comparisons.items():
+            if comparison.result == "worse" and change.workload.described not in excused:
+                raise HarmError(change, comparison)
+        if (entry := journal.progress.of_step(index)) and entry.waiting_since:
+            await journal.report_health()  # A verification does that with its own progress.
+        await asyncio.sleep(INTERVAL.total_seconds())
+
+
+def _note_completed(journal: Journal, evidence: Evidence) -> None:
+    """Mark the counts of workloads whose steps are complete as a measurement for the outcome."""
+    complete = {entry.step for entry in journal.progress.steps if entry.state == "Succeeded"}
+    is_tried = {
+        change.workload.described: comparison.is_tried
+        for change, comparison in evidence.comparisons.items()
+        if complete.issuperset(change.indexes)
+    }
+    journal.note_workloads(
+        with_starting_pods(record, is_tried=is_tried[record.name])
+        if record.name in is_tried
+        else record
+        for record in journal.workloads
+    )
+
+
+def _is_due(journal: Journal, change: ChangedWorkload, index: int) -> bool:
+    """Whether a workload has to be healthy at this point of the plan.
+
+    It does not while it waits for a later step, or while the request has stopped another workload
+    that it will start again. A Job is not interrupted halfway.
+    """
+    plan, progress = journal.plan, journal.progress
+    entry, operation = progress.of_step(index), plan.steps[index].operation
+    is_task = isinstance(operation, Polled) and not operation.empties_node
+    if is_task and entry and entry.state == "Applied":
+        return False
+    started = len(progress.steps)
+    if any((plan.steps[at].verified_after or 0) >= started for at in change.indexes):
+        return False
+    stopped = {step.described for step in plan.steps[:started] if step.scales_to_zero}
+    is_stopped = any(step.replicas and step.described in stopped for step in plan.steps[started:])
+    return index in change.indexes or not is_stopped

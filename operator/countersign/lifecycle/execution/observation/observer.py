@@ -1,0 +1,237 @@
+"""Observes the targets after the last step: reverts, serving pods, metrics and URLs."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable, Coroutine
+from datetime import datetime, timedelta
+from functools import partial
+from typing import Any
+
+from countersign.api.causes import Cause, Problem
+from countersign.api.check_progress import CheckProgress
+from countersign.api.duration import format_duration
+from countersign.evidence.changed_workloads import changed_workloads
+from countersign.evidence.leftovers import command_may_still_run, stopped_workloads
+from countersign.evidence.pod_state import STEADY
+from countersign.evidence.reader import QuietWorkloads
+from countersign.evidence.verdicts import STILL_IN_EFFECT, Stage, conclusion, nothing_serves
+from countersign.lifecycle.execution.actions import Observe, StepRef
+from countersign.lifecycle.execution.context import Execution
+from countersign.lifecycle.execution.observation.early_finish import keep_early
+from countersign.lifecycle.execution.observation.health_watch import INTERVAL
+from countersign.lifecycle.execution.observation.metric_checks import PATIENCE, Measuring
+from countersign.lifecycle.execution.observation.poll_targets import Look, look
+from countersign.lifecycle.execution.observation.url_checks import url_watches
+from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.schema.models import format_seconds
+from countersign.text.untrusted import clip
+from countersign.timing.stopping import StoppedError, unless_stopped
+
+_REVERT_INTERVAL = timedelta(seconds=2)
+_STILL_CURRENT = timedelta(seconds=1)
+
+
+class Observation:
+    """Watches the targets and checks after the last step, or after an unknown outcome."""
+
+    def __init__(self, execution: Execution, action: Observe) -> None:
+        self._execution, self._action = execution, action
+        self._journal, self._clock = execution.journal, execution.clock
+        self._plan = execution.journal.plan
+        self._since = execution.journal.progress.observed_since or execution.clock.now()
+        applied = execution.journal.progress.in_effect
+        is_observed = action.safeguard or action.stay_up
+        changes = changed_workloads(self._plan, applied) if is_observed else ()
+        self._workloads = [change for change in changes if change.is_observed]
+        self._urls = url_watches(execution)
+        self._is_prolonged = False
+        self._quiet = QuietWorkloads()
+        self._last_read: datetime | None = None
+
+    async def run(self) -> None:
+        """Observe, and note the result or the failure in the journal. Raises ``TakenOverError``."""
+        journal, stop, checks = self._journal, self._execution.stop, self._plan.safeguards.checks
+        measured = journal.progress.checks or tuple(CheckProgress(state="Running") for _ in checks)
+        await self._record(observed_since=self._since, checks=measured)
+        prometheus = self._execution.sources.prometheus
+        measuring = Measuring(checks, measured, self._since, self._record, self._clock, prometheus)
+        urls = (partial(url.observe, self._since, self._record) for url in self._urls)
+        try:
+            watches = _first_harm(self._poll_targets, measuring.run, *urls)
+            failure = await unless_stopped(watches, stop)
+            if self._plan.safeguards.has_checks and not (failure and failure.is_harm):
+                await self._look_after_checks()
+        except StoppedError:
+            failure = await self._stopped(f"it was {stop.reason}")
+        finally:
+            stop.only_watching.clear()
+        if failure is not None:
+            journal.fail(failure)
+        journal.end_observation()
+
+    async def _look_after_checks(self) -> None:
+        """Read the targets once more if URL or metric checks have outlasted their observation.
+
+        The outcome must be true when the request ends. What this finds is only reported, because
+        the approved observation period is over. Pods are read only if their workload has changed.
+        """
+        now, progress = self._clock.now(), self._journal.progress
+        if self._last_read is not None and now - self._last_read < _STILL_CURRENT:
+            return
+        if not self._journal.request.verification.enabled:
+            return
+        quiet = {name: known._replace(until=now + INTERVAL) for name, known in self._quiet.items()}
+        workloads = [c for c in changed_workloads(self._plan, progress.in_effect) if c.is_observed]
+        await look(self._execution, "observation", workloads, self._since, quiet=quiet)
+
+    @property
+    def _is_over(self) -> bool:
+        """Whether the targets and all checks have their results."""
+        progress = self._journal.progress
+        are_metrics_over = all(check.state != "Running" for check in progress.checks)
+        are_urls_over = all(url.result is not None for url in progress.url_checks)
+        return progress.observation is not None and are_metrics_over and are_urls_over
+
+    async def _stopped(self, why: str) -> Problem | None:
+        """Return the failure if a stop cuts an approved observation or check short.
+
+        A success requires every approved safeguard, unless an approver keeps a healthy change.
+        The watch for reverts is no safeguard.
+        """
+        if self._action.safeguard or self._plan.safeguards.has_checks:
+            if self._execution.stop.kept_by is None or self._journal.progress.failure:
+                return Problem(Cause.STOPPED, why)
+            self._quiet.clear()
+            objection = await keep_early(self._execution, await self._read(), self._action.period)
+            return Problem(Cause.STOPPED, f"{why}. {objection}") if objection else None
+        for index in (index for change in self._workloads for index in change.indexes):
+            self._journal.note(StepRef(index), verified=None, message=None)
+        self._journal.update(observation=f"The observation ended early: {why}.")
+        return None
+
+    async def _record(self, **fields: Any) -> None:
+        ends = [check.end(self._since) for check in self._plan.safeguards.checks]
+        ends += (url.end(self._since) for url in self._urls)
+        end = max((self._since + self._action.period, *ends))
+        self._journal.update(**fields)
+        is_open_ended = self._is_prolonged and not self._journal.progress.observation
+        self._journal.update(observed_until=None if is_open_ended else end)
+        if self._is_over:  # The engine writes the journal next.
+            return
+        state = f"Observing until {format_seconds(end)}."
+        if is_open_ended:
+            state = "Observing for longer, until the pods show whether they stay ready."
+        if await self._journal.report(state):
+            self._execution.stop.only_watching.set()
+
+    async def _poll_targets(self) -> Problem | None:
+        """Poll the targets until the period ends, or until a failure decides the outcome.
+
+        It takes up to the verification timeout longer while the comparison of a workload is open,
+        and also while a target may become readable.
+        """
+        if (stranded := self._stranded()) or not self._action.period:
+            return stranded
+        end, failed = self._since + self._action.period, None
+        late = max(end, self._clock.now())  # Another process may have taken over.
+        deadline = max(late, end + self._journal.request.verification.timeout) + STEADY
+        if self._workloads:
+            await self._read()  # It also keeps the digests of workloads that no step has written.
+            await self._record()
+        while True:
+            reaches_end = await self._sleep_until_next_poll(end)
+            seen, now = await self._read(), self._clock.now()
+            if (failure := seen.failure()) is not None and failure.is_harm:
+                return failure
+            is_over = reaches_end and now >= end
+            may_become_readable = seen.may_recover and now <= late + PATIENCE
+            failed = failed or failure or (None if may_become_readable else seen.unreadable())
+            if failed is not None and (is_over or not self._may_still_roll_back(seen)):
+                return failed
+            if is_over and now < deadline and _is_undecided(seen):
+                await self._report_prolongation()
+            elif is_over and not may_become_readable:
+                return await self._conclude(seen)
+            await self._journal.report_health()
+
+    def _stranded(self) -> Problem | None:
+        """Return the harm if a failure has prevented the start of a workload that a step stopped.
+
+        It has to stay stopped while a command may still be running, such as a migration.
+        """
+        plan, progress = self._plan, self._journal.progress
+        if self._execution.stop.is_set() or command_may_still_run(plan, progress):
+            return None
+        to_start = {step.described for step in plan.steps[len(progress.steps) :] if step.scales_up}
+        for name in sorted(to_start.intersection(stopped_workloads(plan, progress))):
+            message = f"{name} has no pods, because the step that starts it did not run."
+            return Problem(Cause.UNHEALTHY, message)
+        return None
+
+    async def _sleep_until_next_poll(self, end: datetime) -> bool:
+        """Sleep for one interval, or until ``end``. Returns whether that reaches the end."""
+        pause = _REVERT_INTERVAL if self._is_watch else INTERVAL
+        left = end - self._clock.now()
+        await asyncio.sleep((min(pause, left) if left > timedelta() else pause).total_seconds())
+        if left <= pause:  # The result must not rest on pods that were read earlier.
+            self._quiet.clear()
+        return left <= pause
+
+    def _may_still_roll_back(self, seen: Look) -> bool:
+        """Whether a step on an observed workload is still in effect, so that it could do harm."""
+        overwritten = set(self._journal.progress.overwritten)
+        return any(not overwritten.issuperset(c.indexes) for c in seen.evidence.comparisons)
+
+    async def _report_prolongation(self) -> None:
+        if not self._is_prolonged:
+            self._is_prolonged = True
+            await self._record()
+
+    @property
+    def _is_watch(self) -> bool:
+        return self._clock.now() < self._since + self._action.revert_watch
+
+    async def _read(self) -> Look:
+        self._last_read, is_watch = self._clock.now(), self._is_watch or not self._workloads
+        stage: Stage = "watch" if is_watch else "observation"
+        return await look(self._execution, stage, self._workloads, self._since, quiet=self._quiet)
+
+    async def _conclude(self, seen: Look) -> Problem | None:
+        """Record the result, or return the failure if no workload has a serving pod."""
+        for change, down in nothing_serves(seen.evidence.comparisons).items():
+            if down.is_tried or change.writes or not change.configuration:
+                return Problem(Cause.UNHEALTHY, down.message)
+            return Problem(Cause.UNTRIED, down.message)
+        finding = conclusion([*seen.record_evidence(), STILL_IN_EFFECT])
+        period = format_duration(self._action.period)
+        observed = clip(f"Observed for {period}: {finding.message}", VALUE_LIMIT)
+        if self._plan.safeguards.has_checks:
+            # Checks can take longer, and a new leader must not observe the targets again.
+            await self._record(observation=observed)
+        else:
+            self._journal.update(observation=observed)
+        return None
+
+
+def _is_undecided(seen: Look) -> bool:
+    return any(comparison.is_open for comparison in seen.evidence.comparisons.values())
+
+
+async def _first_harm(
+    *watches: Callable[[], Coroutine[Any, Any, Problem | None]],
+) -> Problem | None:
+    """Run the watches concurrently, and return the first harm, or else any other failure.
+
+    An unknown outcome does not end the other watches, because they can still find harm.
+    """
+    tasks = [asyncio.create_task(watch()) for watch in watches]
+    try:
+        for completed in asyncio.as_completed(tasks):
+            if (failure := await completed) is not None and failure.is_harm:
+                return failure
+        return next(filter(None, (task.result() for task in tasks)), None)
+    finally:
+        for task in tasks:
+            task.cancel()
+        await asyncio.gather(*tasks, return_exceptions=True)

@@ -1,0 +1,71 @@
+"""Records in the journal what other writers have done to the steps of a running request."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from countersign.api.causes import Cause, Problem
+from countersign.cluster.interface import JsonObject
+from countersign.evidence.changed_workloads import pod_spec_digest, workload_of
+from countersign.evidence.effect import Effect
+from countersign.evidence.overwrites import changes_only
+from countersign.lifecycle.execution.actions import StepRef
+from countersign.lifecycle.execution.journal import Journal
+from countersign.lifecycle.execution.later_requests import Overwriters
+from countersign.lifecycle.execution.messages import problem_of
+from countersign.operations.model.outcome import Progress
+
+
+async def note_other_writers(
+    journal: Journal,
+    overwriters: Overwriters,
+    effects: Mapping[int, Effect],
+    targets: Mapping[int, JsonObject | None],
+) -> None:
+    """Record which of the steps that were just read are overwritten, and by whom."""
+    journal.overwritten_steps = await overwriters.updated(
+        journal.request,
+        journal.overwritten_steps,
+        steps=dict(enumerate(journal.plan.steps)),
+        effects=effects,
+        targets=targets,
+        now=journal.clock.now(),
+    )
+    records = {record.step: record for record in journal.overwritten_steps}
+    for index, effect in effects.items():
+        record, entry = records.get(index), journal.progress.of_step(index)
+        later = overwriters.named(record.request) if record else None
+        if later is None and entry is not None and entry.left_to_later_request:
+            # The later request was rolled back, or yet another writer has followed it.
+            journal.note(StepRef(index), left_to_later_request=None, overwritten=None)
+        if later is None:
+            continue
+        journal.note(StepRef(index), left_to_later_request=not effect.is_partial or None)
+        step, live = journal.plan.steps[index], targets[index]
+        has_other_changes = effect.is_partial or len(journal.progress.in_effect) > 1
+        is_only_reverted = effect.state in ("reverted", "restored") and changes_only(
+            later, step, effect.lost_fields
+        )
+        if live and workload_of(step) and has_other_changes and is_only_reverted:
+            # No other release has changed the pods, so they remain evidence for the other changes.
+            digest = {step.described: pod_spec_digest(live)}
+            journal.update(pod_specs=journal.progress.pod_specs | digest)
+
+
+def record_failed_verification(journal: Journal, ref: StepRef, progress: Progress) -> Problem:
+    """Note that a step is not verified, and return why.
+
+    An approved request that has replaced the step's values is no harm. The values that it has left
+    in place can still do harm, so they are observed, and can be rolled back.
+    """
+    records = (record for record in journal.overwritten_steps if record.step == ref.index)
+    record = next(records, None) if progress.overwritten and not ref.is_rollback else None
+    if record is None or record.request is None:
+        journal.note(ref, verified=False, overwritten=progress.overwritten or None)
+        return problem_of(progress)
+    journal.note(ref, verified=False, overwritten=not record.partly or None)
+    message = (
+        f"request {record.request} has replaced {'some of ' if record.partly else ''}its values"
+    )
+    return replace(problem_of(progress), cause=Cause.LATER_REQUEST, message=message, advice=())

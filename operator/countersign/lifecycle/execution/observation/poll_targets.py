@@ -1,0 +1,250 @@
+"""One look at the applied steps of a running request, and what the journal records of it."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from countersign.api.causes import Cause, Problem
+from countersign.errors import ApiError
+from countersign.evidence.baseline import with_snapshot, with_starting_pods, without_trouble
+from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads
+from countersign.evidence.neighbors import lost_neighbors
+from countersign.evidence.net_change import watched_steps
+from countersign.evidence.pod_state import STEADY
+from countersign.evidence.reader import Evidence, QuietWorkloads
+from countersign.evidence.verdicts import (
+    Finding,
+    Stage,
+    changed_later,
+    conclusion,
+    findings_of,
+    progress_of,
+    verifies,
+    with_advice,
+)
+from countersign.lifecycle.execution.actions import StepRef
+from countersign.lifecycle.execution.context import Execution
+from countersign.lifecycle.execution.journal import Journal
+from countersign.lifecycle.execution.observation.health_watch import (
+    INTERVAL,
+    new_evidence,
+    period_of,
+    poll,
+    stay_up_of,
+)
+from countersign.lifecycle.execution.observation.metric_checks import PATIENCE
+from countersign.lifecycle.execution.observation.other_writers import (
+    note_other_writers,
+    record_failed_verification,
+)
+from countersign.operations.model.outcome import Progress
+from countersign.operations.model.plan import MAX_NAMES, VALUE_LIMIT
+from countersign.text.untrusted import clip
+from countersign.timing.stopping import StoppedError, unless_stopped
+
+_NAME_LIMIT = 253
+
+
+@dataclass(frozen=True)
+class Look:
+    """The evidence at one time, judged for a stage of the request."""
+
+    journal: Journal
+    evidence: Evidence
+    stage: Stage
+
+    @property
+    def may_recover(self) -> bool:
+        """Whether a target could not be read, and a retry may help."""
+        return self.evidence.transient_error is not None
+
+    @property
+    def changed(self) -> dict[int, Progress]:
+        """The steps that are not simply in effect."""
+        judged = {i: progress_of(effect, self.stage) for i, effect in self.evidence.effects.items()}
+        return {index: progress for index, progress in judged.items() if progress is not None}
+
+    def failure(self) -> Problem | None:
+        """Return harm, or else any other failure. Records the overwritten steps."""
+        failures = [
+            Problem(Cause.UNHEALTHY, comparison.message)
+            for comparison in self.evidence.comparisons.values()
+            if comparison.result == "worse"
+        ]
+        failures += (failure for _, failure in self.record_overwritten())
+        return max(failures, key=_gravity, default=None)
+
+    def unreadable(self) -> Problem | None:
+        if not self.evidence.errors:
+            return None
+        error = self.evidence.errors[0]
+        message = f"The targets could not be read, so the outcome is unknown: {error}"
+        return Problem(Cause.UNREADABLE, message)
+
+    def record_overwritten(self) -> Iterator[tuple[int, Problem]]:
+        """Record the steps that have lost their planned values, and yield the failure of each."""
+        for index, progress in self.changed.items():
+            if progress.state == "unverified":
+                continue
+            ref, advised = StepRef(index), with_advice(self.journal.plan, progress)
+            problem = record_failed_verification(self.journal, ref, advised)
+            self.journal.note(ref, state="Failed", message=clip(problem.message, VALUE_LIMIT))
+            yield index, replace(problem, message=self._about(index, problem.message))
+
+    def record_evidence(self) -> list[Finding]:
+        """Record which steps the evidence still verifies, and return the findings."""
+        journal, changed = self.journal, self.changed
+        unverified = set(changed)
+        for change, comparison in self.evidence.comparisons.items():
+            if not verifies(comparison):
+                unverified.update(change.indexes)
+            elif comparison.result == "whole" and journal.request.verification.enabled:
+                self._record_pods_have_run(change)
+        for index in unverified:
+            journal.note(StepRef(index), verified=None, message=None)
+        findings = [changed_later(f"{self._about(i, p.message)}.") for i, p in changed.items()]
+        return [*findings, *findings_of(self.evidence.comparisons)]
+
+    def _record_pods_have_run(self, change: ChangedWorkload) -> None:
+        """Count earlier steps as verified once a later, verified one has started pods with them.
+
+        Scaling up or resuming starts pods with a new template, and a restart with a new ConfigMap.
+        """
+        plan, progress = self.journal.plan, self.journal.progress
+        own = [i for i in change.indexes if plan.steps[i].described == change.workload.described]
+        changes = changed_workloads(plan, progress.in_effect)
+        own += (
+            index
+            for index in change.configuration
+            if all(index < max(c.templates, default=0) for c in changes if index in c.configuration)
+        )
+        entries = [entry for index in sorted(own) if (entry := progress.of_step(index))]
+        if entries and entries[-1].verified:
+            for entry in (entry for entry in entries if not entry.verified):
+                self.journal.note(StepRef(entry.step), verified=True, message=None)
+
+    def _about(self, index: int, message: str) -> str:
+        steps = self.journal.plan.steps
+        return message if len(steps) == 1 else f"{steps[index].described}: {message}"
+
+
+def _gravity(failure: Problem) -> tuple[bool, bool]:
+    """Rank harm first. A later request comes last, so that it hides no other writer."""
+    return failure.is_harm, failure.cause is not Cause.LATER_REQUEST
+
+
+async def look(
+    execution: Execution,
+    stage: Stage,
+    workloads: Sequence[ChangedWorkload],
+    since: datetime,
+    *,
+    without_last: bool = False,
+    quiet: QuietWorkloads | None = None,
+) -> Look:
+    """Judge the applied steps, which have been complete ``since`` some time, and some workloads."""
+    journal, request = execution.journal, execution.journal.request
+    evidence = new_evidence(execution.cluster, journal, quiet)
+    steps = watched_steps(journal.plan, journal.progress.in_effect)
+    if without_last:
+        steps.pop(len(journal.plan.steps) - 1, None)
+    outcomes = execution.outcomes.items()
+    written = {ref.index: outcome.written for ref, outcome in outcomes if not ref.is_rollback}
+    await evidence.add_effects(journal.plan, steps, request.metadata.uid, written)
+    await note_other_writers(journal, execution.overwriters, evidence.effects, evidence.targets)
+    await poll(evidence, journal, workloads, period_of(journal, since))
+    journal.update(pod_specs=evidence.pod_specs | journal.progress.pod_specs)
+    return Look(journal, evidence, stage)
+
+
+async def recheck(execution: Execution, *, is_final: bool) -> None:
+    """Judge the earlier steps, and record the first failure."""
+    try:
+        if is_final:
+            await unless_stopped(_after_last_step(execution), execution.stop)
+        else:
+            await _after_suspension(execution)
+    except StoppedError:
+        return
+
+
+async def _after_last_step(execution: Execution) -> None:
+    """Judge the earlier steps once the last one has ended, and record a failure or the evidence.
+
+    The pods are judged as in a verification, because no observation period was approved.
+    """
+    journal, since = execution.journal, execution.clock.now()
+    changes = changed_workloads(journal.plan, journal.progress.in_effect)
+    earlier = [c for c in changes if c.writes and c.indexes[0] < len(journal.plan.steps) - 1]
+    earlier = [] if stay_up_of(journal) else earlier  # They are about to be observed.
+    while True:
+        seen = await look(execution, "observation", earlier, since, without_last=True)
+        failure = seen.failure()
+        if failure or not seen.may_recover or execution.clock.now() > since + PATIENCE:
+            break
+        await asyncio.sleep(INTERVAL.total_seconds())
+    if failure := failure or (seen.unreadable() if seen.evidence.has_unread_steps else None):
+        journal.fail(failure)
+        return
+    verified = [entry.step for entry in journal.progress.steps if entry.verified]
+    findings = seen.record_evidence()
+    for entry in journal.progress.steps:
+        if entry.step in verified and not entry.verified:
+            why = conclusion(findings).message.removesuffix(".")
+            journal.note(StepRef(entry.step), message=clip(why, VALUE_LIMIT))
+
+
+async def _after_suspension(execution: Execution) -> None:
+    """Judge the applied steps after a suspension, and record those that were overwritten.
+
+    A target that cannot be read is skipped: without the suspension, it would not be read.
+    """
+    journal = execution.journal
+    seen = await look(execution, "watch", (), execution.clock.now())
+    if execution.stop.is_set():  # The request ends because it was canceled.
+        for index, progress in seen.changed.items():
+            journal.note(StepRef(index), overwritten=progress.overwritten or None)
+        return
+    seen.record_evidence()
+    failures = [replace(failure, step=index) for index, failure in seen.record_overwritten()]
+    if failures:
+        journal.fail(max(failures, key=_gravity))
+
+
+async def look_at_neighbors(execution: Execution) -> None:
+    """Record the other workloads that have lost all their ready pods during a success."""
+    journal = execution.journal
+    if journal.progress.failure or not journal.progress.in_effect or execution.stop.is_set():
+        return
+    api = execution.cluster.acting_as(journal.request.service_account)
+    try:
+        lost = await lost_neighbors(api, journal.workloads)
+    except ApiError:
+        return  # The later check looks again.
+    journal.update(outages=tuple(clip(name, _NAME_LIMIT) for name in lost[:MAX_NAMES]) or None)
+
+
+def note_verified_workloads(execution: Execution) -> None:
+    """Record the pods that the verifications have last seen, unless a later poll has counted them.
+
+    A request that is not observed would otherwise end with counts from before its rollout ended.
+    """
+    journal = execution.journal
+    if journal.progress.rollback or journal.progress.recovery:
+        return
+    records = {record.name: record for record in journal.workloads}
+    changes = changed_workloads(journal.plan, journal.progress.in_effect)
+    overwritten = set(journal.progress.overwritten)  # Those have changed since their verification.
+    for workload in (c.workload for c in changes if overwritten.isdisjoint(c.indexes)):
+        snapshot, record = (
+            execution.verified_workloads.get(workload),
+            records.get(workload.described),
+        )
+        is_recent = snapshot is not None and execution.clock.now() - snapshot.now < STEADY
+        if snapshot and is_recent and (record is None or record.starting is None):
+            seen = without_trouble(with_snapshot(record, snapshot))
+            records[workload.described] = with_starting_pods(seen)
+    journal.note_workloads(records.values())

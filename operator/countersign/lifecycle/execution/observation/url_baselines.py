@@ -1,0 +1,102 @@
+"""Measures the URLs of a plan before its first step.
+
+A URL that is down at the baseline cannot become worse. If a request took the outage that another
+request has caused for its baseline, its own harm would stay after that one is rolled back. It
+therefore waits for the other request first, but not for long, because it may be the repair.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+
+from countersign.api.url_progress import Round, UrlProgress
+from countersign.evidence.urls import is_bad_round
+from countersign.lifecycle.execution.context import Execution
+from countersign.operations.model.checks import PlannedUrlCheck
+from countersign.schema.models import format_seconds
+from countersign.timing.stopping import StoppedError, unless_stopped
+
+_LONGEST_WAIT = timedelta(minutes=2)
+_PAUSE = timedelta(seconds=5)
+
+
+async def record_url_baselines(execution: Execution) -> bool:
+    """Note a round of each URL while nothing has changed. The start of a step stores it.
+
+    Returns whether the request had to wait for another one.
+    """
+    journal, stop = execution.journal, execution.stop
+    has_changed_nothing = all(entry.has_done_nothing for entry in journal.progress.steps)
+    if not (journal.plan.safeguards.url_checks and has_changed_nothing):
+        return False
+    try:
+        return await unless_stopped(_record_after_other_requests(execution), stop)
+    except StoppedError:
+        return False  # The next action aborts the step.
+    finally:
+        stop.only_watching.clear()
+
+
+async def _record_after_other_requests(execution: Execution) -> bool:
+    journal, clock = execution.journal, execution.clock
+    checks = journal.plan.safeguards.url_checks
+    deadline, awaited = clock.now() + _LONGEST_WAIT, None
+    while True:
+        is_overdue = clock.now() >= deadline
+        # While the other request's own rounds show the outage, more rounds would only add load.
+        suspects = [_suspect(execution, check) for check in checks]
+        if is_overdue or not any(suspects):
+            baselines = await asyncio.gather(*(_baseline(execution, check) for check in checks))
+            suspects = [baseline.started_during for baseline in baselines]
+            if is_overdue or not any(suspects):
+                journal.update(url_checks=tuple(baselines))
+                return awaited is not None
+        if awaited not in suspects or awaited is None:
+            awaited = await _announce(execution, suspects, deadline)
+        await asyncio.sleep(max(min(_PAUSE, deadline - clock.now()).total_seconds(), 0))
+
+
+async def _baseline(execution: Execution, check: PlannedUrlCheck) -> UrlProgress:
+    answers = await execution.sources.rounds_of(check.url, check.timeout_seconds).next_round()
+    progress = UrlProgress(
+        rounds=(Round(at=execution.clock.now(), failures=answers.failures),),
+        started_during=_suspect(execution, check, answers.failures),
+    )
+    progress = progress.with_error(answers.commonest_error, may_be_wrong=answers.may_be_wrong_url)
+    return progress.model_copy(update={"baseline_error": progress.error})
+
+
+def _suspect(
+    execution: Execution, check: PlannedUrlCheck, failures: int | None = None
+) -> str | None:
+    """Return another request since whose start the URL has become bad, and that can roll back.
+
+    ``failures`` are those of a round that has just ended. They are newer than the other request's
+    latest round, and that request makes none at all while its steps run.
+    """
+    own = execution.journal.request.metadata.uid
+    names = (
+        f"{other.facts.namespace}/{other.facts.name}"
+        for other in execution.sources.current_approvals(execution.clock.now())
+        for url in other.guarded_urls
+        if other.facts.uid != own and url.url == check.url
+        if is_bad_round(url.baseline, url.latest if failures is None else failures)
+    )
+    return min(names, default=None)
+
+
+async def _announce(
+    execution: Execution, suspects: Sequence[str | None], deadline: datetime
+) -> str:
+    """Name the first of the suspects, one for each URL, in the status. Returns its name."""
+    checks = execution.journal.plan.safeguards.url_checks
+    check, other = next((c, name) for c, name in zip(checks, suspects, strict=True) if name)
+    await execution.journal.announce(
+        f"Waiting for request {other}, which may be rolled back because URL {check.name} is "
+        f"failing. This request starts at {format_seconds(deadline)} at the latest.",
+        waiting_for_request=other,
+    )
+    execution.stop.only_watching.set()
+    return other

@@ -1,0 +1,234 @@
+"""Requests the URLs of a plan after its last change, and after a rollback."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Any
+
+from countersign.api.causes import Cause, Problem
+from countersign.api.url_progress import Round, UrlProgress
+from countersign.errors import CountersignError
+from countersign.evidence.leftovers import command_may_still_run, stopped_workloads
+from countersign.evidence.urls import (
+    SERIES,
+    CheckedUrl,
+    is_bad_round,
+    is_repaired_round,
+    result_of,
+)
+from countersign.lifecycle.execution.context import Execution, TrailingWaits, UrlSeries
+from countersign.lifecycle.execution.journal import Journal
+from countersign.operations.impact.stops import only_stops_workloads
+from countersign.operations.model.checks import PlannedUrlCheck
+from countersign.schema.models import format_seconds
+from countersign.timing.stopping import StoppedError, unless_stopped
+
+_INTERVAL_SECONDS = 10
+
+
+class WorseUrlError(CountersignError):
+    """A URL has become worse during a wait, so waiting any longer would prolong an outage."""
+
+    def __init__(self, problem: Problem) -> None:
+        super().__init__(problem.message)
+        self.problem = problem
+
+
+async def look_at_urls_after_rollback(execution: Execution) -> None:
+    """Note whether the rollback has brought the URLs back. Raises ``TakenOverError``."""
+    journal, stop, since = execution.journal, execution.stop.of_rollback, execution.clock.now()
+    if not (journal.progress.rollback and journal.progress.url_checks) or stop.is_set():
+        return
+
+    async def look() -> None:
+        await asyncio.gather(*(watch.until_recovered(since) for watch in url_watches(execution)))
+
+    if delay := max(check.initial_delay_seconds for check in journal.plan.safeguards.url_checks):
+        until = format_seconds(since + timedelta(seconds=delay))
+        await journal.checkpoint(f"Rolling back: waiting until {until} to request the URLs again.")
+        stop.only_watching.set()
+    try:
+        with suppress(StoppedError):
+            await unless_stopped(look(), stop)
+    finally:
+        stop.only_watching.clear()
+
+
+def url_watches_during_wait(
+    execution: Execution, index: int, since: datetime, save: Callable[[], Awaitable[object]]
+) -> list[Coroutine[Any, Any, None]]:
+    """Return the rounds of each URL for a wait that has followed a step ``since`` some time.
+
+    They raise ``WorseUrlError``. There are none before the last change, because a later step may be
+    what brings a page back, as after a migration.
+    """
+    journal = execution.journal
+    has_later_change = any(step.stays_applied for step in journal.plan.steps[index + 1 :])
+    if has_later_change or _may_be_down_on_purpose(journal):
+        return []
+    waits = execution.trailing_waits = execution.trailing_waits or TrailingWaits(since)
+    return [watch.until_worse(waits, save) for watch in url_watches(execution)]
+
+
+def url_watches(execution: Execution) -> list[UrlWatch]:
+    """Return a watch for each URL; none if the request has changed nothing."""
+    progress = execution.journal.progress
+    count = len(progress.url_checks) if progress.possibly_applied else 0
+    return [UrlWatch(execution, index) for index in range(count)]
+
+
+@dataclass(frozen=True)
+class UrlWatch:
+    """Makes the rounds of one URL check, and notes them in the journal.
+
+    A decision rests only on the rounds of one series, so those before a restart are no evidence.
+    """
+
+    execution: Execution
+    index: int
+
+    def end(self, since: datetime) -> datetime:
+        """The end of its rounds if the last step ended at ``since``, unless they are undecided."""
+        period = self._journal.plan.safeguards.observe_seconds or 0
+        return since + timedelta(seconds=self._check.initial_delay_seconds + period)
+
+    async def observe(self, since: datetime, save: Callable[[], Awaitable[None]]) -> Problem | None:
+        """Request the URL until it is worse, or the period ends without an open series."""
+        if self._progress.result is None:
+            await self.wait_for_delay(since)
+            async for rounds in self._saved_rounds(UrlSeries(), save):
+                is_over = len(rounds) >= SERIES and self.execution.clock.now() >= self.end(since)
+                is_worse = result_of(self._progress.baseline, rounds) == "Worse"
+                if is_worse or (is_over and not self._is_bad(rounds)):
+                    self._conclude(rounds)
+                    break
+        if self._progress.result != "Worse":
+            await save()
+        return self.harm
+
+    async def until_worse(
+        self, waits: TrailingWaits, save: Callable[[], Awaitable[object]]
+    ) -> None:
+        """Request the URL during a wait, and raise ``WorseUrlError`` once it is worse."""
+        if self._progress.result is None:
+            await self.wait_for_delay(waits.since)
+            async for rounds in self._saved_rounds(waits.series[self.index], save):
+                if result_of(self._progress.baseline, rounds) == "Worse":
+                    self._conclude(rounds)
+                    break
+        if (harm := self.harm) is not None:
+            raise WorseUrlError(harm)
+
+    @property
+    def harm(self) -> Problem | None:
+        if self._progress.result != "Worse":
+            return None
+        counts = CheckedUrl(self._check.name, self._progress).counts("with the change")
+        return Problem(Cause.URL_WORSE, f"A URL got worse. {counts}")
+
+    async def wait_for_delay(self, since: datetime) -> None:
+        """Sleep until ``initialDelay`` has passed since the last step ended at ``since``.
+
+        If waits have followed the last change, the application has had that time to start too.
+        """
+        waits = self.execution.trailing_waits
+        await self._sleep_for_delay(min(since, waits.since) if waits else since)
+
+    async def _sleep_for_delay(self, since: datetime) -> None:
+        elapsed = (self.execution.clock.now() - since).total_seconds()
+        await asyncio.sleep(max(0.0, self._check.initial_delay_seconds - elapsed))
+
+    async def decide_now(self) -> None:
+        """Make only as many rounds as it takes to tell whether the URL is worse or better."""
+        async for rounds in self._rounds(UrlSeries()):
+            is_open = self._is_bad(rounds) or is_repaired_round(self._progress.baseline, rounds[-1])
+            if len(rounds) >= SERIES or not is_open:
+                self._conclude(rounds)
+                return
+
+    async def until_recovered(self, since: datetime) -> None:
+        """Make rounds until one is no worse than the baseline, but at most a series.
+
+        The rollback has ended at ``since``. The old version also needs ``initialDelay`` to answer.
+        """
+        await self._sleep_for_delay(since)
+        async for rounds in self._rounds(UrlSeries()):
+            if len(rounds) >= SERIES or not self._is_bad(rounds):
+                return
+
+    async def _saved_rounds(
+        self, series: UrlSeries, save: Callable[[], Awaitable[object]]
+    ) -> AsyncIterator[list[int]]:
+        """Yield like ``_rounds``, and call ``save`` after each round that changes the record."""
+        saved = self._progress
+        async for rounds in self._rounds(series):
+            yield rounds
+            if saved != self._progress:
+                saved = self._progress
+                await save()
+
+    async def _rounds(self, series: UrlSeries) -> AsyncIterator[list[int]]:
+        """Add a round to a series every ten seconds, and yield the failures of all its rounds."""
+        source = self.execution.sources.rounds_of(self._check.url, self._check.timeout_seconds)
+        while True:
+            await asyncio.sleep(max(0.0, series.next_start - asyncio.get_running_loop().time()))
+            answers = await source.next_round()
+            progress = self._progress.with_error(
+                answers.commonest_error, may_be_wrong=answers.may_be_wrong_url
+            )
+            if series.failures[-1:] != [answers.failures]:
+                now = self.execution.clock.now()
+                progress = progress.with_round(Round(at=now, failures=answers.failures))
+            self._note(progress)
+            series.failures.append(answers.failures)
+            series.next_start = answers.started + _INTERVAL_SECONDS
+            yield series.failures
+
+    def _is_bad(self, rounds: list[int]) -> bool:
+        return is_bad_round(self._progress.baseline, rounds[-1])
+
+    def _conclude(self, rounds: list[int]) -> None:
+        result = result_of(self._progress.baseline, rounds)
+        if result == "Worse" and _may_be_down_on_purpose(self._journal):
+            result = "StillFailing"
+        fields = {"result": result, "other_request": self._other_request()}
+        self._note(self._progress.model_copy(update=fields))
+
+    def _other_request(self) -> str | None:
+        """Return another request with this URL that has made a change since the baseline."""
+        since, uid = self._progress.rounds[0].at, self._journal.request.metadata.uid
+        others = (
+            f"{past.facts.namespace}/{past.facts.name}"
+            for past in self.execution.sources.current_approvals(self.execution.clock.now())
+            if past.facts.uid != uid and past.has_changed(self._check.url, since)
+        )
+        return min(others, default=None)
+
+    def _note(self, progress: UrlProgress) -> None:
+        urls = list(self._journal.progress.url_checks)
+        urls[self.index] = progress
+        self._journal.update(url_checks=tuple(urls))
+
+    @property
+    def _journal(self) -> Journal:
+        return self.execution.journal
+
+    @property
+    def _check(self) -> PlannedUrlCheck:
+        return self._journal.plan.safeguards.url_checks[self.index]
+
+    @property
+    def _progress(self) -> UrlProgress:
+        return self._journal.progress.url_checks[self.index]
+
+
+def _may_be_down_on_purpose(journal: Journal) -> bool:
+    """Whether the plan only stops workloads, or one is stopped for a command that may still run."""
+    plan, progress = journal.plan, journal.progress
+    if command_may_still_run(plan, progress) and stopped_workloads(plan, progress):
+        return True
+    return only_stops_workloads(plan.steps)

@@ -1,0 +1,205 @@
+"""Decides, between a failure and its rollback, which changes stay because they have helped.
+
+Only plans with ``may_keep_changes`` get here. Decision 26 lists what a requester can gain by it.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from dataclasses import dataclass
+from typing import Any
+
+from countersign.api.causes import Cause, Failure
+from countersign.api.check_progress import CheckProgress
+from countersign.api.progress import Improvement
+from countersign.api.url_progress import UrlProgress
+from countersign.errors import ApiError, RejectedError
+from countersign.evidence.changed_workloads import (
+    changed_workloads,
+    existing_workloads,
+    workload_of,
+)
+from countersign.evidence.leftovers import command_may_still_run
+from countersign.evidence.pod_state import STEADY
+from countersign.evidence.spared_steps import Keeping
+from countersign.evidence.urls import checked_urls, is_repaired_round, proving_urls
+from countersign.evidence.waits import awaited_workloads
+from countersign.lifecycle.execution.context import Execution
+from countersign.lifecycle.execution.journal import Journal
+from countersign.lifecycle.execution.observation.health_watch import (
+    INTERVAL,
+    new_evidence,
+    period_of,
+    poll,
+)
+from countersign.lifecycle.execution.observation.metric_checks import PATIENCE, Measuring
+from countersign.lifecycle.execution.observation.url_checks import url_watches
+from countersign.timing.stopping import StoppedError, unless_stopped
+
+_MESSAGE = "A failure has occurred. Checking whether the change has helped before rolling it back."
+
+
+async def weigh(execution: Execution) -> None:
+    """Record the workloads that have improved, and the steps that stay for them.
+
+    Nothing stays after a cancellation, a failed metric check, or a failed wait for another object.
+    Raises ``TakenOverError``.
+    """
+    journal, stop = execution.journal, execution.stop
+    failure, improved = journal.progress.failure, tuple[Improvement, ...]()
+    if failure and _may_keep(journal, failure) and not stop.is_set():
+        weighing = _Weighing(execution, failure)
+        try:
+            improved = await unless_stopped(weighing.result(), stop)
+        except StoppedError:
+            improved = ()
+        finally:
+            stop.only_watching.clear()
+    journal.update(improved=improved)
+
+
+def _may_keep(journal: Journal, failure: Failure) -> bool:
+    """Whether a change can stay after this failure.
+
+    A failed test may be wrong itself. It is overruled only if no workload served before, because
+    the rollback would then bring back a total outage. A worse URL may be another request's fault.
+    """
+    if worse := _worse_urls(journal):
+        return all(url.other_request for url in worse)
+    baselines = {record.name: record.baseline for record in journal.workloads}
+    if not failure.may_be(Cause.TEST_FAILED, Cause.METRIC_FAILED, Cause.URL_WORSE):
+        return any(baselines.values())
+    before = [baselines.get(workload.described) for workload in existing_workloads(journal.plan)]
+    was_all_down = all(baseline is not None and not baseline.ready for baseline in before)
+    return _is_failed_test(failure) and was_all_down
+
+
+def _worse_urls(journal: Journal) -> list[UrlProgress]:
+    return [url for url in journal.progress.url_checks if url.result == "Worse"]
+
+
+def _urls_outweigh(journal: Journal, failure: Failure) -> bool:
+    """Whether a better URL would keep the changes: only pods fail, and the rollback is optional."""
+    plan = journal.plan
+    has_pods = failure.step is None or plan.steps[failure.step].affects
+    is_of_pods = has_pods and failure.may_be(Cause.UNHEALTHY, Cause.TIMEOUT, Cause.WAIT_FAILED)
+    is_excluded = plan.safeguards.rollback_required or journal.progress.overwritten
+    return bool(is_of_pods or failure.harm) and not is_excluded
+
+
+def _is_failed_test(failure: Failure) -> bool:
+    return failure.may_be(Cause.TEST_FAILED) and failure.step is not None
+
+
+@dataclass(frozen=True)
+class _Weighing:
+    execution: Execution
+    failure: Failure
+
+    async def result(self) -> tuple[Improvement, ...]:
+        settled = await self._with_urls(await self._settled())
+        improved = tuple(settled.improvements())
+        if not any(workload.kept_steps for workload in improved):
+            return improved
+        is_overruled = _is_failed_test(self.failure) and not settled.has_earned_gain
+        if is_overruled or not _may_keep(self.execution.journal, self.failure):
+            return _not_kept(improved)
+        if not await self._is_wait_about({workload.workload for workload in improved}):
+            return _not_kept(improved)
+        if not self.execution.journal.plan.safeguards.checks:
+            return improved
+        if settled.is_urgent or not await self._pass_checks():
+            return _not_kept(improved)
+        return tuple((await self._settled()).improvements())
+
+    async def _with_urls(self, settled: Keeping) -> Keeping:
+        """Request the URLs if they can change what stays, and return the comparison after that.
+
+        Otherwise, failing early would let a change stay without them.
+        """
+        journal, urls = self.execution.journal, url_watches(self.execution)
+        may_become_better = _urls_outweigh(journal, self.failure) and any(
+            is_repaired_round(url.baseline, 0) for url in journal.progress.url_checks
+        )
+        keeps_steps = any(workload.kept_steps for workload in settled.improvements())
+        if not urls or _worse_urls(journal) or not (may_become_better or keeps_steps):
+            return settled
+        await self._record()
+        since = journal.progress.observed_since or journal.clock.now()
+        for url in () if settled.is_urgent else urls:
+            await url.wait_for_delay(since)
+        await asyncio.gather(*(url.decide_now() for url in urls))
+        if harm := next(filter(None, (url.harm for url in urls)), None):
+            journal.fail(harm)
+        return await self._compare()
+
+    async def _settled(self) -> Keeping:
+        """Poll until no workload can become better anymore, unless waiting does harm."""
+        clock, start = self.execution.clock, self.execution.clock.now()
+        end = start + self.execution.journal.request.verification.timeout + STEADY
+        while True:
+            latest, now = await self._compare(), clock.now()
+            is_unread = latest.evidence.transient_error and now < start + PATIENCE
+            if latest.is_urgent or not (is_unread or (latest.is_open and now < end)):
+                return latest
+            await self._record()
+            await asyncio.sleep(INTERVAL.total_seconds())
+
+    async def _compare(self) -> Keeping:
+        journal, index = self.execution.journal, self.failure.step
+        plan, applied = journal.plan, journal.progress.in_effect
+        changes = changed_workloads(plan, applied)
+        evidence = new_evidence(self.execution.cluster, journal)
+        since = journal.progress.observed_since or journal.clock.now()
+        await poll(evidence, journal, changes, period_of(journal, since))
+        is_timeout = self.failure.may_be(Cause.TIMEOUT, Cause.WAIT_FAILED)
+        timed_out = workload_of(plan.steps[index]) if is_timeout and index is not None else None
+        urls = checked_urls(plan, journal.progress) if _urls_outweigh(journal, self.failure) else []
+        return Keeping(
+            plan,
+            applied,
+            changes,
+            evidence,
+            timed_out,
+            command_may_still_run=command_may_still_run(plan, journal.progress),
+            needs_earned_gain=bool(plan.safeguards.rollback_required or _worse_urls(journal)),
+            better_url=next((url.name for url in proving_urls(urls)), None),
+        )
+
+    async def _is_wait_about(self, improved: set[str]) -> bool:
+        """Whether no wait has failed, or it was only for pods of the improved workloads."""
+        journal, failure = self.execution.journal, self.failure
+        if failure.step is None or failure.wait is None or failure.may_be(Cause.UNREADABLE):
+            return True
+        wait = (journal.plan.steps[failure.step].waits or ())[failure.wait]
+        api = self.execution.cluster.acting_as(journal.request.service_account)
+        try:
+            awaited = await awaited_workloads(api, wait)
+        except (ApiError, RejectedError):
+            return False
+        return bool(awaited) and all(w is not None and w.described in improved for w in awaited)
+
+    async def _pass_checks(self) -> bool:
+        """Run the plan's metric checks, and return False if one fails.
+
+        Otherwise, failing early would let a change stay without them.
+        """
+        journal, clock = self.execution.journal, self.execution.clock
+        checks, since = journal.plan.safeguards.checks, journal.progress.observed_since
+        since = since or clock.now()
+        measured = journal.progress.checks or tuple(CheckProgress(state="Running") for _ in checks)
+        await self._record(observed_since=since, checks=measured)
+        prometheus = self.execution.sources.prometheus
+        measuring = Measuring(checks, measured, since, self._record, clock, prometheus)
+        failure = await measuring.run()
+        return failure is None or not failure.is_harm
+
+    async def _record(self, **fields: Any) -> None:
+        self.execution.journal.update(**fields)
+        await self.execution.journal.report(_MESSAGE)
+        self.execution.stop.only_watching.set()
+
+
+def _not_kept(improved: tuple[Improvement, ...]) -> tuple[Improvement, ...]:
+    gains = (w for w in improved if w.most_ready or w.ready > w.ready_before)
+    return tuple(workload.model_copy(update={"kept_steps": ()}) for workload in gains)

@@ -1,0 +1,153 @@
+"""Runs the waits and checks between steps. They hold no execution slot.
+
+Once a step has run, harm ends a wait early, so that the wait does not postpone the rollback.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from datetime import datetime, timedelta
+from functools import partial
+
+from countersign.api.causes import Cause, Problem
+from countersign.api.duration import format_duration
+from countersign.errors import ApiError, RejectedError, is_transient
+from countersign.evidence.waits import why_waiting
+from countersign.lifecycle.execution import messages
+from countersign.lifecycle.execution.actions import Check, Pause, StepRef
+from countersign.lifecycle.execution.context import Execution
+from countersign.lifecycle.execution.observation.health_watch import HarmError, unless_harmed
+from countersign.lifecycle.execution.observation.metric_checks import PATIENCE
+from countersign.lifecycle.execution.observation.url_checks import (
+    WorseUrlError,
+    url_watches_during_wait,
+)
+from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.operations.model.wait import Wait
+from countersign.schema.models import format_seconds
+from countersign.text.untrusted import clip
+from countersign.timing.stopping import StoppedError, unless_stopped
+
+_INTERVAL = timedelta(seconds=2)
+
+
+async def run_wait(execution: Execution, action: Pause) -> None:
+    """Record the end of the wait, or the request's failure. Raises ``TakenOverError``."""
+    journal, stop, ref = execution.journal, execution.stop, action.step
+    step = journal.plan.steps[ref.index]
+    wait = (step.waits or ())[action.position]
+    entry = journal.entry(ref)
+    if entry is None:
+        raise ValueError("a wait follows a step that has not started")
+    since = entry.waiting_since or execution.clock.now()
+    end = since + timedelta(seconds=wait.seconds)
+    message = messages.verifying_message(journal.plan, ref, _what(wait, end))
+    try:
+        if stop.is_set():
+            raise StoppedError  # noqa: TRY301 - as if it had been set during the wait
+        journal.note(ref, waiting_since=since)
+        await journal.report(message)
+        stop.only_watching.set()
+        await unless_stopped(_wait_after_step(execution, action, since, message), stop)
+    except StoppedError:
+        following = ref.index + 1 if ref.index + 1 < len(journal.plan.steps) else None
+        journal.fail(Problem(Cause.STOPPED, f"it was {stop.reason}", following))
+    finally:
+        stop.only_watching.clear()
+        journal.note(ref, waiting_since=None)
+    if journal.progress.failure is None:
+        journal.note(ref, waited=action.position + 1)
+
+
+async def run_check(execution: Execution, action: Check) -> None:
+    """Record the request's failure unless all waits hold. Raises ``TakenOverError``.
+
+    Before the first step, the request stays Approved, so all policies still apply afterward.
+    """
+    journal, stop, index = execution.journal, execution.stop, action.step.index
+    for wait in action.waits:
+        since = execution.clock.now()
+        end = since + timedelta(seconds=wait.seconds)
+        message = f"Before step {index + 1}: {_what(wait, end)}."
+        if wait.seconds:
+            await journal.announce(message)
+        stop.only_watching.set()
+        try:
+            if index:
+                position = (journal.plan.steps[index - 1].waits or ()).index(wait)
+                again = Pause(StepRef(index - 1), position)
+                await unless_stopped(_wait_after_step(execution, again, since, message), stop)
+            elif failed := await unless_stopped(_complete(execution, wait, end), stop):
+                journal.fail(Problem(Cause.PRECONDITION_FAILED, failed[1], step=0))
+        except StoppedError:
+            return  # The next action aborts the step.
+        finally:
+            stop.only_watching.clear()
+        if journal.progress.failure is not None:
+            return
+
+
+async def _wait_after_step(
+    execution: Execution, pause: Pause, since: datetime, message: str
+) -> None:
+    """Run a wait that has started at ``since``, and record its failure or any harm meanwhile.
+
+    ``message`` is the status message with which new rounds of URL checks are written.
+    """
+    journal, ref = execution.journal, pause.step
+    wait = (journal.plan.steps[ref.index].waits or ())[pause.position]
+    work = _complete(execution, wait, since + timedelta(seconds=wait.seconds))
+    urls = url_watches_during_wait(execution, ref.index, since, partial(journal.report, message))
+    try:
+        failed = await unless_harmed(work, execution.cluster, journal, ref.index, *urls)
+    except HarmError as harm:
+        _fail_step(execution, ref, None, Cause.UNHEALTHY, str(harm).removesuffix("."))
+    except WorseUrlError as worse:
+        journal.fail(worse.problem)
+    else:
+        if failed is not None:
+            _fail_step(execution, ref, pause.position, *failed)
+
+
+def _fail_step(
+    execution: Execution, ref: StepRef, position: int | None, cause: Cause, message: str
+) -> None:
+    """Record the failure of the wait at a position after a step."""
+    execution.journal.note(ref, state="Failed", verified=False, message=clip(message, VALUE_LIMIT))
+    execution.journal.fail(Problem(cause, message, ref.index, position))
+
+
+def _what(wait: Wait, end: datetime) -> str:
+    until = format_seconds(end)
+    if wait.until == "time":
+        return f"waiting until {until}"
+    return f"waiting for {wait.described}, until {until} at most"
+
+
+async def _complete(execution: Execution, wait: Wait, end: datetime) -> tuple[Cause, str] | None:
+    """Wait, and return the cause and the message if that fails.
+
+    It looks at least once, even if the time was up before the operator restarted.
+    """
+    clock, journal = execution.clock, execution.journal
+    if wait.until == "time":
+        await asyncio.sleep(max((end - clock.now()).total_seconds(), 0))
+        return None
+    api = execution.cluster.acting_as(journal.request.service_account)
+    steps = [(journal.plan.steps[entry.step], entry.started_at) for entry in journal.progress.steps]
+    last_retry = max(end, clock.now()) + PATIENCE
+    while True:
+        is_last = clock.now() >= end
+        try:
+            if (reason := await why_waiting(api, wait, steps)) is None:
+                return None
+            if not wait.seconds:
+                return Cause.WAIT_FAILED, f"a check failed: {reason}"
+            if is_last:
+                timeout = format_duration(timedelta(seconds=wait.seconds))
+                return Cause.WAIT_FAILED, f"the wait timed out after {timeout}: {reason}"
+        except (ApiError, RejectedError) as error:
+            if not is_transient(error) or clock.now() >= last_retry:
+                return Cause.UNREADABLE, f"the objects of the wait could not be read: {error}"
+        left = end - clock.now()
+        await asyncio.sleep((_INTERVAL if is_last else min(_INTERVAL, left)).total_seconds())
