@@ -7,7 +7,7 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from countersign.lifecycle.execution.observation.early_finish import KEEPING_POLICY
+from countersign.lifecycle.execution.observation.early_finish import EARLY_FINISH_POLICY
 from devcluster import Cluster, OperatorProcess
 from tests.browser.test_accessibility import check
 from tests.browser.test_approving import Open, show
@@ -70,7 +70,7 @@ def test_an_approver_keeps_an_observed_change_and_its_hold(cluster, operator, op
     web = Team.new(cluster, account="all")
     sync(web)
     web.settled()
-    wait_for_admission_policy(web, KEEPING_POLICY)
+    wait_for_admission_policy(web, EARLY_FINISH_POLICY)
     web.propose("fix", **steps(scale(3), rollbackOnFailure=True, observeFor="1h", hold="2h"))
     web.planned("fix")
     web.approve("fix")

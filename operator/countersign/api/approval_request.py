@@ -223,21 +223,23 @@ class ApprovalRequest(Model):
         progress = self.progress
         if self.phase.terminal or progress is None or progress.failure is None:
             return False
-        return progress.failure.roll_back and not self._is_weighed
+        return progress.failure.roll_back and not self._awaits_choice_of_spared_steps
 
     @property
-    def _is_weighed(self) -> bool:
+    def _awaits_choice_of_spared_steps(self) -> bool:
         """Whether it has failed, and it is still open whether its change stays."""
         plan, progress = self.status.plan, self.progress
         if plan is None or progress is None or progress.failure is None:
             return False
-        return plan.may_keep_changes and progress.failure.roll_back and progress.improved is None
+        return plan.may_spare_steps and progress.failure.roll_back and progress.improved is None
 
     @property
     def skips_required_rollback(self) -> bool:
         """Whether a change stays because it has helped, although a policy requires its rollback."""
         plan, progress = self.status.plan, self.progress
-        return bool(plan and plan.safeguards.rollback_required and progress and progress.kept)
+        return bool(
+            plan and plan.safeguards.rollback_required and progress and progress.spared_steps
+        )
 
     @property
     def trouble(self) -> str | None:

@@ -81,7 +81,7 @@ REASONS: dict[str, tuple[Cause, ...]] = {
 """The causes that each reason of a condition stands for. A failed action has its error's reason."""
 _REASON_OF = {cause: reason for reason, causes in REASONS.items() for cause in causes}
 
-Response = Literal["roll back", "observe", "keep"]
+Response = Literal["roll back", "observe", "leave"]
 """To ``observe`` is to finish the approved observation and checks, and to roll back on harm."""
 
 _RESPONSES: dict[Cause, tuple[Response, Response]] = {
@@ -93,8 +93,8 @@ _RESPONSES: dict[Cause, tuple[Response, Response]] = {
     Cause.LATER_REQUEST: ("observe", "observe"),
     Cause.UNTESTED: ("observe", "roll back"),
     Cause.INTERNAL_ERROR: ("observe", "roll back"),
-    Cause.CANCELED_BY_REQUESTER: ("keep", "roll back"),
-    Cause.STOPPED: ("keep", "keep"),
+    Cause.CANCELED_BY_REQUESTER: ("leave", "roll back"),
+    Cause.STOPPED: ("leave", "leave"),
     Cause.ROLLBACK_REQUESTED: ("roll back", "roll back"),
 }
 
@@ -102,7 +102,7 @@ _RESPONSES: dict[Cause, tuple[Response, Response]] = {
 def response_to(cause: Cause, safeguards: Safeguards) -> Response:
     """Return what follows a failure under the safeguards that were approved."""
     if not safeguards.rollback:
-        return "keep"
+        return "leave"
     optional, required = _RESPONSES.get(cause, ("roll back", "roll back"))
     return required if safeguards.rollback_required else optional
 

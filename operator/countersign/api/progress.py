@@ -293,7 +293,7 @@ class ExecutionProgress(Model):
         return tuple(each for each in changed if each not in self.rolled_back)
 
     @property
-    def kept(self) -> tuple[int, ...]:
+    def spared_steps(self) -> tuple[int, ...]:
         """The steps that the rollback spares, because they have helped."""
         return tuple(sorted({i for workload in self.improved or () for i in workload.kept_steps}))
 
@@ -318,16 +318,16 @@ class ExecutionProgress(Model):
         return {check.state for check in self.checks} == {"Passed"}
 
     @property
-    def was_kept_early(self) -> bool:
+    def was_canceled_while_observed(self) -> bool:
         """Whether a user has ended the observation without a rollback, to keep the change."""
         failure = self.failure
         is_stopped = failure is not None and failure.may_be(Cause.STOPPED) and not failure.roll_back
         return is_stopped and self.observed_since is not None and not self.overwritten
 
     @property
-    def is_kept(self) -> bool:
+    def changes_stay_on_purpose(self) -> bool:
         """Whether changes stay on purpose, although the request has not succeeded."""
-        return bool(self.kept) or self.was_kept_early
+        return bool(self.spared_steps) or self.was_canceled_while_observed
 
     @property
     def created(self) -> dict[int, str]:

@@ -35,7 +35,7 @@ from countersign.parsing import Foreign, Rejection
 from countersign.parsing.request_secrets import secret_problem
 from countersign.schema.resources import API_VERSION, KIND
 from countersign.text.untrusted import clip, one_line
-from countersign.view.offers import can_be_kept
+from countersign.view.offers import can_finish_early
 
 _MAX_PREFIX = 48
 """Leaves space for suffixes, which names of other objects add to that of the request."""
@@ -257,7 +257,7 @@ async def cancel(
         raise ClientError("A change cannot be both kept and rolled back. Choose one.")
     if keep:
         request, person = await gather(client.request(name), client.who())
-        _check_can_keep(request)
+        _check_can_finish_early(request)
         spec |= {"keep": True, "cancelledBy": person.name}
     elif roll_back:
         _check_can_roll_back(await client.request(name))
@@ -283,13 +283,13 @@ async def _canceling_user(client: Client, name: str) -> JsonObject:
     return {}
 
 
-def _check_can_keep(request: ApprovalRequest) -> None:
+def _check_can_finish_early(request: ApprovalRequest) -> None:
     """Reject what would end as a failure, and give up the rollback or stop it halfway."""
     if request.is_rolling_back:
         raise ClientError(f"{request.key} is rolling back. Nothing was done.")
     if request.phase not in MOVING or request.spec.cancelled:
         raise ClientError(f"{request.key} is not being observed. Nothing was done.")
-    if not can_be_kept(request):
+    if not can_finish_early(request):
         raise ClientError(
             "Only a complete and healthy change can be kept. Nothing was done. To stop it without "
             f"a rollback: kubectl countersign cancel {command_name(request)}"

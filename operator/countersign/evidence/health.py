@@ -71,7 +71,7 @@ def worse_urls(request: ApprovalRequest) -> list[CheckedUrl]:
     return [url for url in checked_urls(plan, progress) if url.is_worse]
 
 
-def objections_to_keeping(request: ApprovalRequest) -> Iterator[str]:
+def objections_to_finishing_early(request: ApprovalRequest) -> Iterator[str]:
     """Yield the signs of harm that keep an approver from ending the observation as a success."""
     plan, progress = request.status.plan, request.progress
     if plan is None or progress is None:

@@ -22,7 +22,7 @@ from countersign.evidence.completion import maturity_of, relocation_of, removal_
 from countersign.evidence.pod_state import STEADY
 from countersign.evidence.reader import Evidence, leaving_pods, pods_of
 from countersign.evidence.services import ServiceSnapshot, service_progress
-from countersign.evidence.step_position import Position
+from countersign.evidence.step_position import StepPosition
 from countersign.evidence.waits import matching
 from countersign.operations.model.change import touches
 from countersign.operations.model.outcome import Progress
@@ -41,7 +41,7 @@ class IndirectEffects:
     api: Api
     plan: Plan
     step: PlanStep
-    position: Position
+    position: StepPosition
     snapshots: dict[Workload, Snapshot]
     """Receives the latest state of each workload that is read."""
     _results: dict[str, Progress] = field(default_factory=dict)

@@ -50,7 +50,7 @@ def staying_steps(plan: Plan, progress: ExecutionProgress) -> list[int]:
     recovered, so that pods with their change may still be running.
     """
     broken = {state.workload for state in progress.recovery or () if state.recovered is False}
-    return [*progress.kept] + [
+    return [*progress.spared_steps] + [
         entry.step
         for entry in progress.rollback
         if (entry.state == "Failed" and not entry.changed)

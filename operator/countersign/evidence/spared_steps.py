@@ -19,7 +19,7 @@ from countersign.operations.reverse.dependencies import with_needed
 
 
 @dataclass(frozen=True)
-class Keeping:
+class SparedSteps:
     """One comparison of all changed workloads. The rollout of one can have ``timed_out``."""
 
     plan: Plan
@@ -69,19 +69,19 @@ class Keeping:
         pods cannot show whether they help. Steps that are involved in harm do not stay.
         """
         if self.better_url is not None:
-            yield from self._all_kept()
+            yield from self._with_all_steps_spared()
             return
         harmful = {at for c in self.changes if self._is_harmed(c) for at in self._steps_of(c)}
         for change, comparison in self.evidence.comparisons.items():
             record, gain, steps = comparison.record, self._gain(change), self._steps_of(change)
             if gain is not None:
                 steps -= {*change.indexes}.difference(gain.steps)
-            is_kept = self._may_stay(change) and not steps & harmful
-            if gain and is_kept and not self.needs_earned_gain:
+            is_spared = self._may_stay(change) and not steps & harmful
+            if gain and is_spared and not self.needs_earned_gain:
                 earlier = {at for at in self.applied if at < max(gain.steps, default=0)}
                 steps |= self._reversible(earlier) - harmful
             steps = self._without_temporary_stops(steps, harmful)
-            if record.baseline and steps and (gain or is_kept):
+            if record.baseline and steps and (gain or is_spared):
                 yield Improvement(
                     workload=record.name,
                     ready_before=record.baseline.ready,
@@ -90,10 +90,10 @@ class Keeping:
                     if gain and record.ready <= record.baseline.ready
                     else None,
                     desired=record.desired,
-                    kept_steps=tuple(sorted(steps)) if is_kept else (),
+                    kept_steps=tuple(sorted(steps)) if is_spared else (),
                 )
 
-    def _all_kept(self) -> Iterator[Improvement]:
+    def _with_all_steps_spared(self) -> Iterator[Improvement]:
         steps = self._without_temporary_stops(self._reversible({*self.applied}), set())
         for record in (comparison.record for comparison in self.evidence.comparisons.values()):
             yield Improvement(

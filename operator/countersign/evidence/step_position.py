@@ -12,7 +12,7 @@ from countersign.operations.model.plan import Plan, PlanStep
 
 
 @dataclass(frozen=True)
-class Position:
+class StepPosition:
     """Where a step stands in its request when it is verified. For a rollback, it is empty."""
 
     net: PlanStep | None = None
@@ -27,10 +27,10 @@ class Position:
 
 def position_of(
     plan: Plan, progress: ExecutionProgress, records: Iterable[WorkloadRecord], index: int
-) -> Position:
+) -> StepPosition:
     started = {entry.step for entry in progress.steps}
     applied, own = tuple(sorted({*progress.in_effect, index})), plan.steps[index].target.key
-    return Position(
+    return StepPosition(
         net=net_steps(plan, applied)[index],
         index=index,
         records=tuple(records),

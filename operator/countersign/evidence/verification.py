@@ -25,7 +25,7 @@ from countersign.evidence.effect import IN_EFFECT, Effect, effect_of
 from countersign.evidence.indirect_effects import IndirectEffects
 from countersign.evidence.pod_state import CRASH_LOOP_RESTARTS, crashes
 from countersign.evidence.reader import Evidence
-from countersign.evidence.step_position import Position
+from countersign.evidence.step_position import StepPosition
 from countersign.evidence.verdicts import progress_of, with_advice
 from countersign.operations.bases.pod_test import PodTest
 from countersign.operations.model.operation import Polled
@@ -58,7 +58,7 @@ class Verifier:
     step: PlanStep
     context: StepContext
     clock: Clock
-    position: Position = field(default_factory=Position)
+    position: StepPosition = field(default_factory=StepPosition)
     seen: str = ""
     """The latest message about the progress."""
     elapsed: float = 0.0

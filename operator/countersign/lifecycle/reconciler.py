@@ -28,7 +28,7 @@ from countersign.lifecycle.approval.decider import Decider
 from countersign.lifecycle.approval.stage import RETRY_AFTER, ApprovalStage
 from countersign.lifecycle.approval.transitions import Transition, event_draft
 from countersign.lifecycle.execution import status as execution_status
-from countersign.lifecycle.execution.context import Sources
+from countersign.lifecycle.execution.context import CheckSources
 from countersign.lifecycle.execution.engine import Engine, interruption
 from countersign.lifecycle.execution.journal import awaits_first_record
 from countersign.lifecycle.followups.outbox import Outbox
@@ -131,7 +131,7 @@ class Reconciler:
             other_holds,
             parallel=parallel,
             revert_watch=revert_watch,
-            sources=Sources(
+            sources=CheckSources(
                 prometheus,
                 rounds_of=cache(partial(url_rounds, size=ROUND_SIZE)),
                 requests=requests,

@@ -265,8 +265,8 @@ def past_approval(
 def _guarded_urls(plan: Plan, progress: ExecutionProgress) -> tuple[GuardedUrl, ...]:
     has_rollback = any(plan.steps[index].rollback for index in progress.possibly_applied)
     failure = progress.failure
-    keeps_changes = failure is not None and not (failure.roll_back or failure.observe)
-    if not has_rollback or keeps_changes or only_stops_workloads(plan.steps):
+    leaves_changes = failure is not None and not (failure.roll_back or failure.observe)
+    if not has_rollback or leaves_changes or only_stops_workloads(plan.steps):
         return ()
     measured = zip(plan.safeguards.url_checks, progress.url_checks, strict=False)
     return tuple(GuardedUrl(check.url, url.baseline, url.latest) for check, url in measured)

@@ -24,7 +24,7 @@ class Stop(asyncio.Event):
 
     reason = "stopped"
     """The rest of a sentence that begins with "It was"."""
-    kept_by: str | None = None
+    finished_early_by: str | None = None
     """The user who has asked to count the work so far as a success."""
 
     def __init__(self) -> None:

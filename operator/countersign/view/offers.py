@@ -9,7 +9,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
 from countersign.api.outcome import Health
 from countersign.api.phase import MOVING, Phase
-from countersign.evidence.health import objections_to_keeping
+from countersign.evidence.health import objections_to_finishing_early
 from countersign.evidence.outcome import outcome_of
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
@@ -99,14 +99,14 @@ def _ways_to_stop(request: ApprovalRequest, may: Permissions) -> Iterator[Offer]
         yield CALL_OFF if request.status.waiting_for_request else ROLL_BACK
 
 
-def can_be_kept(request: ApprovalRequest) -> bool:
+def can_finish_early(request: ApprovalRequest) -> bool:
     """Whether the operator would end the request as a success if an approver kept it now."""
-    return request.is_observed and not any(objections_to_keeping(request))
+    return request.is_observed and not any(objections_to_finishing_early(request))
 
 
 def _is_worth_keeping(request: ApprovalRequest) -> bool:
     """Whether to offer to keep a request. While something is failing, it would be no success."""
-    return can_be_kept(request) and outcome_of(request).health != Health.FAILING
+    return can_finish_early(request) and outcome_of(request).health != Health.FAILING
 
 
 def _is_worth_undoing(request: ApprovalRequest) -> bool:

@@ -36,13 +36,13 @@ _TESTED = Phrase(
     "A failed test rolls back a change that has helped, unless no pod was ready before."
 )
 _UNTESTED = Phrase("If a test cannot start, only harm that is observed triggers the rollback.")
-_KEEPS = Phrase("Keeps a change that gives a workload more ready pods.")
-_KEEPS_IF_EARNED = Phrase(
+_SPARES_REPAIR = Phrase("Keeps a change that gives a workload more ready pods.")
+_SPARES_EARNED_REPAIR = Phrase(
     "Keeps a change that gives a workload more ready pods, unless it does so through "
     "probes or replicas."
 )
 _WORSE_URL = Phrase("A URL that gets worse is a failure.")
-_KEEPS_FOR_URL = Phrase("Keeps a change that repairs a URL, even if pods fail.")
+_SPARES_FOR_URL = Phrase("Keeps a change that repairs a URL, even if pods fail.")
 _LASTING = {
     "no-reverse": Phrase("Cannot be rolled back."),
     "blocked": Phrase("Cannot be rolled back once step {later} has run."),
@@ -52,7 +52,7 @@ _ROUTINE = {
     phrase.text
     for phrase in (
         *(_AUTOMATIC, _NONE, _UNUSED, _OBSERVES, _OBSERVED, _REQUIRED, _TESTED, _UNTESTED),
-        *(_KEEPS, _KEEPS_IF_EARNED, _KEEPS_FOR_URL, _WORSE_URL),
+        *(_SPARES_REPAIR, _SPARES_EARNED_REPAIR, _SPARES_FOR_URL, _WORSE_URL),
     )
 }
 
@@ -74,7 +74,7 @@ def rollback_limits(request: ApprovalRequest) -> dict[int, Phrase]:
         return {}
     if progress is not None and progress.failure is not None:
         applied = set(progress.possibly_applied) if progress.failure.roll_back else set()
-        return dict(_limits(plan, applied - set(progress.kept)))
+        return dict(_limits(plan, applied - set(progress.spared_steps)))
     if not plan.has_rollback or (progress is not None and request.phase.terminal):
         return {}
     return dict(_limits(plan, set(range(len(plan.steps)))))
@@ -157,10 +157,10 @@ def _lines(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator
 def _planned(plan: Plan, language: Language) -> Iterator[Phrase]:
     if plan.has_rollback:
         yield _AUTOMATIC
-        if plan.may_keep_changes:
-            yield _KEEPS_IF_EARNED if plan.safeguards.rollback_required else _KEEPS
+        if plan.may_spare_steps:
+            yield _SPARES_EARNED_REPAIR if plan.safeguards.rollback_required else _SPARES_REPAIR
         if plan.safeguards.url_checks and not plan.safeguards.rollback_required:
-            yield _KEEPS_FOR_URL
+            yield _SPARES_FOR_URL
         if any(step.is_test for step in plan.steps):
             yield _TESTED
             if not plan.safeguards.rollback_required:

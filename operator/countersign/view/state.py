@@ -96,7 +96,7 @@ def _after_success(request: ApprovalRequest) -> Aftermath | None:
 def _after_failure(request: ApprovalRequest) -> Aftermath | None:
     progress, rollback = request.progress, request.rollback_outcome
     if progress is None or rollback is None:
-        return Aftermath.CHANGE_KEPT if progress and progress.is_kept else None
+        return Aftermath.CHANGE_KEPT if progress and progress.changes_stay_on_purpose else None
     has_written = any(entry.changed for entry in progress.rollback_entries)
     was_overwritten = outcome_of(request).change == ChangeState.OVERWRITTEN
     if rollback is RollbackOutcome.COMPLETE and was_overwritten and not has_written:
@@ -143,7 +143,9 @@ def state_of(request: ApprovalRequest) -> tuple[str, Tone]:
     if request.has_lost_hold and not request.undone_by:
         return label, "bad"
     # A user has ended the observation, and nothing is known against the change.
-    is_stopped = request.progress and request.progress.was_kept_early and not request.spec.keep
+    is_stopped = (
+        request.progress and request.progress.was_canceled_while_observed and not request.spec.keep
+    )
     of_phase: Tone = (
         "" if is_stopped or is_finished_dry_run(request) else _TONES.get(request.phase, "")
     )

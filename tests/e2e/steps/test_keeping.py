@@ -7,7 +7,7 @@ import re
 import pytest
 
 from countersign.cli.plugin.exits import Exit
-from countersign.lifecycle.execution.observation.early_finish import KEEPING_POLICY
+from countersign.lifecycle.execution.observation.early_finish import EARLY_FINISH_POLICY
 from tests.support.cluster.caller import request_object
 from tests.support.cluster.plugin import People, without_colours
 from tests.support.cluster.policies import wait_for_admission_policy
@@ -20,7 +20,7 @@ OBSERVED = steps(QUEUE, rollbackOnFailure=True, observeFor="1h")
 
 
 def observe(team):
-    wait_for_admission_policy(team, KEEPING_POLICY)
+    wait_for_admission_policy(team, EARLY_FINISH_POLICY)
     team.propose("fix", **OBSERVED)
     team.planned("fix")
     team.approve("fix")

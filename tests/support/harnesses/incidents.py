@@ -162,7 +162,7 @@ class IncidentHarness(ReconcilerHarness):
         progress = self.request.status.progress
         if not progress or not progress.rollback:
             return KEPT
-        return PARTLY_ROLLED_BACK if progress.kept else ROLLED_BACK
+        return PARTLY_ROLLED_BACK if progress.spared_steps else ROLLED_BACK
 
     async def follow_up(self, seconds=330):
         """Run the tasks after the verdict, among them the later check."""

@@ -200,7 +200,7 @@ async def test_a_second_request_is_not_excused_by_the_outage_of_the_first(timeli
     assert bool(url.started_during) == ("waiting two minutes" in second.message)
     # If the second request may have made the URL worse, the first one keeps an earned gain.
     [own] = first.request.progress.url_checks
-    is_spared = own.other_request and first.request.progress.kept
+    is_spared = own.other_request and first.request.progress.spared_steps
     assert first.verdict == ROLLED_BACK or own.baseline or is_spared, first.message
 
 

@@ -46,7 +46,10 @@ async def test_an_observed_change_can_be_kept_or_rolled_back_now(roll_back, imag
     harness.request = harness.request.model_copy(update={"spec": spec})
     await asyncio.sleep(30)
     request = harness.request
-    assert (pods.container["image"], request.progress.is_kept) == (image, not roll_back)
+    assert (pods.container["image"], request.progress.changes_stay_on_purpose) == (
+        image,
+        not roll_back,
+    )
     assert harness.condition("Verified") == "False/Stopped"
     assert not request.status.result.note.needs_attention
     assert (harness.result.state, harness.counts()[-1]) == ("web is healthy.", "2/2")

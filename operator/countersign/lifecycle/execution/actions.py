@@ -96,7 +96,7 @@ class Observe:
 
 
 @dataclass(frozen=True)
-class Weigh:
+class ChooseSparedSteps:
     """Decide which changes the rollback spares, because they have helped."""
 
 
@@ -110,4 +110,15 @@ class Finish:
     """The record has the outcome."""
 
 
-Action = Apply | Verify | Pause | Check | Abort | Recheck | Observe | Weigh | Recover | Finish
+Action = (
+    Apply
+    | Verify
+    | Pause
+    | Check
+    | Abort
+    | Recheck
+    | Observe
+    | ChooseSparedSteps
+    | Recover
+    | Finish
+)

@@ -15,7 +15,7 @@ from countersign.evidence.baseline import Snapshot
 from countersign.lifecycle.approval.stage import ApprovalStage
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.journal import Journal
-from countersign.lifecycle.execution.later_requests import Overwriters
+from countersign.lifecycle.execution.later_requests import LaterRequests
 from countersign.lifecycle.ports import RequestReader
 from countersign.network.prometheus import Prometheus
 from countersign.network.url_rounds import UrlRounds
@@ -26,7 +26,7 @@ from countersign.timing.stopping import Stop
 
 
 @dataclass(frozen=True)
-class Sources:
+class CheckSources:
     """What the checks of all requests read. ``rounds_of`` takes a URL and its timeout."""
 
     prometheus: Prometheus | None
@@ -71,7 +71,7 @@ class Execution:
     clock: Clock
     approval: ApprovalStage
     slots: asyncio.Semaphore
-    sources: Sources
+    sources: CheckSources
     journal: Journal
     stop: Stop
     outcomes: dict[StepRef, Outcome] = field(default_factory=dict)
@@ -84,5 +84,5 @@ class Execution:
     """The workloads of the steps that have succeeded, as their verifications last saw them."""
 
     @cached_property
-    def overwriters(self) -> Overwriters:
-        return Overwriters(self.sources.requests)
+    def later_requests(self) -> LaterRequests:
+        return LaterRequests(self.sources.requests)

@@ -31,6 +31,7 @@ from countersign.lifecycle.execution.actions import (
     Action,
     Apply,
     Check,
+    ChooseSparedSteps,
     Finish,
     Observe,
     Pause,
@@ -38,23 +39,22 @@ from countersign.lifecycle.execution.actions import (
     Recover,
     StepRef,
     Verify,
-    Weigh,
 )
-from countersign.lifecycle.execution.context import Execution, Sources
+from countersign.lifecycle.execution.context import CheckSources, Execution
 from countersign.lifecycle.execution.ending import ending_of
 from countersign.lifecycle.execution.journal import Journal, TakenOverError, journal_of
 from countersign.lifecycle.execution.next_action import finished_tests, next_action
 from countersign.lifecycle.execution.observation.health_watch import stay_up_of
 from countersign.lifecycle.execution.observation.observer import Observation
 from countersign.lifecycle.execution.observation.poll_targets import (
-    look_at_neighbors,
     note_verified_workloads,
     recheck,
+    record_lost_neighbors,
 )
 from countersign.lifecycle.execution.observation.url_baselines import record_url_baselines
-from countersign.lifecycle.execution.observation.url_checks import look_at_urls_after_rollback
+from countersign.lifecycle.execution.observation.url_checks import check_urls_after_rollback
 from countersign.lifecycle.execution.rollback.helm_fields import release_helm_fields
-from countersign.lifecycle.execution.rollback.partial_rollback import weigh
+from countersign.lifecycle.execution.rollback.partial_rollback import choose_spared_steps
 from countersign.lifecycle.execution.rollback.recovery import recover
 from countersign.lifecycle.execution.steps.step_runner import RetryError, StepRunner, SuspendedError
 from countersign.lifecycle.execution.steps.waits import run_check, run_wait
@@ -91,7 +91,7 @@ class Engine:
         *,
         parallel: int,
         revert_watch: float,
-        sources: Sources,
+        sources: CheckSources,
     ) -> None:
         """Create the engine. ``parallel`` limits concurrent changes, but not verifications.
 
@@ -141,8 +141,8 @@ class Engine:
         try:
             await self._run(execution)
             note_verified_workloads(execution)
-            await look_at_neighbors(execution)
-            await look_at_urls_after_rollback(execution)
+            await record_lost_neighbors(execution)
+            await check_urls_after_rollback(execution)
         except HeldBackError as error:
             return self._hold_back(journal.request, error.decision)
         except StaleError as error:
@@ -223,8 +223,8 @@ class Engine:
                 await recheck(execution, is_final=is_final)
             case Observe():
                 await Observation(execution, action).run()
-            case Weigh():
-                await weigh(execution)
+            case ChooseSparedSteps():
+                await choose_spared_steps(execution)
             case Recover():
                 await recover(execution)
             case Finish():
@@ -341,7 +341,7 @@ def _record_bug(journal: Journal, action: Action, error: Exception) -> bool:
     match action:
         case _ if not journal.plan.has_rollback:
             return False
-        case Weigh():
+        case ChooseSparedSteps():
             journal.update(improved=())
         case Observe() if journal.progress.failure is not None:  # It has had a second chance.
             journal.fail(problem)
@@ -363,7 +363,7 @@ def _start_requested_rollback(journal: Journal, stop: Stop) -> bool:
     failure, progress = journal.progress.failure, journal.progress
     if not (stop.rolls_back and journal.plan.has_rollback):
         return False
-    if progress.kept:  # The workloads that were spared have to be waited for too.
+    if progress.spared_steps:  # The workloads that were spared have to be waited for too.
         journal.update(improved=(), recovery=None, recovering_since=None)
         return True
     if failure and failure.roll_back:
@@ -382,7 +382,9 @@ def interruption(request: ApprovalRequest, stop: Stop | None = None) -> Stop | N
     is_deleted = request.metadata.deletion_timestamp is not None
     if spec.cancelled:
         reason = cancelled(spec.cancelled_by, spec.cancel_comment)
-        stop.kept_by = spec.cancelled_by if spec.keep and not request.cancel_rolls_back else None
+        stop.finished_early_by = (
+            spec.cancelled_by if spec.keep and not request.cancel_rolls_back else None
+        )
         stop.because(reason, roll_back=request.cancel_rolls_back and not is_deleted)
     elif is_deleted:
         stop.because("deleted")

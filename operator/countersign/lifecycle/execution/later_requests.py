@@ -22,7 +22,7 @@ log = structlog.get_logger()
 
 
 @dataclass
-class Overwriters:
+class LaterRequests:
     """Looks for the later requests of one request's namespace, and remembers those it has read."""
 
     requests: RequestReader

@@ -20,11 +20,11 @@ from countersign.lifecycle.execution.actions import (
     Abort,
     Action,
     Apply,
+    ChooseSparedSteps,
     Finish,
     Recover,
     StepRef,
     Verify,
-    Weigh,
 )
 from countersign.operations.model.plan import Plan
 from countersign.operations.reverse.dependencies import (
@@ -41,8 +41,8 @@ def next_of_rollback(plan: Plan, progress: ExecutionProgress, *, is_stopped: boo
     states = {ref: entry.state for ref in remaining if (entry := ref.entry_in(progress))}
     if is_stopped:
         return next(map(Abort, states), Finish())
-    if remaining and plan.may_keep_changes and progress.improved is None:
-        return Weigh()
+    if remaining and plan.may_spare_steps and progress.improved is None:
+        return ChooseSparedSteps()
     applied = [ref for ref in remaining if states.get(ref) == "Applied"]
     waiting = [ref for ref in remaining if ref not in applied]
     for ref in remaining:
@@ -78,7 +78,7 @@ def recovering(plan: Plan, progress: ExecutionProgress) -> list[Workload]:
     if progress.failure is None or not progress.failure.roll_back:
         return []
     reversed_steps = [
-        plan.steps[i] for i in applied if plan.steps[i].rollback and i not in progress.kept
+        plan.steps[i] for i in applied if plan.steps[i].rollback and i not in progress.spared_steps
     ]
     if not reversed_steps:
         return []

@@ -29,7 +29,7 @@ from countersign.evidence.verdicts import (
 from countersign.incidents.knowledge import finished_at
 from countersign.incidents.repair import ExecutedRequest
 from countersign.incidents.withdrawal import is_routine
-from countersign.lifecycle.execution.later_requests import Overwriters
+from countersign.lifecycle.execution.later_requests import LaterRequests
 from countersign.operations.model.plan import Plan
 from countersign.text.untrusted import clip
 
@@ -45,7 +45,7 @@ _ENDED_FAILING = Finding(
 class EarlierLooks:
     """What the looks before a request's check have found, so that it is not read again."""
 
-    overwriters: Overwriters
+    overwriters: LaterRequests
     quiet: QuietWorkloads = field(default_factory=dict)
 
 
@@ -93,7 +93,7 @@ async def preview_helped(executed: ExecutedRequest, earlier: EarlierLooks) -> Ta
 
 async def check_helped(executed: ExecutedRequest) -> TaskResult:
     """Look at the planned values, the workloads and the incident's alerts again."""
-    look = await _look(executed, EarlierLooks(Overwriters(executed.repository)))
+    look = await _look(executed, EarlierLooks(LaterRequests(executed.repository)))
     evidence, findings = look.evidence, list(look.findings)
     plan, progress = executed.request.status.plan, executed.request.progress
     try:

@@ -196,7 +196,7 @@ def _why_ended(request: ApprovalRequest) -> HoldCause | None:
         return HoldCause.RELEASED if request.spec.hold_ended_by else HoldCause.REQUEST_DELETED
     if request.status.undone_by:
         return HoldCause.UNDONE
-    is_kept = request.progress is not None and request.progress.is_kept
+    is_kept = request.progress is not None and request.progress.changes_stay_on_purpose
     return None if request.phase is Phase.SUCCEEDED or is_kept else HoldCause.REQUEST_FAILED
 
 

@@ -23,7 +23,7 @@ from countersign.evidence.changed_workloads import workloads_of
 from countersign.evidence.verdicts import Finding
 from countersign.incidents.backends import Backends
 from countersign.incidents.repair import ExecutedRequest, retry_conflicts
-from countersign.lifecycle.execution.later_requests import Overwriters
+from countersign.lifecycle.execution.later_requests import LaterRequests
 from countersign.lifecycle.followups.helped import EarlierLooks, preview_helped, task_result
 from countersign.lifecycle.followups.hold import LOOK_EVERY, as_deleted, follow_hold, next_look
 from countersign.lifecycle.followups.task_status import with_message, with_results
@@ -169,7 +169,7 @@ class Outbox:
         if due is None or due - now > _TIMER_TOLERANCE:
             return request
         self._previewed[request.metadata.uid] = now
-        new = EarlierLooks(Overwriters(self._backends.repository))
+        new = EarlierLooks(LaterRequests(self._backends.repository))
         earlier = self._looks.setdefault(request.metadata.uid, new)
         try:
             async with asyncio.timeout(_TASK_TIMEOUT):

@@ -8,7 +8,7 @@ from countersign.lifecycle.planning.plan_builder import PlanBuilder
 from countersign.operations.model.plan import (
     BASELINE_FORMAT,
     TESTS_FORMAT,
-    URLS_FORMAT,
+    URLS_AND_STATEMENTS_FORMAT,
     WAITS_FORMAT,
     Plan,
     plan_digest,
@@ -24,7 +24,7 @@ def with_format(
         return plan
     later_format = TESTS_FORMAT if needs_format_6 else _later_format(plan, builder)
     if plan.safeguards.url_checks or has_statement:  # 0.6.0 could approve that automatically.
-        later_format = URLS_FORMAT
+        later_format = URLS_AND_STATEMENTS_FORMAT
     if later_format is None:
         return plan
     steps = tuple(step.model_copy(update={"format": later_format}) for step in plan.steps)

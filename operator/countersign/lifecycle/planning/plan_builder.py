@@ -24,7 +24,7 @@ from countersign.lifecycle.planning.earlier_steps import (
     replica_warnings,
     why_not_validated,
 )
-from countersign.lifecycle.planning.prerequisites import Anticipating
+from countersign.lifecycle.planning.prerequisites import ApiAfterEarlierSteps
 from countersign.lifecycle.planning.rollback_plan import RollbackPlanner, StepRollback
 from countersign.operations.bases.simulation import Simulation
 from countersign.operations.bases.stamp import path_of
@@ -93,7 +93,7 @@ class PlanBuilder:
     def __init__(self, api: Api, rollbacks: RollbackPlanner, *, is_sequence: bool) -> None:
         self._api = api
         self._rollbacks = rollbacks
-        self._anticipating = Anticipating(api)
+        self._anticipating = ApiAfterEarlierSteps(api)
         self._simulation = Simulation(self._anticipating) if is_sequence else None
         self._steps: list[_DraftedStep] = []
         self._manifests: list[range] = []

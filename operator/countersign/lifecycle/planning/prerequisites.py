@@ -21,7 +21,7 @@ _Values = set[tuple[str, str]]
 """Names of fields with their values, such as ``("nodePort", "30080")``."""
 
 
-class Anticipating:
+class ApiAfterEarlierSteps:
     """An ``Api`` for planning. If ``earlier`` steps explain an error, it returns what was sent.
 
     ``assumed`` then has the reason why the step is not validated.

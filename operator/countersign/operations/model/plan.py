@@ -41,11 +41,11 @@ BASELINE_FORMAT = 5
 """Like format 4, for plans that 0.4.0 would execute differently from what their approvers saw."""
 TESTS_FORMAT = 6
 """Like format 5, for plans with a test, or with the ``--timeout`` of a drain or deletion."""
-URLS_FORMAT = 7
+URLS_AND_STATEMENTS_FORMAT = 7
 """Like format 6, for plans with URL checks, or of a request with ``spec.notPasswords``."""
 SEVERAL_OPERATIONS = "Steps"
 """The type of a plan of these formats that has several steps."""
-_SEQUENCES = (STEPS_FORMAT, WAITS_FORMAT, BASELINE_FORMAT, TESTS_FORMAT, URLS_FORMAT)
+_SEQUENCES = (STEPS_FORMAT, WAITS_FORMAT, BASELINE_FORMAT, TESTS_FORMAT, URLS_AND_STATEMENTS_FORMAT)
 _WITH_DIGESTS = (FORMAT, *_SEQUENCES)
 _NO_UNDO = "; this cannot be undone"
 MAX_STEPS = 32
@@ -544,7 +544,7 @@ class Plan(Model):
         return any(step.rollback for step in self.steps)
 
     @property
-    def may_keep_changes(self) -> bool:
+    def may_spare_steps(self) -> bool:
         """Whether its approvers saw that the rollback spares a change that has helped."""
         return (self.steps[0].format or 0) >= BASELINE_FORMAT and self.has_rollback
 

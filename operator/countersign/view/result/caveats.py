@@ -79,7 +79,7 @@ def _doubts(facts: Facts) -> Iterator[Phrase]:
         yield Phrase("The test was neither repeated nor rolled back.")
     if progress.kept_by:
         yield Phrase("{name} ended the observation early.").of(name=progress.kept_by)
-    elif progress.was_kept_early:
+    elif progress.was_canceled_while_observed:
         yield Phrase("The observation was ended early.")
     elif facts.failure is None and progress.in_effect:
         yield from _limits_of_success(facts)
@@ -160,7 +160,11 @@ def _spared_secrets(facts: Facts) -> Iterator[Phrase]:
 def _ends_hold(facts: Facts) -> bool:
     """Whether a failure leaves changes applied that only the request's hold has protected."""
     plan, progress = facts.plan, facts.progress
-    if facts.failure is None or progress.is_kept or facts.request.later_request is not None:
+    if (
+        facts.failure is None
+        or progress.changes_stay_on_purpose
+        or facts.request.later_request is not None
+    ):
         return False
     held = {step.target.uid for step in plan.steps if step.held}
     applied = {*progress.in_effect} - {*progress.overwritten}

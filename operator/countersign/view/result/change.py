@@ -86,7 +86,7 @@ def _by_other_request(facts: Facts) -> Phrase | None:
 
 def _in_place(facts: Facts) -> ChangeClause:
     progress = facts.progress
-    if progress.kept:
+    if progress.spared_steps:
         return ChangeClause(_kept(facts), _BUT)
     first = facts.plan.steps[0]
     if facts.has_one_step and first.runs_program and facts.has_ended:
@@ -99,7 +99,7 @@ def _in_place(facts: Facts) -> ChangeClause:
         done = Phrase("the {kind} {name} was deleted")
         done = done.of(kind=first.target.kind, name=first.target.name)
         return ChangeClause(done if is_complete else Phrase("the deletion has started"))
-    if facts.failure is not None and not progress.was_kept_early:
+    if facts.failure is not None and not progress.was_canceled_while_observed:
         is_whole = progress.has_applied(len(facts.plan.steps)) or not facts.has_one_step
         in_part = Phrase("the change is in place, at least in part")
         return ChangeClause(Phrase("the change is still in place") if is_whole else in_part, _AND)
@@ -175,7 +175,10 @@ def _stopped(facts: Facts) -> Iterator[Phrase]:
 def left_stopped(facts: Facts) -> Phrase | None:
     """Name all workloads that a failure has left without replicas; None if there is none."""
     names = [short_name(name) for name in stopped_workloads(facts.plan, facts.progress)]
-    if not (names and facts.has_ended and facts.failure) or facts.progress.was_kept_early:
+    if (
+        not (names and facts.has_ended and facts.failure)
+        or facts.progress.was_canceled_while_observed
+    ):
         return None
     text = Phrase("{names} was left with 0 replicas.", "{names} were left with 0 replicas.")
     return text.of(names=facts.language.listed(names), count=len(names))
@@ -293,6 +296,6 @@ def _stayed(facts: Facts) -> Iterator[Phrase]:
     )
     if is_mixed and is_own_failure and stayed and not is_told:
         text = Phrase("Step {numbers} is still in place.", "Steps {numbers} are still in place.")
-        if set(stayed) <= set(facts.progress.kept):
+        if set(stayed) <= set(facts.progress.spared_steps):
             text = Phrase("Step {numbers} was kept.", "Steps {numbers} were kept.")
         yield facts.about_steps(text, stayed)

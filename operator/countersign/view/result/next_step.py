@@ -43,7 +43,9 @@ def is_left_by_failure(facts: Facts) -> bool:
     """Whether a request has gone wrong, so that no one has decided on what it leaves in place."""
     request = facts.request
     has_failed = facts.failure is not None and request.later_request is None
-    return (has_failed and not facts.progress.is_kept) or request.why_no_help is not None
+    return (
+        has_failed and not facts.progress.changes_stay_on_purpose
+    ) or request.why_no_help is not None
 
 
 def _can_be_undone(facts: Facts) -> bool:
@@ -55,7 +57,7 @@ def _against_outage(facts: Facts) -> Phrase:
     if facts.failure is not None and facts.failure.cause == Cause.UNTRIED:
         again = Phrase("Propose it again with a restart of its pods.")
         return again if facts.progress.rolled_back else _RESTART
-    if was_failing_before(facts) or facts.progress.kept:
+    if was_failing_before(facts) or facts.progress.spared_steps:
         return Phrase("It needs another fix.")
     is_to_blame = is_left_by_failure(facts) and _can_be_undone(facts)
     return Phrase("It needs an undo or a fix.") if is_to_blame else Phrase("Check it now.")
@@ -77,7 +79,7 @@ def _decision(facts: Facts) -> Phrase | None:
     request = facts.request
     if facts.lost_steps and request.later_request is None:
         return Phrase("Decide whether to propose the change again.")
-    if facts.progress.kept and facts.outcome.change == ChangeState.PARTIAL:
+    if facts.progress.spared_steps and facts.outcome.change == ChangeState.PARTIAL:
         return Phrase("Decide whether the other steps are still needed.")
     if is_left_by_failure(facts) and _can_be_undone(facts):
         return Phrase("Decide whether to keep or undo the change.")

@@ -64,7 +64,7 @@ def test_the_manual_has_the_table_of_the_code():
     for row, (start, end) in zip(rows, pairwise(starts), strict=True):
         for cause in causes[start:end]:
             assert tuple(response_to(cause, kind).capitalize() for kind in kinds) == row, cause
-    assert {response_to(cause, Safeguards()) for cause in Cause} == {"keep"}
+    assert {response_to(cause, Safeguards()) for cause in Cause} == {"leave"}
 
 
 # --- Tests ----------------------------------------------------------------------------------------
@@ -167,7 +167,7 @@ def replicas_of_web(harness):
 @in_virtual_time
 async def test_the_rollback_starts_what_a_step_that_never_ran_would_have_started():
     harness = await ended(STOP_WEB, Workload(3, CRASHING, [OK, OK, NO_NODE]), then=START_WEB)
-    assert (harness.verdict, harness.request.progress.kept) == (PARTLY_ROLLED_BACK, (1,))
+    assert (harness.verdict, harness.request.progress.spared_steps) == (PARTLY_ROLLED_BACK, (1,))
     assert replicas_of_web(harness) == 2
 
 
@@ -175,7 +175,7 @@ async def test_the_rollback_starts_what_a_step_that_never_ran_would_have_started
 @in_virtual_time
 async def test_a_test_that_cannot_start_does_not_leave_a_workload_stopped(worker, kept):
     harness = await ended(STOP_WEB, worker, then=f"{CANNOT_START}\n{START_WEB}")
-    assert (replicas_of_web(harness), harness.request.progress.kept) == (2, kept)
+    assert (replicas_of_web(harness), harness.request.progress.spared_steps) == (2, kept)
 
 
 @in_virtual_time

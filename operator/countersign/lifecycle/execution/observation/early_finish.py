@@ -7,35 +7,43 @@ from datetime import timedelta
 
 from countersign.api.duration import format_duration
 from countersign.errors import ApiError
-from countersign.evidence.health import objections_to_keeping
+from countersign.evidence.health import objections_to_finishing_early
 from countersign.evidence.urls import CheckedUrl, checked_urls
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal
-from countersign.lifecycle.execution.observation.poll_targets import Look
+from countersign.lifecycle.execution.observation.poll_targets import TargetPoll
 from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.text.untrusted import clip
 
-KEEPING_POLICY = "countersign-keeping"
+EARLY_FINISH_POLICY = "countersign-keeping"
 """The admission policy that checks who sets ``spec.keep``."""
 
 
-async def keep_early(execution: Execution, seen: Look, period: timedelta) -> str | None:
+async def finish_early(execution: Execution, seen: TargetPoll, period: timedelta) -> str | None:
     """Record the success in the journal, or return a sentence on why it is none.
 
     ``seen`` is the present state of the targets, and ``period`` the approved observation.
     """
     journal = execution.journal
     problem = seen.failure() or seen.unreadable()
-    if harm := problem.message if problem else next(objections_to_keeping(journal.current), None):
+    if (
+        harm := problem.message
+        if problem
+        else next(objections_to_finishing_early(journal.current), None)
+    ):
         return f"It is not known to be healthy. {harm}"
     try:
-        is_checked = await execution.sources.requests.is_checked_by(KEEPING_POLICY, journal.request)
+        is_checked = await execution.sources.requests.is_checked_by(
+            EARLY_FINISH_POLICY, journal.request
+        )
     except ApiError as error:
-        return f"The admission policy {KEEPING_POLICY} could not be read: {error}"
+        return f"The admission policy {EARLY_FINISH_POLICY} could not be read: {error}"
     if not is_checked:
-        return f"spec.keep is ignored, because the request predates the policy {KEEPING_POLICY}."
+        return (
+            f"spec.keep is ignored, because the request predates the policy {EARLY_FINISH_POLICY}."
+        )
     seen.record_evidence()
-    user = execution.stop.kept_by
+    user = execution.stop.finished_early_by
     sentences = (f"Kept by {user}, so it is not verified.", *_cut_short(journal, period))
     counts = (f"{record.compared}." for record in journal.workloads[:1])
     urls = (

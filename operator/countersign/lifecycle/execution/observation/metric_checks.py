@@ -27,7 +27,7 @@ Record: TypeAlias = Callable[..., Awaitable[None]]
 
 
 @dataclass
-class Measuring:
+class MetricChecks:
     """Measures each check at fixed times after ``since``, when the last step ended.
 
     Every query names its time, and none is skipped. So a time in which no operator ran, or in which

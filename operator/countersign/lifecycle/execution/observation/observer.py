@@ -18,10 +18,10 @@ from countersign.evidence.reader import QuietWorkloads
 from countersign.evidence.verdicts import STILL_IN_EFFECT, Stage, conclusion, nothing_serves
 from countersign.lifecycle.execution.actions import Observe, StepRef
 from countersign.lifecycle.execution.context import Execution
-from countersign.lifecycle.execution.observation.early_finish import keep_early
+from countersign.lifecycle.execution.observation.early_finish import finish_early
 from countersign.lifecycle.execution.observation.health_watch import INTERVAL
-from countersign.lifecycle.execution.observation.metric_checks import PATIENCE, Measuring
-from countersign.lifecycle.execution.observation.poll_targets import Look, look
+from countersign.lifecycle.execution.observation.metric_checks import PATIENCE, MetricChecks
+from countersign.lifecycle.execution.observation.poll_targets import TargetPoll, poll_targets
 from countersign.lifecycle.execution.observation.url_checks import url_watches
 from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.schema.models import format_seconds
@@ -55,13 +55,15 @@ class Observation:
         measured = journal.progress.checks or tuple(CheckProgress(state="Running") for _ in checks)
         await self._record(observed_since=self._since, checks=measured)
         prometheus = self._execution.sources.prometheus
-        measuring = Measuring(checks, measured, self._since, self._record, self._clock, prometheus)
+        metric_checks = MetricChecks(
+            checks, measured, self._since, self._record, self._clock, prometheus
+        )
         urls = (partial(url.observe, self._since, self._record) for url in self._urls)
         try:
-            watches = _first_harm(self._poll_targets, measuring.run, *urls)
+            watches = _first_harm(self._poll_targets, metric_checks.run, *urls)
             failure = await unless_stopped(watches, stop)
             if self._plan.safeguards.has_checks and not (failure and failure.is_harm):
-                await self._look_after_checks()
+                await self._poll_after_checks()
         except StoppedError:
             failure = await self._stopped(f"it was {stop.reason}")
         finally:
@@ -70,7 +72,7 @@ class Observation:
             journal.fail(failure)
         journal.end_observation()
 
-    async def _look_after_checks(self) -> None:
+    async def _poll_after_checks(self) -> None:
         """Read the targets once more if URL or metric checks have outlasted their observation.
 
         The outcome must be true when the request ends. What this finds is only reported, because
@@ -83,7 +85,7 @@ class Observation:
             return
         quiet = {name: known._replace(until=now + INTERVAL) for name, known in self._quiet.items()}
         workloads = [c for c in changed_workloads(self._plan, progress.in_effect) if c.is_observed]
-        await look(self._execution, "observation", workloads, self._since, quiet=quiet)
+        await poll_targets(self._execution, "observation", workloads, self._since, quiet=quiet)
 
     @property
     def _is_over(self) -> bool:
@@ -100,10 +102,10 @@ class Observation:
         The watch for reverts is no safeguard.
         """
         if self._action.safeguard or self._plan.safeguards.has_checks:
-            if self._execution.stop.kept_by is None or self._journal.progress.failure:
+            if self._execution.stop.finished_early_by is None or self._journal.progress.failure:
                 return Problem(Cause.STOPPED, why)
             self._quiet.clear()
-            objection = await keep_early(self._execution, await self._read(), self._action.period)
+            objection = await finish_early(self._execution, await self._read(), self._action.period)
             return Problem(Cause.STOPPED, f"{why}. {objection}") if objection else None
         for index in (index for change in self._workloads for index in change.indexes):
             self._journal.note(StepRef(index), verified=None, message=None)
@@ -178,7 +180,7 @@ class Observation:
             self._quiet.clear()
         return left <= pause
 
-    def _may_still_roll_back(self, seen: Look) -> bool:
+    def _may_still_roll_back(self, seen: TargetPoll) -> bool:
         """Whether a step on an observed workload is still in effect, so that it could do harm."""
         overwritten = set(self._journal.progress.overwritten)
         return any(not overwritten.issuperset(c.indexes) for c in seen.evidence.comparisons)
@@ -192,12 +194,14 @@ class Observation:
     def _is_watch(self) -> bool:
         return self._clock.now() < self._since + self._action.revert_watch
 
-    async def _read(self) -> Look:
+    async def _read(self) -> TargetPoll:
         self._last_read, is_watch = self._clock.now(), self._is_watch or not self._workloads
         stage: Stage = "watch" if is_watch else "observation"
-        return await look(self._execution, stage, self._workloads, self._since, quiet=self._quiet)
+        return await poll_targets(
+            self._execution, stage, self._workloads, self._since, quiet=self._quiet
+        )
 
-    async def _conclude(self, seen: Look) -> Problem | None:
+    async def _conclude(self, seen: TargetPoll) -> Problem | None:
         """Record the result, or return the failure if no workload has a serving pod."""
         for change, down in nothing_serves(seen.evidence.comparisons).items():
             if down.is_tried or change.writes or not change.configuration:
@@ -214,7 +218,7 @@ class Observation:
         return None
 
 
-def _is_undecided(seen: Look) -> bool:
+def _is_undecided(seen: TargetPoll) -> bool:
     return any(comparison.is_open for comparison in seen.evidence.comparisons.values())
 
 

@@ -12,19 +12,19 @@ from countersign.evidence.effect import Effect
 from countersign.evidence.overwrites import changes_only
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.journal import Journal
-from countersign.lifecycle.execution.later_requests import Overwriters
+from countersign.lifecycle.execution.later_requests import LaterRequests
 from countersign.lifecycle.execution.messages import problem_of
 from countersign.operations.model.outcome import Progress
 
 
 async def note_other_writers(
     journal: Journal,
-    overwriters: Overwriters,
+    later_requests: LaterRequests,
     effects: Mapping[int, Effect],
     targets: Mapping[int, JsonObject | None],
 ) -> None:
     """Record which of the steps that were just read are overwritten, and by whom."""
-    journal.overwritten_steps = await overwriters.updated(
+    journal.overwritten_steps = await later_requests.updated(
         journal.request,
         journal.overwritten_steps,
         steps=dict(enumerate(journal.plan.steps)),
@@ -35,7 +35,7 @@ async def note_other_writers(
     records = {record.step: record for record in journal.overwritten_steps}
     for index, effect in effects.items():
         record, entry = records.get(index), journal.progress.of_step(index)
-        later = overwriters.named(record.request) if record else None
+        later = later_requests.named(record.request) if record else None
         if later is None and entry is not None and entry.left_to_later_request:
             # The later request was rolled back, or yet another writer has followed it.
             journal.note(StepRef(index), left_to_later_request=None, overwritten=None)

@@ -49,7 +49,7 @@ _NAME_LIMIT = 253
 
 
 @dataclass(frozen=True)
-class Look:
+class TargetPoll:
     """The evidence at one time, judged for a stage of the request."""
 
     journal: Journal
@@ -136,7 +136,7 @@ def _gravity(failure: Problem) -> tuple[bool, bool]:
     return failure.is_harm, failure.cause is not Cause.LATER_REQUEST
 
 
-async def look(
+async def poll_targets(
     execution: Execution,
     stage: Stage,
     workloads: Sequence[ChangedWorkload],
@@ -144,7 +144,7 @@ async def look(
     *,
     without_last: bool = False,
     quiet: QuietWorkloads | None = None,
-) -> Look:
+) -> TargetPoll:
     """Judge the applied steps, which have been complete ``since`` some time, and some workloads."""
     journal, request = execution.journal, execution.journal.request
     evidence = new_evidence(execution.cluster, journal, quiet)
@@ -154,10 +154,10 @@ async def look(
     outcomes = execution.outcomes.items()
     written = {ref.index: outcome.written for ref, outcome in outcomes if not ref.is_rollback}
     await evidence.add_effects(journal.plan, steps, request.metadata.uid, written)
-    await note_other_writers(journal, execution.overwriters, evidence.effects, evidence.targets)
+    await note_other_writers(journal, execution.later_requests, evidence.effects, evidence.targets)
     await poll(evidence, journal, workloads, period_of(journal, since))
     journal.update(pod_specs=evidence.pod_specs | journal.progress.pod_specs)
-    return Look(journal, evidence, stage)
+    return TargetPoll(journal, evidence, stage)
 
 
 async def recheck(execution: Execution, *, is_final: bool) -> None:
@@ -181,7 +181,7 @@ async def _after_last_step(execution: Execution) -> None:
     earlier = [c for c in changes if c.writes and c.indexes[0] < len(journal.plan.steps) - 1]
     earlier = [] if stay_up_of(journal) else earlier  # They are about to be observed.
     while True:
-        seen = await look(execution, "observation", earlier, since, without_last=True)
+        seen = await poll_targets(execution, "observation", earlier, since, without_last=True)
         failure = seen.failure()
         if failure or not seen.may_recover or execution.clock.now() > since + PATIENCE:
             break
@@ -203,7 +203,7 @@ async def _after_suspension(execution: Execution) -> None:
     A target that cannot be read is skipped: without the suspension, it would not be read.
     """
     journal = execution.journal
-    seen = await look(execution, "watch", (), execution.clock.now())
+    seen = await poll_targets(execution, "watch", (), execution.clock.now())
     if execution.stop.is_set():  # The request ends because it was canceled.
         for index, progress in seen.changed.items():
             journal.note(StepRef(index), overwritten=progress.overwritten or None)
@@ -214,7 +214,7 @@ async def _after_suspension(execution: Execution) -> None:
         journal.fail(max(failures, key=_gravity))
 
 
-async def look_at_neighbors(execution: Execution) -> None:
+async def record_lost_neighbors(execution: Execution) -> None:
     """Record the other workloads that have lost all their ready pods during a success."""
     journal = execution.journal
     if journal.progress.failure or not journal.progress.in_effect or execution.stop.is_set():

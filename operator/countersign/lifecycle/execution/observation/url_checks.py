@@ -38,13 +38,13 @@ class WorseUrlError(CountersignError):
         self.problem = problem
 
 
-async def look_at_urls_after_rollback(execution: Execution) -> None:
+async def check_urls_after_rollback(execution: Execution) -> None:
     """Note whether the rollback has brought the URLs back. Raises ``TakenOverError``."""
     journal, stop, since = execution.journal, execution.stop.of_rollback, execution.clock.now()
     if not (journal.progress.rollback and journal.progress.url_checks) or stop.is_set():
         return
 
-    async def look() -> None:
+    async def poll_targets() -> None:
         await asyncio.gather(*(watch.until_recovered(since) for watch in url_watches(execution)))
 
     if delay := max(check.initial_delay_seconds for check in journal.plan.safeguards.url_checks):
@@ -53,7 +53,7 @@ async def look_at_urls_after_rollback(execution: Execution) -> None:
         stop.only_watching.set()
     try:
         with suppress(StoppedError):
-            await unless_stopped(look(), stop)
+            await unless_stopped(poll_targets(), stop)
     finally:
         stop.only_watching.clear()
 

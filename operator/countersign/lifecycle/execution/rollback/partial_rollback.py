@@ -1,6 +1,6 @@
 """Decides, between a failure and its rollback, which changes stay because they have helped.
 
-Only plans with ``may_keep_changes`` get here. Decision 26 lists what a requester can gain by it.
+Only plans with ``may_spare_steps`` get here. Decision 26 lists what a requester can gain by it.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from countersign.evidence.changed_workloads import (
 )
 from countersign.evidence.leftovers import command_may_still_run
 from countersign.evidence.pod_state import STEADY
-from countersign.evidence.spared_steps import Keeping
+from countersign.evidence.spared_steps import SparedSteps
 from countersign.evidence.urls import checked_urls, is_repaired_round, proving_urls
 from countersign.evidence.waits import awaited_workloads
 from countersign.lifecycle.execution.context import Execution
@@ -32,14 +32,14 @@ from countersign.lifecycle.execution.observation.health_watch import (
     period_of,
     poll,
 )
-from countersign.lifecycle.execution.observation.metric_checks import PATIENCE, Measuring
+from countersign.lifecycle.execution.observation.metric_checks import PATIENCE, MetricChecks
 from countersign.lifecycle.execution.observation.url_checks import url_watches
 from countersign.timing.stopping import StoppedError, unless_stopped
 
 _MESSAGE = "A failure has occurred. Checking whether the change has helped before rolling it back."
 
 
-async def weigh(execution: Execution) -> None:
+async def choose_spared_steps(execution: Execution) -> None:
     """Record the workloads that have improved, and the steps that stay for them.
 
     Nothing stays after a cancellation, a failed metric check, or a failed wait for another object.
@@ -47,8 +47,8 @@ async def weigh(execution: Execution) -> None:
     """
     journal, stop = execution.journal, execution.stop
     failure, improved = journal.progress.failure, tuple[Improvement, ...]()
-    if failure and _may_keep(journal, failure) and not stop.is_set():
-        weighing = _Weighing(execution, failure)
+    if failure and _may_spare_steps(journal, failure) and not stop.is_set():
+        weighing = _ChoiceOfSparedSteps(execution, failure)
         try:
             improved = await unless_stopped(weighing.result(), stop)
         except StoppedError:
@@ -58,7 +58,7 @@ async def weigh(execution: Execution) -> None:
     journal.update(improved=improved)
 
 
-def _may_keep(journal: Journal, failure: Failure) -> bool:
+def _may_spare_steps(journal: Journal, failure: Failure) -> bool:
     """Whether a change can stay after this failure.
 
     A failed test may be wrong itself. It is overruled only if no workload served before, because
@@ -92,7 +92,7 @@ def _is_failed_test(failure: Failure) -> bool:
 
 
 @dataclass(frozen=True)
-class _Weighing:
+class _ChoiceOfSparedSteps:
     execution: Execution
     failure: Failure
 
@@ -102,17 +102,17 @@ class _Weighing:
         if not any(workload.kept_steps for workload in improved):
             return improved
         is_overruled = _is_failed_test(self.failure) and not settled.has_earned_gain
-        if is_overruled or not _may_keep(self.execution.journal, self.failure):
-            return _not_kept(improved)
+        if is_overruled or not _may_spare_steps(self.execution.journal, self.failure):
+            return _without_spared_steps(improved)
         if not await self._is_wait_about({workload.workload for workload in improved}):
-            return _not_kept(improved)
+            return _without_spared_steps(improved)
         if not self.execution.journal.plan.safeguards.checks:
             return improved
         if settled.is_urgent or not await self._pass_checks():
-            return _not_kept(improved)
+            return _without_spared_steps(improved)
         return tuple((await self._settled()).improvements())
 
-    async def _with_urls(self, settled: Keeping) -> Keeping:
+    async def _with_urls(self, settled: SparedSteps) -> SparedSteps:
         """Request the URLs if they can change what stays, and return the comparison after that.
 
         Otherwise, failing early would let a change stay without them.
@@ -121,8 +121,8 @@ class _Weighing:
         may_become_better = _urls_outweigh(journal, self.failure) and any(
             is_repaired_round(url.baseline, 0) for url in journal.progress.url_checks
         )
-        keeps_steps = any(workload.kept_steps for workload in settled.improvements())
-        if not urls or _worse_urls(journal) or not (may_become_better or keeps_steps):
+        spares_steps = any(workload.kept_steps for workload in settled.improvements())
+        if not urls or _worse_urls(journal) or not (may_become_better or spares_steps):
             return settled
         await self._record()
         since = journal.progress.observed_since or journal.clock.now()
@@ -133,7 +133,7 @@ class _Weighing:
             journal.fail(harm)
         return await self._compare()
 
-    async def _settled(self) -> Keeping:
+    async def _settled(self) -> SparedSteps:
         """Poll until no workload can become better anymore, unless waiting does harm."""
         clock, start = self.execution.clock, self.execution.clock.now()
         end = start + self.execution.journal.request.verification.timeout + STEADY
@@ -145,7 +145,7 @@ class _Weighing:
             await self._record()
             await asyncio.sleep(INTERVAL.total_seconds())
 
-    async def _compare(self) -> Keeping:
+    async def _compare(self) -> SparedSteps:
         journal, index = self.execution.journal, self.failure.step
         plan, applied = journal.plan, journal.progress.in_effect
         changes = changed_workloads(plan, applied)
@@ -155,7 +155,7 @@ class _Weighing:
         is_timeout = self.failure.may_be(Cause.TIMEOUT, Cause.WAIT_FAILED)
         timed_out = workload_of(plan.steps[index]) if is_timeout and index is not None else None
         urls = checked_urls(plan, journal.progress) if _urls_outweigh(journal, self.failure) else []
-        return Keeping(
+        return SparedSteps(
             plan,
             applied,
             changes,
@@ -190,8 +190,8 @@ class _Weighing:
         measured = journal.progress.checks or tuple(CheckProgress(state="Running") for _ in checks)
         await self._record(observed_since=since, checks=measured)
         prometheus = self.execution.sources.prometheus
-        measuring = Measuring(checks, measured, since, self._record, clock, prometheus)
-        failure = await measuring.run()
+        metric_checks = MetricChecks(checks, measured, since, self._record, clock, prometheus)
+        failure = await metric_checks.run()
         return failure is None or not failure.is_harm
 
     async def _record(self, **fields: Any) -> None:
@@ -200,6 +200,6 @@ class _Weighing:
         self.execution.stop.only_watching.set()
 
 
-def _not_kept(improved: tuple[Improvement, ...]) -> tuple[Improvement, ...]:
+def _without_spared_steps(improved: tuple[Improvement, ...]) -> tuple[Improvement, ...]:
     gains = (w for w in improved if w.most_ready or w.ready > w.ready_before)
     return tuple(workload.model_copy(update={"kept_steps": ()}) for workload in gains)

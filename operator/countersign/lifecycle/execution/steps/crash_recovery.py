@@ -14,7 +14,7 @@ from countersign.operations.model.plan import PlanStep
 
 
 @dataclass(frozen=True)
-class Traces:
+class CrashRecovery:
     """Reads only the targets of steps that may have started. It raises no errors."""
 
     cluster: Cluster

@@ -30,7 +30,7 @@ from countersign.evidence.baseline import without_starting_pods
 from countersign.evidence.changed_workloads import affected_by, has_outgrown, with_arrivals
 from countersign.evidence.effect import Effect
 from countersign.evidence.reader import Evidence
-from countersign.evidence.step_position import Position, position_of
+from countersign.evidence.step_position import StepPosition, position_of
 from countersign.evidence.verification import Verifier
 from countersign.lifecycle.api_errors import explanation
 from countersign.lifecycle.execution import messages
@@ -43,7 +43,7 @@ from countersign.lifecycle.execution.observation.other_writers import (
 )
 from countersign.lifecycle.execution.rollback_order import is_verified
 from countersign.lifecycle.execution.status import retry_delay
-from countersign.lifecycle.execution.steps.crash_recovery import Traces
+from countersign.lifecycle.execution.steps.crash_recovery import CrashRecovery
 from countersign.lifecycle.execution.steps.stuck_pods import replace_stuck_pods
 from countersign.lifecycle.execution.steps.verification_progress import verify_and_report
 from countersign.lifecycle.planning.reversal import OverwrittenError, plan_restart, plan_rollback
@@ -93,7 +93,7 @@ class StepRunner:
         self._execution, self._ref = execution, ref
         self._journal = execution.journal
         self._stop = execution.stop.of_rollback if ref.is_rollback else execution.stop
-        self._traces = Traces(execution.cluster, execution.journal)
+        self._crash_recovery = CrashRecovery(execution.cluster, execution.journal)
 
     async def apply(self) -> None:
         """Check the policies, record the start of the step, and make its change.
@@ -173,7 +173,7 @@ class StepRunner:
         is_deleted = progress.state == "deleted"
         effect, live = (Effect("gone"), None) if is_deleted else (verifier.effect, verifier.live)
         await note_other_writers(
-            self._journal, execution.overwriters, {index: effect}, {index: live}
+            self._journal, execution.later_requests, {index: effect}, {index: live}
         )
 
     @asynccontextmanager
@@ -225,10 +225,10 @@ class StepRunner:
         """Raise an error if a policy forbids the step. A running request is only suspended."""
         approval, journal = self._execution.approval, self._journal
         if self._can_return_to_pending:
-            await approval.check(journal.request, journal.plan, self._traces.has_begun)
+            await approval.check(journal.request, journal.plan, self._crash_recovery.has_begun)
             return
         reason = await approval.suspension(journal.request, self._stop)
-        if reason is not None and not await self._traces.is_under_way(self._ref.index):
+        if reason is not None and not await self._crash_recovery.is_under_way(self._ref.index):
             raise SuspendedError(self._ref.index, reason)
 
     async def _record_baselines(self) -> bool:
@@ -398,10 +398,10 @@ class StepRunner:
     async def _fail(self, reason: str, message: str) -> None:
         """Record that the step has failed, and whether it has changed its target nevertheless."""
         if self._ref.is_rollback or self._journal.may_have_started(self._ref):
-            changed = await self._traces.has_changed(self._ref, self._step)
+            changed = await self._crash_recovery.has_changed(self._ref, self._step)
             self._note(changed=changed or (None if reason == OUTCOME_UNKNOWN else changed))
             if not self._ref.is_rollback and (changed or not self._planned.changes):
-                await self._traces.record_steps_after(self._ref.index)
+                await self._crash_recovery.record_steps_after(self._ref.index)
         problem = Problem(cause_of_error(reason), message, error_reason=reason)
         if self._operation.is_test and reason != STOPPED:  # The error is only about its pod.
             problem = Problem(Cause.UNTESTED, message)
@@ -475,7 +475,7 @@ class StepRunner:
     def _verifier(self, step: PlanStep) -> Verifier:
         journal = self._journal
         context = journal.context(self._ref)
-        position = Position()
+        position = StepPosition()
         if not self._ref.is_rollback:
             position = position_of(
                 journal.plan, journal.progress, journal.workloads, self._ref.index

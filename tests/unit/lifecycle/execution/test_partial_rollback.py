@@ -65,7 +65,7 @@ async def test_a_repair_that_helps_in_part_fails_and_stays():
 @in_virtual_time
 async def test_a_skipped_rollback_that_a_policy_requires_is_a_warning():
     harness = await harness_of(required=True).repaired()
-    assert harness.request.progress.kept == (0,)
+    assert harness.request.progress.spared_steps == (0,)
     assert ("Warning", "RollbackSkipped") in reasons(harness)
     executed = message_after(
         harness.request.with_status(harness.status_writer.saved[0]), harness.request
@@ -98,7 +98,7 @@ async def test_only_the_steps_that_the_improved_workload_needs_stay():
     )
     await harness.repaired()
     progress = harness.request.progress
-    assert (progress.kept, progress.rolled_back) == ((2,), (0, 1)), harness.message
+    assert (progress.spared_steps, progress.rolled_back) == ((2,), (0, 1)), harness.message
     assert harness.workload.serving[-1] == 2
 
 
@@ -108,7 +108,7 @@ async def test_a_later_step_that_no_ready_pod_runs_is_rolled_back():
     harness = harness_of(incident("rolling", "down", "image"), FIX, "sleep 20", too_large)
     await harness.repaired()
     progress = harness.request.progress
-    assert (progress.kept, progress.rolled_back) == ((0,), (1,)), harness.message
+    assert (progress.spared_steps, progress.rolled_back) == ((0,), (1,)), harness.message
     assert harness.workload.serving[-1] == 4
     assert harness.result.heading == ("Step 1 was kept.", "web is healthy again.")
 
@@ -136,7 +136,7 @@ async def test_a_step_that_helps_one_workload_and_harms_another_is_rolled_back()
     second_workload(harness, BAD_SETTING="none", CRASHES="all")
     await asyncio.sleep(60)
     await harness.repaired()
-    assert harness.request.progress.kept == ()
+    assert harness.request.progress.spared_steps == ()
     assert harness.result.caveats == ("With the change, web had more ready pods.",)
     [gain] = harness.request.progress.improved
     assert (gain.ready_before, gain.ready) == (0, 3)
@@ -155,7 +155,7 @@ async def test_a_step_that_helps_one_workload_and_harms_another_is_rolled_back()
 async def test_a_failed_wait_rolls_back_unless_it_is_for_the_repaired_workload(wait, is_kept):
     harness = await harness_of(PARTLY_RIGHT, FIX, wait, verify={"enabled": False}).repaired()
     assert harness.request.progress.failure.wait == 0
-    assert bool(harness.request.progress.kept) == is_kept, harness.message
+    assert bool(harness.request.progress.spared_steps) == is_kept, harness.message
 
 
 # --- Abuse ----------------------------------------------------------------------------------------
@@ -171,7 +171,7 @@ async def test_a_failed_wait_rolls_back_unless_it_is_for_the_repaired_workload(w
 async def test_pods_gained_through_a_probe_do_not_override_a_required_rollback(change, required):
     broken = incident(state="down", fault="probe", repair="partly right")
     harness = await harness_of(broken, patch(change), required=required).repaired()
-    assert bool(harness.request.progress.kept) != required, harness.message
+    assert bool(harness.request.progress.spared_steps) != required, harness.message
     assert ("With the change, web had more ready pods." in harness.message) == required
 
 
@@ -258,7 +258,7 @@ async def test_a_cancellation_after_the_decision_rolls_back_what_was_kept():
         lambda: stop.because("canceled", roll_back=True),
     ]
     await harness.reconciler.execute(harness.request, stop)
-    assert any(status.progress.kept for status in harness.status_writer.saved)
+    assert any(status.progress.spared_steps for status in harness.status_writer.saved)
     assert harness.request.progress.rolled_back == (0, 1)
 
 
