@@ -33,7 +33,7 @@ from countersign.operations.model.outcome import Outcome, Progress, StepContext
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.objects.conventions import UNVERIFIED
 from countersign.operations.objects.rollout_status import has_only_updated_pods
-from countersign.schema.notices import Notice, sentence
+from countersign.schema.notices import Notice, sentence, with_period
 from countersign.text.untrusted import clip, clip_words
 from countersign.timing.clock import Clock
 from countersign.timing.stopping import Stop, StoppedError, unless_stopped
@@ -102,7 +102,7 @@ class Verifier:
 
     async def harmed(self, outcome: Outcome, workload: Workload, harm: str) -> Progress:
         """The failure if a workload was harmed before the verification had a result."""
-        failure = Progress("degraded", harm.removesuffix("."), continues=True)
+        failure = Progress("degraded", harm, continues=True)
         if workload == workload_of(self.step):
             return await self.explained(failure, outcome, continues=True)
         return failure
@@ -161,12 +161,12 @@ class Verifier:
         is_no_worse = 0 < baseline.ready <= snapshot.ready - baseline.starting
         if is_replaced and is_no_worse and not (step.replicas or selects_nodes(step)):
             return Progress("unverified", counts)
-        return replace(failure, message=f"{failure.message.rstrip('.')}. {counts}")
+        return replace(failure, message=f"{with_period(failure.message)} {counts}")
 
     async def explained(
         self, progress: Progress, outcome: Outcome, *, continues: bool = False
     ) -> Progress:
-        """Add the advice, and the cause to the message, which has no final period.
+        """Return the progress with advice, and with the cause that pods and Events report.
 
         ``continues`` is whether Kubernetes goes on applying the change.
         """
@@ -175,9 +175,11 @@ class Verifier:
         is_drained = self._is_target_done and self.step.operation.empties_node
         if outcome.live is not None and not is_drained:
             cause = await diagnose(self.api, self.step, outcome.live, self.context.approved_at)
-        message = clip_words(f"{progress.message.rstrip('.')}. {sentence(cause)}").removesuffix(".")
+        message = progress.message
+        if cause:
+            message = f"{with_period(message)} {sentence(cause)}"
         advice = await self._advice(outcome, continues=continues)
-        return replace(progress, message=message, advice=advice)
+        return replace(progress, message=clip_words(message), advice=advice)
 
     async def stop(self, reason: str, advice: tuple[Notice, ...] = ()) -> Progress:
         """Stop work in progress. Returns the reason, what was done, and the progress so far.

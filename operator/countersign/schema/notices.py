@@ -75,4 +75,9 @@ def sentence(clause: str) -> str:
     """Start a text with a capital letter and end it with a period. A field path keeps its case."""
     first = clause.partition(" ")[0].rstrip(",;:.")
     start = clause[:1].upper() if first.isalpha() and first.islower() else clause[:1]
-    return clause and f"{start}{clause[1:]}{'' if clause.endswith(('.', '!', '?')) else '.'}"
+    return with_period(f"{start}{clause[1:]}")
+
+
+def with_period(text: str) -> str:
+    """End a text with a period, unless it is empty or ends like a sentence already."""
+    return text if not text or text.endswith((".", "!", "?")) else f"{text}."

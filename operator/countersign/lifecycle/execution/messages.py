@@ -7,6 +7,7 @@ from countersign.api.progress import ExecutionProgress
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep
+from countersign.schema.notices import with_period
 
 _CAUSES = {
     "degraded": Cause.UNHEALTHY,
@@ -38,7 +39,8 @@ def starting_message(plan: Plan, ref: StepRef, step: PlanStep) -> str:
 def verifying_message(plan: Plan, ref: StepRef, seen: str) -> str:
     """Return the message while a step is verified. ``seen`` is its target's state, or empty."""
     title = _title(plan, ref)
-    return f"{f'{title}: applied' if title else 'Applied'}; {seen or 'verifying the result'}."
+    applied = f"{title}: applied" if title else "Applied"
+    return with_period(f"{applied}; {seen or 'verifying the result'}")
 
 
 def error_message(plan: Plan, ref: StepRef, error: Exception) -> str:

@@ -16,7 +16,7 @@ from countersign.api.outcome import ChangeState, Health
 from countersign.evidence.health import is_worse_than_before
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
-from countersign.schema.notices import CHECK_TARGET, CHECK_URL, NEXT_STEP, UNDO, Notice
+from countersign.schema.notices import CHECK_URL, NEXT_STEP, UNDO, Notice
 from countersign.view.model import Tone
 from countersign.view.outcome import tone_of
 from countersign.view.result.cause import cause_clause, quoted_cause
@@ -29,7 +29,7 @@ from countersign.view.result.change import (
 )
 from countersign.view.result.facts import Facts
 from countersign.view.result.model import ResultView
-from countersign.view.result.next_step import NO_ACTION, next_step_of
+from countersign.view.result.next_step import NO_ACTION, advice_as_next_step, next_step_of
 from countersign.view.result.state import state_of_production
 from countersign.view.result.table import table_of
 
@@ -108,13 +108,9 @@ def _after_the_end(facts: Facts, result: ResultView, change: ChangeClause | None
 
 
 def _what_to_do(facts: Facts, result: ResultView) -> tuple[str, tuple[Notice, ...]]:
-    """Return the next step, and the advice that goes beyond it.
-
-    What the operator has advised about the target is more exact than what follows from the health.
-    """
+    """Return the next step, and the advice that goes beyond it."""
     advice = [notice for notice in result.advice if notice.reason not in (NEXT_STEP, CHECK_URL)]
-    exact = next((notice for notice in advice if notice.reason == CHECK_TARGET), None)
-    if exact is not None and result.tone != "bad":
+    if (exact := advice_as_next_step(advice, result.tone)) is not None:
         return exact.text, tuple(notice for notice in advice if notice is not exact)
     next_step = next_step_of(facts)
     # After a failure, readers cannot tell from the lack of a next step that there is none.

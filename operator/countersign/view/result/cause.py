@@ -42,7 +42,7 @@ def cause_clause(facts: Facts) -> Phrase | None:
     checks = zip(facts.plan.safeguards.checks, facts.progress.checks, strict=False)
     for check, measured in checks:
         if measured.state == "Failed":
-            text = Phrase("The metric check {name} failed at {value}")
+            text = Phrase("The metric check {name} failed with the value {value}")
             return text.of(name=check.name, value=measured.value)
     return None
 

@@ -297,5 +297,8 @@ def _stayed(facts: Facts) -> Iterator[Phrase]:
     if is_mixed and is_own_failure and stayed and not is_told:
         text = Phrase("Step {numbers} is still in place.", "Steps {numbers} are still in place.")
         if set(stayed) <= set(facts.progress.spared_steps):
-            text = Phrase("Step {numbers} was kept.", "Steps {numbers} were kept.")
+            text = Phrase(
+                "Step {numbers} was kept because it may help.",
+                "Steps {numbers} were kept because they may help.",
+            )
         yield facts.about_steps(text, stayed)

@@ -30,6 +30,9 @@ from countersign.view.title import joined, some
 Pods = WorkloadRecord | FinalPodCounts
 """The pods of a workload, with the times in which some were missing."""
 
+_SHORTEST_RANGE = 3
+"""Two steps are "1 and 2", and three are "1 to 3"."""
+
 
 @dataclass(frozen=True)
 class Facts:
@@ -187,7 +190,7 @@ class Facts:
     def about_steps(self, phrase: Phrase, indexes: Sequence[int]) -> Phrase:
         """Fill in ``{numbers}`` with all these steps: users have to know each one."""
         numbers = joined([str(index + 1) for index in indexes], self.language)
-        if len(indexes) > 2 and indexes[-1] - indexes[0] == len(indexes) - 1:  # noqa: PLR2004 - a pair
+        if len(indexes) >= _SHORTEST_RANGE and indexes[-1] - indexes[0] == len(indexes) - 1:
             span = Phrase("{first} to {last}").of(first=indexes[0] + 1, last=indexes[-1] + 1)
             numbers = self.language.word(span)
         return phrase.of(numbers=numbers, count=len(indexes))

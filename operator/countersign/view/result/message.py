@@ -7,12 +7,17 @@ from countersign.api.outcome import ChangeState, Health
 from countersign.api.status import ResultNote
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
-from countersign.schema.notices import CHECK_TARGET, CHECK_URL, MAX_ADVICE, NEXT_STEP, Notice
+from countersign.schema.notices import CHECK_URL, MAX_ADVICE, NEXT_STEP, Notice
 from countersign.text.untrusted import MESSAGE_LIMIT, clip, clip_words
 from countersign.view.result.build import facts_of, result_from
 from countersign.view.result.facts import Facts
 from countersign.view.result.model import ResultView
-from countersign.view.result.next_step import doubtful_url, is_left_by_failure, next_step_of
+from countersign.view.result.next_step import (
+    advice_as_next_step,
+    doubtful_url,
+    is_left_by_failure,
+    next_step_of,
+)
 from countersign.view.result.table import outage_in_between
 
 
@@ -53,8 +58,7 @@ def _stored_advice(
     facts: Facts, result: ResultView, advice: tuple[Notice, ...]
 ) -> tuple[Notice, ...]:
     """Put the next step before the operator's other advice, unless it is one of those."""
-    is_stored = result.tone != "bad" and any(notice.reason == CHECK_TARGET for notice in advice)
-    if is_stored or next_step_of(facts) is None:
+    if advice_as_next_step(advice, result.tone) is not None or next_step_of(facts) is None:
         return advice
     is_about_url = result.tone != "bad" and doubtful_url(facts) is not None
     next_step = Notice.of(CHECK_URL if is_about_url else NEXT_STEP, result.next_step)

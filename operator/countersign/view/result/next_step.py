@@ -5,6 +5,8 @@ It names no command, because that depends on the user: see ``view/offers.py``.
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from countersign.api.causes import Cause
 from countersign.api.outcome import ChangeState, Health
 from countersign.api.progress import RollbackOutcome
@@ -12,6 +14,8 @@ from countersign.evidence.changed_workloads import changed_workloads
 from countersign.evidence.leftovers import command_may_still_run
 from countersign.evidence.urls import CheckedUrl
 from countersign.i18n.phrase import Phrase
+from countersign.schema.notices import CHECK_TARGET, Notice
+from countersign.view.model import Tone
 from countersign.view.result.change import incomplete_rollbacks
 from countersign.view.result.facts import Facts
 from countersign.view.result.state import was_failing_before
@@ -19,6 +23,16 @@ from countersign.view.result.state import was_failing_before
 NO_ACTION = Phrase("No action is needed now.")
 _CHECK = Phrase("Check whether it works.")
 _RESTART = Phrase("Restart its pods, so that they read the change.")
+
+
+def advice_as_next_step(advice: Iterable[Notice], tone: Tone) -> Notice | None:
+    """Return the operator's advice on the target, if it takes the place of ``next_step_of``.
+
+    That advice is more exact than what follows from the health, but an outage is more urgent.
+    """
+    if tone == "bad":
+        return None
+    return next((notice for notice in advice if notice.reason == CHECK_TARGET), None)
 
 
 def next_step_of(facts: Facts) -> Phrase | None:

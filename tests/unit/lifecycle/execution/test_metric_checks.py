@@ -113,7 +113,7 @@ async def test_a_value_outside_the_threshold_rolls_back_even_after_missing_data(
     await harness.reconcile()
     assert (harness.condition("Verified"), harness.replicas) == ("False/CheckFailed", 3)
     assert (measured(harness).value, metrics.answered) == (value, TIMES[:3])
-    assert f"The metric check errors failed at {value}, so" in harness.message
+    assert f"The metric check errors failed with the value {value}, so" in harness.message
     assert f"measured {value} at 2026-03-01T12:01:30Z; the value must be at most" in harness.details
     assert not harness.request.is_inconclusive
 

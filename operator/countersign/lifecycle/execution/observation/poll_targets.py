@@ -193,7 +193,7 @@ async def _after_last_step(execution: Execution) -> None:
     findings = seen.record_evidence()
     for entry in journal.progress.steps:
         if entry.step in verified and not entry.verified:
-            why = conclusion(findings).message.removesuffix(".")
+            why = conclusion(findings).message
             journal.note(StepRef(entry.step), message=clip(why, VALUE_LIMIT))
 
 

@@ -101,7 +101,7 @@ async def _wait_after_step(
     try:
         failed = await unless_harmed(work, execution.cluster, journal, ref.index, *urls)
     except HarmError as harm:
-        _fail_step(execution, ref, None, Cause.UNHEALTHY, str(harm).removesuffix("."))
+        _fail_step(execution, ref, None, Cause.UNHEALTHY, str(harm))
     except WorseUrlError as worse:
         journal.fail(worse.problem)
     else:
