@@ -58,7 +58,7 @@ def staying_steps(plan: Plan, progress: ExecutionProgress) -> list[int]:
     ]
 
 
-def kept_steps(plan: Plan, progress: ExecutionProgress) -> list[int]:
+def steps_still_needed(plan: Plan, progress: ExecutionProgress) -> list[int]:
     """Return the steps that are not rolled back, because a step that stays applied needs them."""
     if progress.failure is None or not progress.failure.roll_back:
         return []

@@ -30,7 +30,7 @@ from countersign.lifecycle.approval.transitions import Transition, event_draft
 from countersign.lifecycle.execution import status as execution_status
 from countersign.lifecycle.execution.context import CheckSources
 from countersign.lifecycle.execution.engine import Engine, interruption
-from countersign.lifecycle.execution.journal import awaits_first_record
+from countersign.lifecycle.execution.journal_storage import awaits_first_record
 from countersign.lifecycle.followups.outbox import Outbox
 from countersign.lifecycle.followups.tasks import with_tasks
 from countersign.lifecycle.planning.other_holds import OtherHolds

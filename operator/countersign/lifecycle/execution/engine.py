@@ -42,7 +42,8 @@ from countersign.lifecycle.execution.actions import (
 )
 from countersign.lifecycle.execution.context import CheckSources, Execution
 from countersign.lifecycle.execution.ending import ending_of
-from countersign.lifecycle.execution.journal import Journal, TakenOverError, journal_of
+from countersign.lifecycle.execution.journal import Journal, TakenOverError
+from countersign.lifecycle.execution.journal_storage import journal_of
 from countersign.lifecycle.execution.next_action import finished_tests, next_action
 from countersign.lifecycle.execution.observation.health_watch import stay_up_of
 from countersign.lifecycle.execution.observation.observer import Observation
@@ -56,7 +57,8 @@ from countersign.lifecycle.execution.observation.url_checks import check_urls_af
 from countersign.lifecycle.execution.rollback.helm_fields import release_helm_fields
 from countersign.lifecycle.execution.rollback.partial_rollback import choose_spared_steps
 from countersign.lifecycle.execution.rollback.recovery import recover
-from countersign.lifecycle.execution.steps.step_runner import RetryError, StepRunner, SuspendedError
+from countersign.lifecycle.execution.steps.step_failures import RetryError
+from countersign.lifecycle.execution.steps.step_runner import StepRunner, SuspendedError
 from countersign.lifecycle.execution.steps.waits import run_check, run_wait
 from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.ports import Followups

@@ -11,7 +11,7 @@ from countersign.api.phase import Phase
 from countersign.api.progress import Recovery, StepProgress
 from countersign.evidence.baseline import stay_up_time
 from countersign.evidence.changed_workloads import all_affected
-from countersign.evidence.leftovers import kept_steps, unverified_steps
+from countersign.evidence.leftovers import steps_still_needed, unverified_steps
 from countersign.evidence.verdicts import checks_only_readiness
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.change import ORPHANED
@@ -184,7 +184,7 @@ def details_of(facts: Facts, *, has_quoted_cause: bool) -> Iterator[str]:
         return
     reports = (entry.message for entry in progress.steps if _is_worth_reporting(facts, entry))
     yield from map(facts.quoted, filter(None, (*reports, progress.observation)))
-    if needed := set(kept_steps(facts.plan, progress)) & set(
+    if needed := set(steps_still_needed(facts.plan, progress)) & set(
         facts.steps_that_are(ChangeState.APPLIED)
     ):
         text = Phrase("Step {numbers} is still in use.", "Steps {numbers} are still in use.")

@@ -9,7 +9,7 @@ from countersign.api.status import Attempt
 from countersign.i18n.language import Language, Locale
 from countersign.lifecycle.execution import status
 from countersign.lifecycle.execution.ending import ending_of
-from countersign.lifecycle.execution.journal import StoredJournal
+from countersign.lifecycle.execution.journal_storage import StoredJournal
 from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.view.result.build import result_of
 from countersign.view.result.message import result_text

@@ -9,7 +9,8 @@ import pytest
 from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.cluster.interface import OUTPUT_LIMIT
 from countersign.lifecycle.execution.actions import StepRef
-from countersign.lifecycle.execution.journal import TakenOverError, journal_of
+from countersign.lifecycle.execution.journal import TakenOverError
+from countersign.lifecycle.execution.journal_storage import journal_of
 from tests.support.fakes.api_server import forbidden, unavailable
 from tests.support.harnesses.reconciler import SCALE, approved_harness
 from tests.support.objects.builders import after

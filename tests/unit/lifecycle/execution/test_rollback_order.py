@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from countersign.api.progress import ExecutionProgress, Failure, Recovery, StepProgress
-from countersign.evidence.leftovers import kept_steps
+from countersign.evidence.leftovers import steps_still_needed
 from countersign.lifecycle.execution.actions import Apply, Finish, Recover, StepRef, Verify
 from countersign.lifecycle.execution.rollback_order import next_of_rollback, recovering
 from countersign.operations.model.change import Change
@@ -79,11 +79,11 @@ def record(rollback, recovered=None, *, roll_back=True):
 def test_a_rollback_restores_then_restarts_then_waits_then_deletes(steps, progress, action, kept):
     plan = plan_of(*steps)
     assert next_of_rollback(plan, progress, is_stopped=False) == action
-    assert kept_steps(plan, progress) == kept
+    assert steps_still_needed(plan, progress) == kept
 
 
 def test_a_failure_without_a_rollback_reports_no_kept_steps_and_no_workloads():
     plan = plan_of(ACCOUNT, WEB.model_copy(update={"undo": None}))
-    assert kept_steps(plan, record({})) == [0]
+    assert steps_still_needed(plan, record({})) == [0]
     progress = record({}, roll_back=False)
-    assert kept_steps(plan, progress) == recovering(plan, progress) == []
+    assert steps_still_needed(plan, progress) == recovering(plan, progress) == []

@@ -6,25 +6,19 @@ import asyncio
 from collections.abc import AsyncIterator, Coroutine
 from contextlib import asynccontextmanager, suppress
 from dataclasses import replace
-from datetime import timedelta
 from typing import Any
 
 import structlog
 
-from countersign.api.approval_request_spec import DEFAULT_TIMEOUT, Retry
-from countersign.api.causes import Cause, Problem, cause_of_error
 from countersign.api.command_output import CommandOutput
 from countersign.api.conditions import STOPPED
-from countersign.api.phase import Phase
-from countersign.api.progress import Reversal, StepProgress
-from countersign.cluster.interface import Api, JsonObject, Printed
+from countersign.api.progress import Reversal
+from countersign.cluster.interface import JsonObject, Printed
 from countersign.errors import (
-    OUTCOME_UNKNOWN,
     ApiError,
     CountersignError,
     RejectedError,
     StaleError,
-    is_transient,
 )
 from countersign.evidence.baseline import without_starting_pods
 from countersign.evidence.changed_workloads import affected_by, has_outgrown, with_arrivals
@@ -32,7 +26,6 @@ from countersign.evidence.effect import Effect
 from countersign.evidence.reader import Evidence
 from countersign.evidence.step_position import StepPosition, position_of
 from countersign.evidence.verification import Verifier
-from countersign.lifecycle.api_errors import explanation
 from countersign.lifecycle.execution import messages
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import Execution
@@ -41,38 +34,23 @@ from countersign.lifecycle.execution.observation.other_writers import (
     note_other_writers,
     record_failed_verification,
 )
-from countersign.lifecycle.execution.rollback_order import is_verified
-from countersign.lifecycle.execution.status import retry_delay
 from countersign.lifecycle.execution.steps.crash_recovery import CrashRecovery
+from countersign.lifecycle.execution.steps.running_step import RunningStep
+from countersign.lifecycle.execution.steps.step_failures import StepFailures
 from countersign.lifecycle.execution.steps.stuck_pods import replace_stuck_pods
 from countersign.lifecycle.execution.steps.verification_progress import verify_and_report
 from countersign.lifecycle.planning.reversal import OverwrittenError, plan_restart, plan_rollback
 from countersign.operations.bases import pod_test
 from countersign.operations.bases.stamp import path_of
-from countersign.operations.model.operation import Operation
 from countersign.operations.model.outcome import Outcome, Progress
 from countersign.operations.model.plan import VALUE_LIMIT, PlanStep
 from countersign.operations.objects.output import labelled
 from countersign.operations.reverse.saved_values import SavedValues
-from countersign.schema.notices import CHECK_TARGET, Notice
-from countersign.text.untrusted import clip, clip_words
+from countersign.text.untrusted import clip
 from countersign.timing.stopping import StoppedError, unless_stopped
 
 log = structlog.get_logger()
 _INTERRUPTED = "the operator was stopped while it ran"
-_ROLLBACK_RETRY = Retry(delay=timedelta(seconds=10))
-
-
-class RetryError(CountersignError):
-    """Raised after a transient ``error``, to end the attempt and retry after ``delay``.
-
-    ``title`` is for the timeline, as in ``Retry 1/2``. ``has_started`` is whether a step has begun.
-    """
-
-    def __init__(
-        self, error: Exception, delay: timedelta, title: str, *, has_started: bool
-    ) -> None:
-        self.error, self.delay, self.title, self.has_started = error, delay, title, has_started
 
 
 class SuspendedError(CountersignError):
@@ -94,6 +72,8 @@ class StepRunner:
         self._journal = execution.journal
         self._stop = execution.stop.of_rollback if ref.is_rollback else execution.stop
         self._crash_recovery = CrashRecovery(execution.cluster, execution.journal)
+        self._step = RunningStep(execution, ref)
+        self._failures = StepFailures(self._step, self._crash_recovery)
 
     async def apply(self) -> None:
         """Check the policies, record the start of the step, and make its change.
@@ -101,17 +81,19 @@ class StepRunner:
         Raises ``SuspendedError``. Before the request's first change, it also raises
         ``HeldBackError`` and ``StaleError``.
         """
-        entry = self._entry
-        if entry is not None and not self._operation.repeatable:
-            return self._fail_unknown(_INTERRUPTED)
-        async with self._recording_errors(), self._execution.slots:
+        entry = self._step.entry
+        if entry is not None and not self._step.operation.repeatable:
+            return self._failures.fail_with_unknown_outcome(_INTERRUPTED)
+        async with self._failures.recording_errors(), self._execution.slots:
             if not (self._stop.is_set() or self._ref.is_rollback):
                 await self._check_policies()
             if self._stop.is_set():
                 return None
             has_new_baselines = await self._record_baselines()
             if (step := await self._start()) is None:
-                return self._note(state="Succeeded", changed=False, message=messages.NOTHING_LEFT)
+                return self._step.note(
+                    state="Succeeded", changed=False, message=messages.NOTHING_LEFT
+                )
             outcome = await self._execute(step)
             if has_new_baselines and step.changes and (outcome.earlier or not outcome.changed):
                 self._journal.note_workloads(())  # They may show the effect of an earlier attempt.
@@ -119,8 +101,8 @@ class StepRunner:
                 entry is not None and entry.changed is None and self._journal.is_stored
             )
             if was_interrupted and step.changes and step.is_deletion:
-                self._note(changed=True)  # A deletion leaves no stamp, but it is in effect.
-            if not self._needs_verification:
+                self._step.note(changed=True)  # A deletion leaves no stamp, but it is in effect.
+            if not self._step.needs_verification:
                 self._conclude(outcome, None)
         return None
 
@@ -129,24 +111,24 @@ class StepRunner:
 
         If an earlier attempt made the change, the operation runs again, and only finds its stamp.
         """
-        step, journal = self._planned, self._journal
-        async with self._recording_errors():
+        step, journal = self._step.planned, self._journal
+        async with self._failures.recording_errors():
             if (outcome := self._execution.outcomes.get(self._ref)) is None:
                 async with self._execution.slots:
                     if self._stop.is_set():
                         return
                     outcome = await self._execute(step)
             progress = None
-            if self._needs_verification:
-                now, entry = journal.clock.now(), self._entry
+            if self._step.needs_verification:
+                now, entry = journal.clock.now(), self._step.entry
                 since = (entry.verifying_since if entry else None) or now
-                self._note(verifying_since=since)
+                self._step.note(verifying_since=since)
                 await journal.checkpoint(messages.verifying_message(journal.plan, self._ref, ""))
                 verifier = replace(
                     self._verifier(step),
                     elapsed=(now - since).total_seconds(),
                     updated_pods=entry.updated_pods if entry else None,
-                    on_advance=lambda count: self._note(
+                    on_advance=lambda count: self._step.note(
                         updated_pods=count, verifying_since=journal.clock.now()
                     ),
                 )
@@ -194,37 +176,40 @@ class StepRunner:
 
     async def abort(self) -> None:
         """End the step of a canceled request: stop its Job, if any, and record what was done."""
-        entry, stopped = self._entry, f"it was {self._stop.reason}"
+        entry, stopped = self._step.entry, f"it was {self._stop.reason}"
         if self._ref in self._execution.outcomes:
             return await self.verify()  # It ends immediately, with the state of the target.
-        if entry is not None and not self._operation.repeatable:
-            return self._fail_unknown(_INTERRUPTED)
-        if self._journal.may_have_started(self._ref) and (step := self._step) is not None:
+        if entry is not None and not self._step.operation.repeatable:
+            return self._failures.fail_with_unknown_outcome(_INTERRUPTED)
+        if (
+            self._journal.may_have_started(self._ref)
+            and (step := self._step.planned_if_known) is not None
+        ):
             stopped = (await self._verifier(step).stop(self._stop.reason)).message
         self._execution.error = RejectedError(STOPPED, stopped)
-        return await self._fail(STOPPED, stopped)
+        return await self._failures.fail(STOPPED, stopped)
 
     async def remove_test(self) -> None:
         """Record the result of a test, and then delete its pod. After an error, the pod stays."""
-        journal, step = self._journal, self._planned
+        journal, step = self._journal, self._step.planned
         with suppress(GoneError):
             await journal.checkpoint(
                 messages.verifying_message(journal.plan, self._ref, "deleting its pod")
             )
         try:
-            path = await path_of(self._api, step.target)
-            await pod_test.remove(self._api, path, journal.context(self._ref))
+            path = await path_of(self._step.api, step.target)
+            await pod_test.remove(self._step.api, path, journal.context(self._ref))
         except ApiError as error:
             log.warning("failed to delete the pod of a test", error=str(error))
         else:
-            self._note(removed=True)
+            self._step.note(removed=True)
 
     # --- Applying -----------------------------------------------------------------------------
 
     async def _check_policies(self) -> None:
         """Raise an error if a policy forbids the step. A running request is only suspended."""
         approval, journal = self._execution.approval, self._journal
-        if self._can_return_to_pending:
+        if self._step.can_return_to_pending:
             await approval.check(journal.request, journal.plan, self._crash_recovery.has_begun)
             return
         reason = await approval.suspension(journal.request, self._stop)
@@ -256,26 +241,26 @@ class StepRunner:
     async def _start(self) -> PlanStep | None:
         """Record the start, and return the step to run; None for a rollback with no work left."""
         journal = self._journal
-        if (step := self._step) is None:
+        if (step := self._step.planned_if_known) is None:
             step = await self._plan_rollback()
             if step is None:
                 return None
             reversal = Reversal(
                 target=step.target, changes=step.changes, changes_digest=step.changes_digest
             )
-            self._note(reversal=reversal)
-        self._note(changed=None)
+            self._step.note(reversal=reversal)
+        self._step.note(changed=None)
         await journal.record_start(step, messages.starting_message(journal.plan, self._ref, step))
         return step
 
     async def _plan_rollback(self) -> PlanStep | None:
         journal, index = self._journal, self._ref.index
         if self._ref.is_restart:
-            return await plan_restart(self._api, self._operation)
+            return await plan_restart(self._step.api, self._step.operation)
         context, left = journal.context(StepRef(index)), journal.progress.not_restored(index)
         try:
             return await plan_rollback(
-                self._api, self._operation, journal.plan, index, left, context
+                self._step.api, self._step.operation, journal.plan, index, left, context
             )
         except OverwrittenError:
             journal.note(StepRef(index), overwritten=True)
@@ -283,12 +268,14 @@ class StepRunner:
 
     async def _save_old_values(self, live: JsonObject) -> None:
         """Save the ConfigMap values that a step replaces, so that a rollback can restore them."""
-        journal, saved = self._journal, SavedValues.of(self._planned.undo)
+        journal, saved = self._journal, SavedValues.of(self._step.planned.undo)
         if saved is None:
             return
         owner = journal.request.metadata
-        self._note(copy_uid=await saved.save(self._api, live, owner.name, owner.uid))
-        await journal.checkpoint(messages.starting_message(journal.plan, self._ref, self._planned))
+        self._step.note(copy_uid=await saved.save(self._step.api, live, owner.name, owner.uid))
+        await journal.checkpoint(
+            messages.starting_message(journal.plan, self._ref, self._step.planned)
+        )
 
     async def _execute(self, step: PlanStep) -> Outcome:
         """Run the operation and note its outcome. A change with a stamp is not repeated."""
@@ -296,7 +283,7 @@ class StepRunner:
             raise RejectedError(STOPPED, f"it was {self._stop.reason}")
         context = replace(self._journal.context(self._ref), save_old_values=self._save_old_values)
         output = ""
-        execution = step.operation.execute(self._api, step.planned, context)
+        execution = step.operation.execute(self._step.api, step.planned, context)
         try:
             outcome = await (execution if step.operation.repeatable else self._limited(execution))
             output = outcome.output
@@ -309,7 +296,7 @@ class StepRunner:
         self._execution.outcomes[self._ref] = outcome
         if not self._ref.is_rollback:
             self._journal.note_target(self._ref.index, outcome)
-        self._note(state="Applied", changed=outcome.changed or context.applied)
+        self._step.note(state="Applied", changed=outcome.changed or context.applied)
         return outcome
 
     async def _limited(self, command: Coroutine[Any, Any, Outcome]) -> Outcome:
@@ -333,144 +320,17 @@ class StepRunner:
         progress = progress or Progress("unverified", "")
         self._journal.add_output(progress.output)
         has_ended = progress.state in ("done", "degraded", "deleted") and not progress.continues
-        is_job = self._planned.runs_program and not self._planned.is_test
+        is_job = self._step.planned.runs_program and not self._step.planned.is_test
         if has_ended and is_job and not self._ref.is_rollback:
-            self._note(job_ended=True)
+            self._step.note(job_ended=True)
         if progress.state in ("done", "unverified"):
             message = clip(
                 "; ".join(filter(None, (outcome.message, progress.message))), VALUE_LIMIT
             )
             verified = progress.state == "done" or None
-            self._note(state="Succeeded", verified=verified, message=message or None)
+            self._step.note(state="Succeeded", verified=verified, message=message or None)
         else:
-            self._record_failure(record_failed_verification(self._journal, self._ref, progress))
-
-    # --- Failures -----------------------------------------------------------------------------
-
-    @asynccontextmanager
-    async def _recording_errors(self) -> AsyncIterator[None]:
-        try:
-            yield
-        except StaleError as error:
-            if self._can_return_to_pending:
-                raise
-            self._execution.error = error
-            await self._fail("Stale", str(error))
-        except (ApiError, RejectedError) as error:
-            self._execution.error = error
-            await self._after_error(error)
-
-    async def _after_error(self, error: ApiError | RejectedError) -> None:
-        """Raise ``RetryError`` if a retry is left and can help. Otherwise, record a failure."""
-        journal, entry, request = self._journal, self._entry, self._journal.request
-        may_repeat = entry is None or self._operation.repeatable
-        if not may_repeat and isinstance(error, ApiError) and error.code is None:
-            return self._fail_unknown(str(error))
-        retries = (entry.retries if entry else None) or 0
-        number = (retries if self._ref.is_rollback else len(request.status.attempts)) + 1
-        title = f"Retry {number}/{request.spec.retry.limit}"
-        delay = retry_delay(error, number, request.spec.retry)
-        if self._ref.is_rollback:
-            title, delay = f"Retry {number}", self._rollback_delay(error)
-        if may_repeat and delay is not None:
-            if has_started := entry is not None or self._ref.is_rollback:
-                self._note(retries=retries + 1)
-                await journal.checkpoint(messages.error_message(journal.plan, self._ref, error))
-            raise RetryError(error, delay, title, has_started=has_started)
-        reason, message = explanation(request, self._operation, error)
-        if may_repeat and is_transient(error):
-            reason = "RetriesExhausted"
-            message = f"Gave up after {number - 1} retries: {error}"
-        if reason == messages.COMMAND_FAILED:  # It has run.
-            self._note(changed=True)
-        return await self._fail(reason, message)
-
-    def _rollback_delay(self, error: Exception) -> timedelta | None:
-        """Return the time until the next attempt of a rollback; None if there is none.
-
-        ``spec.retry`` does not apply, because a requester must not be able to weaken a rollback.
-        """
-        entry, now = self._entry, self._journal.clock.now()
-        period = max(self._journal.request.verification.timeout, DEFAULT_TIMEOUT)
-        is_over = entry is not None and entry.retries and now >= entry.started_at + period
-        return None if is_over else retry_delay(error, 1, _ROLLBACK_RETRY)
-
-    async def _fail(self, reason: str, message: str) -> None:
-        """Record that the step has failed, and whether it has changed its target nevertheless."""
-        if self._ref.is_rollback or self._journal.may_have_started(self._ref):
-            changed = await self._crash_recovery.has_changed(self._ref, self._step)
-            self._note(changed=changed or (None if reason == OUTCOME_UNKNOWN else changed))
-            if not self._ref.is_rollback and (changed or not self._planned.changes):
-                await self._crash_recovery.record_steps_after(self._ref.index)
-        problem = Problem(cause_of_error(reason), message, error_reason=reason)
-        if self._operation.is_test and reason != STOPPED:  # The error is only about its pod.
-            problem = Problem(Cause.UNTESTED, message)
-        self._record_failure(problem)
-
-    def _fail_unknown(self, why: str) -> None:
-        """Fail a command that may have run, or may still be running."""
-        advice = "Check the target, and create a new request if it is still needed."
-        if self._journal.progress.output:
-            advice = "Check its output so far and the pod before you propose it again."
-        self._execution.error = RejectedError(OUTCOME_UNKNOWN, why)
-        self._note(changed=None)
-        notices = (Notice.of(CHECK_TARGET, advice),)
-        self._record_failure(Problem(Cause.COMMAND_UNKNOWN, why, advice=notices))
-
-    def _record_failure(self, problem: Problem) -> None:
-        message, entry = clip_words(problem.message, VALUE_LIMIT), self._entry
-        was_prevented = problem.cause is Cause.STOPPED and not self._ref.is_rollback
-        if entry is not None and not (was_prevented and entry.has_done_nothing):
-            self._note(state="Failed", message=message)
-        if not self._ref.is_rollback:
-            self._journal.fail(replace(problem, message=message, step=self._ref.index))
-
-    # --- The step and its entry in the journal ------------------------------------------------
-
-    @property
-    def _entry(self) -> StepProgress | None:
-        return self._journal.entry(self._ref)
-
-    def _note(self, **fields: Any) -> None:
-        self._journal.note(self._ref, **fields)
-
-    @property
-    def _can_return_to_pending(self) -> bool:
-        return self._journal.request.phase is Phase.APPROVED and not self._journal.has_begun
-
-    @property
-    def _needs_verification(self) -> bool:
-        """Whether to wait for the step's effect: never for ``exec``, and always for a test."""
-        journal = self._journal
-        if self._ref.is_rollback and not is_verified(journal.plan, journal.progress, self._ref):
-            return False
-        is_enabled = journal.request.verification.enabled or self._operation.is_test
-        return is_enabled and self._operation.repeatable
-
-    @property
-    def _operation(self) -> Operation:
-        return self._journal.operation(self._ref)
-
-    @property
-    def _step(self) -> PlanStep | None:
-        """The planned step, or its reverse for a rollback; None if that is not planned yet."""
-        step = self._journal.plan.steps[self._ref.index]
-        if not self._ref.is_rollback:
-            return step
-        if self._entry is None or (reversal := self._entry.reversal) is None:
-            return None
-        reverse = {"operation": self._operation, "all_changes": (), "undo": None}
-        return step.model_copy(update=reverse | dict(reversal))
-
-    @property
-    def _planned(self) -> PlanStep:
-        if (step := self._step) is None:
-            raise ValueError("a rollback was applied without its changes in the record")
-        return step
-
-    @property
-    def _api(self) -> Api:
-        return self._execution.cluster.acting_as(self._journal.account(self._ref))
+            self._failures.record(record_failed_verification(self._journal, self._ref, progress))
 
     def _verifier(self, step: PlanStep) -> Verifier:
         journal = self._journal
@@ -480,4 +340,4 @@ class StepRunner:
             position = position_of(
                 journal.plan, journal.progress, journal.workloads, self._ref.index
             )
-        return Verifier(self._api, journal.plan, step, context, journal.clock, position)
+        return Verifier(self._step.api, journal.plan, step, context, journal.clock, position)
