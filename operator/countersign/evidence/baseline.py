@@ -51,11 +51,12 @@ class Snapshot:
 
     @cached_property
     def pods(self) -> list[Pod]:
-        """The pods that count as evidence."""
+        """The pods that show how the workload is doing, without those that are leaving or lost."""
         return [pod for pod in self.all_pods if pod_state.is_evidence(pod)]
 
     @property
     def desired(self) -> int:
+        """How many pods the workload should have. If it cannot be read, how many it has."""
         if self.live is None:
             return sum(pod.is_active for pod in self.all_pods)
         return wanted_pods(self.workload.kind, self.live)
@@ -72,13 +73,14 @@ class Snapshot:
         return [p for p in self.serving if pod_state.has_been_ready_for(p, duration, self.now)]
 
     def ready_for(self, duration: timedelta) -> int:
-        """Count the pods that have served this long; without pods, use the workload's status."""
+        """Count the pods that have served for this long. If no pod was listed, trust the status."""
         if self.live is not None and not self.all_pods:
             return available_pods(self.live)
         return len(self.serving_for(duration))
 
     @property
     def ready(self) -> int:
+        """The number of serving pods."""
         return self.ready_for(timedelta())
 
     @cached_property
@@ -112,10 +114,12 @@ class Snapshot:
 
     @property
     def cannot_create_pods(self) -> bool:
+        """Whether the controller reports that it fails to create pods, as under a quota."""
         return has_condition(self.live, "ReplicaFailure")
 
     @property
     def state(self) -> PodCounts:
+        """The numbers of serving and desired pods, with the most common fault of the pods."""
         common = [fault for fault, _ in Counter(self.faults.values()).most_common(1)]
         fault = next(iter(common), CANNOT_CREATE if self.cannot_create_pods else None)
         crashed = sum(pod.is_ready and pod.name in self.faults for pod in self.pods)
@@ -129,9 +133,10 @@ class Snapshot:
 
     @property
     def probes(self) -> str | None:
-        """A digest of the fields that can make pods count as ready without repairing them.
+        """A digest of the fields that decide which pods count as ready, such as probes and labels.
 
-        It omits the values that a plan would hide, because more users can read it.
+        If the digest changes, more ready pods do not prove a repair. It omits the values that a
+        plan would hide, because more users can read the status than the workload.
         """
         if self.live is None:
             return None
@@ -139,9 +144,7 @@ class Snapshot:
         spec = part(template, "spec")
         containers = (*listed(spec, "initContainers"), *listed(spec, "containers"))
         fields = {
-            "containers": [
-                {name: c[name] for name in _OF_READINESS if name in c} for c in containers
-            ],
+            "containers": [_readiness_fields(container) for container in containers],
             "gates": listed(spec, "readinessGates"),
             "labels": part(template, "metadata", "labels"),
             "selector": part(self.live, "spec", "selector"),
@@ -150,9 +153,10 @@ class Snapshot:
 
     @property
     def stay_up(self) -> timedelta:
-        """How long a pod has to be ready to show that the present faults are gone.
+        """How long a pod has to stay ready to show that the present faults are gone.
 
-        It is zero for a fault that keeps pods from becoming ready at all.
+        That is clearly longer than the pods now last between two crashes. For a fault that prevents
+        pods from becoming ready at all, becoming ready is proof enough.
         """
         times = []
         for pod in self.pods:
@@ -164,12 +168,20 @@ class Snapshot:
         return max(times, default=timedelta())
 
 
-def baseline_of(snapshot: Snapshot, longest_start: timedelta, *, is_required: bool) -> Baseline:
-    """Return the baseline of a workload. ``longest_start`` is the time that its rollout gets.
+def _readiness_fields(container: JsonObject) -> JsonObject:
+    """Return the fields of a container that decide when it counts as ready."""
+    return {name: container[name] for name in _OF_READINESS if name in container}
 
-    Kubernetes records only when a pod last became ready. If that was later than ``longest_start``
-    after its start, the pod has probably been unready in between, so its startup time is unknown.
-    If a rollback ``is_required``, a requester must gain nothing from a recent fault of a ready pod.
+
+def baseline_of(snapshot: Snapshot, longest_start: timedelta, *, is_required: bool) -> Baseline:
+    """Return a workload's baseline: its serving pods and faults just before the first step.
+
+    ``longest_start`` is the time that the workload's rollout gets. Kubernetes records only when a
+    pod last became ready. If that was later than ``longest_start`` after its start, the pod has
+    probably been unready in between, so its startup time is unknown.
+
+    If a rollback ``is_required``, ready pods with a recent fault count as starting. A requester
+    then gains nothing by making pods crash just before the request.
     """
     healthy = [pod for pod in snapshot.pods if pod.name not in snapshot.faults]
     startups = (pod_state.startup_time(pod) for pod in healthy if pod.is_ready)
@@ -199,7 +211,10 @@ def usual_startup(baseline: Baseline | None) -> timedelta:
 
 
 def stay_up_time(baseline: Baseline | None, limit: timedelta) -> timedelta:
-    """Return how long pods have to be ready. ``limit`` is the verification timeout."""
+    """Return how long pods must stay ready to show that the baseline's faults are gone.
+
+    The result is at most ``limit``, which is normally the verification timeout.
+    """
     return min(timedelta(seconds=baseline.stay_up_seconds if baseline else 0), limit)
 
 
@@ -210,11 +225,10 @@ def with_snapshot(
     is_short: bool = False,
     is_settled: bool = False,
 ) -> WorkloadRecord:
-    """Return the record with the present number of serving pods, and the time of its shortages.
+    """Add a poll to a workload's record: its serving pods, and for how long it has lacked some.
 
-    One that has ended counts for at most half of ``STEADY``, because the operator may have been
-    down. It counts for that much if no pod served, because polls miss a part of it.
-    ``is_settled`` means that the steps are complete.
+    ``is_short`` means that too few pods are available now, and ``is_settled`` that the steps are
+    complete.
     """
     state, now, half = snapshot.state, snapshot.now, STEADY / 2
     record = without_starting_pods(record) if record else WorkloadRecord(**dict(state))
@@ -223,6 +237,9 @@ def with_snapshot(
         change = ReadyChange(at=now, ready=state.ready_pods)
         update["ready_changes"] = (*record.ready_changes, change)
     if record.short_since and not is_short:
+        # The operator may have been down, so a shortage that has ended counts for at most half of
+        # the time that makes a workload worse. A total outage always counts for that much, because
+        # polls miss a part of it.
         length = min(now - record.short_since, half) if record.ready else half
         update["short_seconds"] = (record.short_seconds or 0) + length.seconds
     return with_missing_pods(record.model_copy(update=update), now, is_settled=is_settled)
@@ -231,10 +248,11 @@ def with_snapshot(
 def with_starting_pods(
     record: WorkloadRecord, available: int | None = None, *, is_tried: bool = True
 ) -> WorkloadRecord:
-    """Return the record of a poll after a workload's steps, with the pods that are starting.
+    """Return a workload's record with the number of pods that are still starting.
 
-    ``available`` is how many pods are serving or have time to start. If that was not counted, the
-    missing pods are taken to be starting, unless one shows a fault.
+    That number marks the record as a measurement after the workload's steps. ``available`` is how
+    many pods are serving or have time to start. If that was not counted, the missing pods are taken
+    to be starting, unless one shows a fault.
     """
     if available is None:
         available = record.ready if record.fault else record.desired
@@ -243,19 +261,19 @@ def with_starting_pods(
 
 
 def without_starting_pods(record: WorkloadRecord) -> WorkloadRecord:
-    """Return the record without what is true only until the next poll or step."""
+    """Return a record without ``starting`` and ``untried``, which hold only until the next poll."""
     return record.model_copy(update={"starting": None, "untried": None})
 
 
 def without_trouble(record: WorkloadRecord) -> WorkloadRecord:
-    """Return the record of a workload whose present state does not count against the request."""
+    """Return a record without its signs of harm, if those must not count against the request."""
     return record.model_copy(
         update={"trouble": None, "fault_of_new_pods": None, "short_since": None}
     )
 
 
 def bounded(records: Iterable[WorkloadRecord]) -> tuple[WorkloadRecord, ...]:
-    """Return the records as the status can hold them. Changes are dropped from the middle."""
+    """Shorten records to what the status can hold, by dropping ready counts from the middle."""
     kept = list(records)[:MAX_NAMES]
     while sum(len(record.ready_changes) for record in kept) > MAX_READY_CHANGES:
         index = max(range(len(kept)), key=lambda at: len(kept[at].ready_changes))

@@ -25,9 +25,9 @@ _REVISION = "controller-revision-hash"
 
 
 async def deletion_of_blocking_pods(api: Api, path: ObjectPath) -> Operation | None:
-    """The deletion of unready pods that do not have the present template; None if there are none.
+    """Return the operation that deletes the pods that block a StatefulSet; None if none do.
 
-    Never raises ``ApiError``: what cannot be read is left out.
+    The result is also None if the pods cannot be read, or if ``path`` is of another kind.
     """
     if path.plural != "statefulsets":
         return None
@@ -42,17 +42,18 @@ async def deletion_of_blocking_pods(api: Api, path: ObjectPath) -> Operation | N
 
 
 def blocking_pods(live: JsonObject, own_pods: Sequence[Pod]) -> list[Pod]:
-    """The unready pods of a StatefulSet that do not have its present template."""
+    """Return the unready pods of a StatefulSet that prevent its rollout, with an older template."""
     return [pod for pod in own_pods if waits_for_ready_pods(live) and _blocks(pod, live)]
 
 
 def deletion_of(blocking: Sequence[Pod]) -> Operation:
+    """Return the operation that deletes these pods, up to the limit of one operation's targets."""
     names = sorted((pod.namespace, pod.name) for pod in blocking)[:MAX_TARGETS]
     return DeletePod(targets=tuple(Target(kind="Pod", name=n, namespace=ns) for ns, n in names))
 
 
 def waits_for_ready_pods(live: JsonObject) -> bool:
-    """Whether the rollouts of a StatefulSet can get stuck."""
+    """Whether a StatefulSet replaces pods only while all are ready, so a rollout can get stuck."""
     spec = part(live, "spec")
     is_ordered = spec.get("podManagementPolicy") != "Parallel"
     return is_ordered and part(spec, "updateStrategy").get("type") != "OnDelete"
@@ -66,11 +67,12 @@ def gets_template(pod: Pod, live: JsonObject) -> bool:
 
 
 def _blocks(pod: Pod, live: JsonObject) -> bool:
+    """Whether a pod is unready and outdated, and its replacement would get the new template."""
     status, (namespace, name) = part(live, "status"), name_of(live)
-    return (
-        number(status, "observedGeneration") >= number(part(live, "metadata"), "generation")
-        and pod.workload == Workload(namespace, "StatefulSet", name)
-        and pod.labels.get(_REVISION) != status.get("updateRevision")
-        and not (pod.is_ready or pod.is_leaving)
-        and gets_template(pod, live)
-    )
+    # The status names the revision of an older template until the controller has seen the new one.
+    if number(status, "observedGeneration") < number(part(live, "metadata"), "generation"):
+        return False
+    if pod.workload != Workload(namespace, "StatefulSet", name) or pod.is_ready or pod.is_leaving:
+        return False
+    is_outdated = pod.labels.get(_REVISION) != status.get("updateRevision")
+    return is_outdated and gets_template(pod, live)

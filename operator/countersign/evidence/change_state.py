@@ -33,7 +33,7 @@ def change_state_of(request: ApprovalRequest, only: Collection[int] | None = Non
 
 
 def _counted_states(request: ApprovalRequest, only: Collection[int] | None) -> list[ChangeState]:
-    """Return the states of the steps that decide the state of the request."""
+    """Return the state of each step that counts toward the state of the whole change."""
     plan, progress = request.status.plan, request.progress
     if plan is None or progress is None:
         return []
@@ -53,6 +53,7 @@ def _counted_states(request: ApprovalRequest, only: Collection[int] | None) -> l
 
 
 def _was_to_change_something(step: Step) -> bool:
+    """Whether a step was meant to change something, or may have done so. A test never is."""
     entry = step.forward
     if step.planned.is_test:
         return False
@@ -68,6 +69,7 @@ def step_state_of(request: ApprovalRequest, step: Step) -> ChangeState:
 
 
 def _step_state(request: ApprovalRequest, step: Step, progress: ExecutionProgress) -> ChangeState:
+    """Return whether one step's change is in place, reversed, unknown, or was never made."""
     if (entry := step.forward) is None or step.planned.is_test:
         return ChangeState.NONE
     if step.state == "Undone":
@@ -128,7 +130,7 @@ def _state_without_details(
 
 
 def _may_be_stale_by_own_change(request: ApprovalRequest, progress: ExecutionProgress) -> bool:
-    """Whether an interrupted attempt can have made the change that has made the only step stale."""
+    """Whether the only step failed as stale, which its own interrupted attempt can have caused."""
     failure = progress.failure
     return failure is not None and failure.may_be(Cause.STALE) and _has_one_step(request)
 
@@ -159,4 +161,5 @@ def _has_lost_hold(request: ApprovalRequest, step: Step) -> bool:
 
 
 def _has_one_step(request: ApprovalRequest) -> bool:
+    """Whether the request's plan has exactly one step."""
     return request.status.plan is not None and len(request.status.plan.steps) == 1

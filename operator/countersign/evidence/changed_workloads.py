@@ -48,43 +48,47 @@ class ChangedWorkload:
     """The steps that change its pod template, as they were planned."""
 
     def is_only(self, *ways: How) -> bool:
-        """Whether the steps affect it in no other way than these."""
+        """Whether the steps affect the workload in no other way than these."""
         return bool(self.entries) and all(entry.how in ways for entry in self.entries)
 
     @property
     def is_observed(self) -> bool:
+        """Whether the plan states that the operator observes this workload's pods."""
         return not any(entry.unobserved for entry in self.entries)
 
     @property
     def selects_nodes(self) -> bool:
+        """Whether the steps change the nodes on which a DaemonSet runs."""
         return any(map(selects_nodes, self.writes))
 
     @property
     def resizes(self) -> bool:
-        """Whether the steps change how many pods it should have."""
+        """Whether the steps change how many pods the workload should have."""
         return self.selects_nodes or any(step.replicas for step in self.writes)
 
     @property
     def changes_template(self) -> bool:
+        """Whether the steps change the workload's pod template."""
         return any(step.changes_template for step in self.writes)
 
     @property
     def is_stopped(self) -> bool:
-        """Whether the steps scale it to zero."""
+        """Whether the steps scale the workload to zero."""
         return any(step.scales_to_zero for step in self.writes)
 
     def templates_of(self, live: JsonObject | None, pod: Pod) -> list[int]:
-        """Return the steps whose changes to the template a pod has."""
+        """Return the indexes of the steps whose changes to the pod template a pod has."""
         if not self.changes_template or _has_template(self.writes, live, pod):
             return list(self.templates)
         earlier = list(self.templates.items())[:-1]
         return [index for index, step in earlier if _has_template([step], live, pod)]
 
     def steps_in_use(self, live: JsonObject | None, pods: Sequence[Pod]) -> tuple[int, ...]:
-        """Return its steps, without the last changes to the template if none of the pods has them.
+        """Return the indexes of the workload's steps that these pods owe their state to.
 
         The pods of an earlier step keep running when the rollout of a later one gets stuck. The
-        changes to ConfigMaps that only those later rollouts were meant to apply are left out too.
+        last changes to the template are therefore left out if none of the pods has them, and so are
+        the changes to ConfigMaps that only those rollouts were meant to apply.
         """
         last = max((index for pod in pods for index in self.templates_of(live, pod)), default=-1)
         unused = {index: step for index, step in self.templates.items() if index > last}
@@ -106,7 +110,7 @@ def _has_template(steps: Iterable[PlanStep], live: JsonObject | None, pod: Pod) 
 
 
 def pod_spec_digest(live: JsonObject) -> str:
-    """Return a digest to detect a later release.
+    """Return a digest of a workload's pod spec, to detect a later release.
 
     It omits a reloader's variables, which only restart pods, and values that a plan would hide.
     """
@@ -117,19 +121,21 @@ def pod_spec_digest(live: JsonObject) -> str:
 
 
 def is_released(live: JsonObject | None, pod_spec: str | None) -> bool:
-    """Whether a workload is known to have another pod spec than the one that the request left."""
+    """Whether another writer has changed a workload's pod spec since the digest was taken."""
     if live is None or pod_spec in (None, pod_spec_digest(live)):
         return False
     return pod_spec != _digest(part(live, "spec", "template", "spec"))  # As 0.5.0 stored it.
 
 
 def _without_reloader(container: JsonObject) -> JsonObject:
+    """Return a container without the variables that Reloader sets to restart it."""
     env = [v for v in listed(container, "env") if not str(v.get("name")).startswith(_RELOADER)]
     others = {key: value for key, value in container.items() if key != "env"}
     return others | {"env": env} if env else others
 
 
 def _digest(spec: JsonObject) -> str:
+    """Return a short digest of a pod spec, without the values that a plan would hide."""
     return digest_of_changes(differences({}, spec))[-16:]
 
 
@@ -160,7 +166,7 @@ def existing_workloads(plan: Plan) -> dict[Workload, list[Affected]]:
 
 
 def changed_workloads(plan: Plan, applied: Collection[int]) -> list[ChangedWorkload]:
-    """The workloads whose pods the applied steps have changed, and that no later one deletes."""
+    """Return the workloads whose pods the applied steps have changed, except deleted ones."""
     net, entries = net_steps(plan, applied), dict[str, dict[int, Affected]]()
     for index, entry in _judged(plan):
         if index in applied:
@@ -170,28 +176,27 @@ def changed_workloads(plan: Plan, applied: Collection[int]) -> list[ChangedWorkl
             entries.pop(step.described, None)
     affected = plan.blast_radius.affected if plan.blast_radius else ()
     outdated = {workload.name for workload in affected if workload.needs_restart}
-    return [
-        ChangedWorkload(
-            Workload.parse(name),
-            tuple(own),
-            tuple(net[index] for index, entry in own.items() if entry.how == "Spec"),
-            name in outdated,
-            tuple(own.values()),
-            tuple(index for index in own if net[index].target.kind in USED_BY_PODS),
-            {
-                index: plan.steps[index]
-                for index, entry in own.items()
-                if entry.how == "Spec" and plan.steps[index].changes_template
-            },
+
+    def changed(name: str, by_step: dict[int, Affected]) -> ChangedWorkload:
+        writing = [index for index, entry in by_step.items() if entry.how == "Spec"]
+        return ChangedWorkload(
+            workload=Workload.parse(name),
+            indexes=tuple(by_step),
+            writes=tuple(net[index] for index in writing),
+            needs_restart=name in outdated,
+            entries=tuple(by_step.values()),
+            configuration=tuple(i for i in by_step if net[i].target.kind in USED_BY_PODS),
+            templates={i: plan.steps[i] for i in writing if plan.steps[i].changes_template},
         )
-        for name, own in entries.items()
-    ]
+
+    return [changed(name, by_step) for name, by_step in entries.items()]
 
 
 def with_arrivals(plan: Plan, names: Iterable[str]) -> Plan:
-    """Return the plan with the workloads that can have come onto a drained node since it was made.
+    """Return a plan whose drains also affect the workloads that may have arrived on the node.
 
-    Those are the ``names`` that the plan does not know, and the workloads of earlier steps.
+    Those are the ``names`` that the plan does not know, and the workloads whose pods earlier steps
+    have moved or replaced.
     """
     known = {entry.name for _, entry in all_affected(plan)}
     new = [name for name in names if name not in known][: max(0, MAX_NAMES - len(known))]
@@ -208,7 +213,7 @@ def with_arrivals(plan: Plan, names: Iterable[str]) -> Plan:
 
 
 def has_outgrown(plan: Plan, names: Iterable[str]) -> bool:
-    """Whether the workloads on drained nodes are now too many, and the plan does not warn of it."""
+    """Whether the drained nodes now have more workloads than can be observed, without a warning."""
     entries = [entry for _, entry in all_affected(plan)]
     is_warned = any(entry.unobserved == "TooMany" for entry in entries)
     known = {entry.name for entry in entries}
@@ -216,14 +221,15 @@ def has_outgrown(plan: Plan, names: Iterable[str]) -> bool:
 
 
 def is_followed_drain(step: PlanStep) -> bool:
-    """Whether a step drains a node, in a plan that lists the workloads of its steps."""
+    """Whether a step drains a node, and its plan is new enough to list the evicted workloads."""
     return step.operation.empties_node and bool(step.changes) and step.affects is not None
 
 
 def due_after(plan: Plan, index: int, entry: Affected) -> int:
-    """Return the index of the step after which what a step affects has to be ready again.
+    """Return the index of the step after which a workload or Service has to be ready again.
 
-    That is the step itself, unless later steps provide what the Service or the new pods need.
+    ``entry`` is what the step ``index`` affects. It is normally due after that same step, unless
+    later steps provide what the Service or the new pods need.
     """
     if entry.endpoints is not None:
         return max(index, entry.endpoints.depends_on or 0)
@@ -241,7 +247,7 @@ def due_after(plan: Plan, index: int, entry: Affected) -> int:
 
 
 def _may_run_first(step: PlanStep, affects: Sequence[Affected], removal: Affected) -> bool:
-    """Whether replacements may need a step, such as an uncordon or a change to their workload."""
+    """Whether the replacements of removed pods may need a later step, such as an uncordon."""
     if not (step.changes and step.operation.repeatable):
         return False
     if any(entry.removes_pods for entry in affects):
@@ -258,7 +264,7 @@ def changes_workload(step: PlanStep) -> bool:
 
 
 def workload_of(step: PlanStep) -> Workload | None:
-    """The target of a step, if it is a workload."""
+    """Return the target of a step if it is a workload; otherwise None."""
     target = step.target
     is_workload = target.kind in WORKLOADS and target.api_version == "apps/v1"
     return Workload(target.namespace or "", target.kind, target.name) if is_workload else None
@@ -282,7 +288,10 @@ def observes_consumers(plan: Plan) -> bool:
 
 
 def _judged(plan: Plan) -> Iterator[tuple[int, Affected]]:
-    """Yield the entries that have a part in the verdict. A new Service has no traffic to lose."""
+    """Yield each step's index with the workloads and Services that count for the verdict.
+
+    A new Service does not count, because it has no traffic to lose.
+    """
     for index, entry in all_affected(plan):
         is_new_service = entry.how == "Traffic" and is_created(plan.steps[index])
         if entry.unobserved != "TooMany" and not is_new_service:
@@ -290,20 +299,23 @@ def _judged(plan: Plan) -> Iterator[tuple[int, Affected]]:
 
 
 def _changes_content(step: PlanStep) -> bool:
+    """Whether a step changes anything besides its target's metadata."""
     return any(not change.field.startswith("metadata.") for change in step.changes)
 
 
 def _of_older_plan(plan: Plan, step: PlanStep) -> Iterator[Affected]:
     """Yield the workloads that a step affects. Plans up to 0.4.0 list them only for all steps."""
     listed = plan.blast_radius.affected if plan.blast_radius else ()
-    workloads = [w for w in (Workload.parse(a.name) for a in listed) if w.kind in WORKLOADS]
+    named = (Workload.parse(affected.name) for affected in listed)
+    workloads = [workload for workload in named if workload.kind in WORKLOADS]
     is_used = step.target.kind in USED_BY_PODS and step.target.api_version == "v1"
+    edits_used_object = is_used and _changes_content(step) and not is_created(step)
     if changes_workload(step):
         yield Affected(name=step.described, how="Spec")
     elif step.workload:
         yield Affected(name=step.workload, how="Deletion")
     elif step.operation.removes_pod:
         yield from (Affected(name=w.described, how="Deletion") for w in workloads)
-    elif plan.safeguards.rollback and is_used and _changes_content(step) and not is_created(step):
+    elif plan.safeguards.rollback and edits_used_object:
         names = (w.described for w in workloads if w.namespace == step.target.namespace)
         yield from (Affected(name=name, how="Configuration") for name in names)

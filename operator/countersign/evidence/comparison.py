@@ -119,6 +119,8 @@ def compare(
         record, snapshot, is_short=count.is_short, is_settled=not period.is_running
     )
     present = count.gain
+    # A gain is remembered when the pods fail again. Under a required rollback, only an earned gain
+    # spares steps, so an unearned one must not replace it.
     is_earned_before = period.is_required and record.gain is not None and record.gain.earned
     gain = present if present and (present.earned or not is_earned_before) else record.gain
     _, new_fault = count.failing_new_pod or (None, None)
@@ -126,10 +128,13 @@ def compare(
         update={"gain": gain, "trouble": count.trouble, "fault_of_new_pods": new_fault}
     )
     may_improve = present is None and count.may_improve
+    # After a shortage, the pods may be flapping, so they have to stay ready for a while.
     had_shortage = bool(record.short_seconds)
     steady = snapshot.ready_for(max(count.stay_up, STEADY) if had_shortage else count.stay_up)
     result = _result(count, record, steady)
-    is_open = count.is_unsettled or steady < snapshot.ready or (may_improve and record.lacked_pods)
+    may_be_repaired = may_improve and record.lacked_pods
+    has_unproven_pods = steady < snapshot.ready
+    is_open = count.is_unsettled or has_unproven_pods or may_be_repaired
     message, is_tried = _message(result, count, record), count.is_tried or gain is not None
     is_mostly_ready = _crashes_only_late(snapshot)
     if not period.is_running:
@@ -150,19 +155,26 @@ def needed_pods(expected: int, *, has_unready_pod: bool, is_required: bool) -> i
 def _has_another_release(
     change: ChangedWorkload, snapshot: Snapshot, period: Period, pod_spec: str | None
 ) -> bool:
-    """Whether another writer has changed the pod spec, or later pods may belong to its release."""
+    """Whether another writer may have released other pods, which say nothing about this request.
+
+    That is so if the pod spec has changed. If the pod spec is unknown, it is assumed as soon as a
+    pod is created after the steps.
+    """
     is_known = change.configuration or (snapshot.live is not None and pod_spec is not None)
     has_later_pods = any(is_after(p.created, period.since + _REPLACEMENT) for p in snapshot.pods)
     return is_released(snapshot.live, pod_spec) or (has_later_pods and not is_known)
 
 
 def _crashes_only_late(snapshot: Snapshot) -> bool:
+    """Whether the only fault of the pods is that they crash after running for a long time."""
     late_crashes = sum(crash.ran > STEADY for crash in snapshot.crashes.values())
     return snapshot.stay_up > 2 * STEADY and late_crashes == len(snapshot.faults)
 
 
 def _result(count: _Count, record: WorkloadRecord, steady: int) -> Result:
+    """Name how a workload is doing. ``steady`` is how many pods have served for long enough."""
     change, snapshot = count.change, count.snapshot
+    # A new pod in a crash loop decides by itself, because the old pods can hide a stuck rollout.
     if count.is_worse(record) or count.looping_pod:
         return "worse"
     # After a quota has blocked its pods, a controller can back off for many minutes.
@@ -172,12 +184,14 @@ def _result(count: _Count, record: WorkloadRecord, steady: int) -> Result:
     is_unproven = count.lacked_pods and record.gain is None
     if not snapshot.ready_for(max(STEADY, count.stay_up) if is_unproven else timedelta()):
         return "down"
+    # A surplus pod that does not serve is usually the new pod of a stuck rollout.
     if steady < max(snapshot.desired, len(snapshot.pods)) or count.is_unsettled:
         return "partial"
     return "whole" if count.is_tried or record.gain else "untried"
 
 
 def _message(result: Result, count: _Count, record: WorkloadRecord) -> str:
+    """Describe the result of a comparison in a sentence or two, usually with the pod counts."""
     period, counts = count.period, f"{record.compared}."
     if result == "stopped":
         return f"{record.name} has no pods, as planned."
@@ -210,16 +224,17 @@ class _Count:
         return {name: crash for name, crash in crashes if not self._is_excused(crash)}
 
     def _is_excused(self, crash: Crash) -> bool:
-        """Whether a crash is a pod's first, which can have any cause, or its second in the rollout.
+        """Whether a crash is too early to show a crash loop.
 
-        The second can be due to the order in which programs start.
+        A pod's first crash can have any cause. A second one during the rollout can be due to the
+        order in which programs start.
         """
         is_during_rollout = crash.started + crash.ran <= self.period.since
         return crash.number == 1 or (crash.number == _CRASHES_IN_ROLLOUT and is_during_rollout)
 
     @cached_property
     def failing(self) -> dict[str, Pod]:
-        """The pods that are neither serving nor starting."""
+        """The pods that are neither serving nor starting, by name."""
         return {
             pod.name: pod
             for pod in self.snapshot.pods
@@ -239,7 +254,10 @@ class _Count:
         # A requester chooses the timeout and the probes, but not the time that old pods needed.
         longest = DEFAULT_TIMEOUT if period.is_required else timedelta.max
         limit, budget = min(period.limit, longest), min(pod.spec.startup_budget, longest)
+        # During an outage, waiting for the whole timeout would postpone the rollback. A longer
+        # timeout than the default means that the requester expects a slow start.
         if period.has_rollback and self.is_outage and limit <= DEFAULT_TIMEOUT:
+            # Pulling an image or attaching a volume can take long without any fault.
             if pod.phase == "Pending":
                 return timedelta() if has_fault else limit
             is_stateful = self.change.workload.kind == "StatefulSet"
@@ -249,11 +267,13 @@ class _Count:
 
     @cached_property
     def available(self) -> int:
-        """The pods that are serving, starting, leaving or about to be created."""
+        """How many pods are serving, or can be expected to: starting, or about to be created."""
         snapshot = self.snapshot
         present = max(len(snapshot.pods), snapshot.ready)
         count = present - len(self.failing)
         is_leaving = any(pod_state.is_leaving(pod, snapshot.now) for pod in snapshot.all_pods)
+        # A controller soon creates the missing pods, unless all pods so far are failing, or
+        # something such as a quota blocks it.
         is_coming = is_leaving or count > (snapshot.ready if snapshot.cannot_create_pods else 0)
         return count + (max(0, snapshot.desired - present) if is_coming else 0)
 
@@ -271,7 +291,9 @@ class _Count:
         return {pod.name: pod for pod in self.snapshot.pods if self._has_change(pod)}
 
     def _has_change(self, pod: Pod) -> bool:
+        """Whether a pod runs with the request's change, such as its new template or ConfigMap."""
         change = self.change
+        # A container reads its configuration when it starts, even if the pod is older.
         if change.configuration and has_started_since(pod, self._configured):
             return True
         if change.changes_template:
@@ -281,7 +303,7 @@ class _Count:
 
     @property
     def _readable(self) -> datetime:
-        """The time from which a restarted container is sure to see the changed ConfigMap."""
+        """The time from which a container that starts is sure to see the changed ConfigMap."""
         return self._configured + (timedelta() if self.change.needs_restart else MOUNT_DELAY)
 
     def _may_still_read(self, pod: Pod) -> bool:
@@ -319,11 +341,13 @@ class _Count:
         if baseline is None or (baseline.was_stopped and period.is_required):
             return 0 if period.is_running else desired
         before = baseline.ready + (baseline.starting if period.is_required else 0)
+        # A DaemonSet whose selector matches no node wants no pods, but has lost all of them.
         must_select_a_node = period.has_rollback and self.change.selects_nodes
         return min(before, max(desired, 1) if must_select_a_node else desired)
 
     @property
     def needed(self) -> int:
+        """How many pods must be available: the expected number, less a small tolerance."""
         has_unready_pod = NOT_READY in self.snapshot.faults.values()
         is_required = self.period.is_required
         return needed_pods(self.expected, has_unready_pod=has_unready_pod, is_required=is_required)
@@ -337,7 +361,8 @@ class _Count:
 
     @cached_property
     def is_short(self) -> bool:
-        """Whether too few pods are available, not counting losses unrelated to the change."""
+        """Whether too few pods are available, without losses that the change cannot explain."""
+        # If pods without the change fail too, something else is wrong, such as a database.
         others = {*self.changed, *(self.baseline.failing_pods if self.baseline else ())}
         control = (pod for name, pod in self.failing.items() if name not in others)
         lost = sum(is_after(pod.readiness_changed, self.period.began) for pod in control)
@@ -373,6 +398,7 @@ class _Count:
 
     @property
     def looping_pod(self) -> Pod | None:
+        """A pod that the request has started and that is in a crash loop; None if none is."""
         return next((p for p in self.new_pods if pod_state.crashes(p) >= CRASH_LOOP_RESTARTS), None)
 
     @cached_property
@@ -425,6 +451,8 @@ class _Count:
         if baseline is None or not self._is_more(len(steady)):
             return None
         added = max(0, snapshot.desired - baseline.desired) if self.change.resizes else 0
+        # More ready pods prove no repair if they were starting anyway, if the request has added
+        # replicas, or if it has weakened the probes.
         is_explained = len(steady) <= baseline.ready + baseline.starting + added
         has_same_probes = baseline.probes is not None and baseline.probes == snapshot.probes
         return Gain(
@@ -435,4 +463,5 @@ class _Count:
 
     @property
     def may_improve(self) -> bool:
+        """Whether the workload would improve if its starting pods became ready."""
         return self._is_more(self.available + sum(map(self._may_still_read, self.failing.values())))

@@ -1,4 +1,4 @@
-"""Whether a step is complete: its rollout has run, and the pods that it removes are dealt with."""
+"""Decides whether a step is complete: its rollout has run, and removed pods are replaced."""
 
 from __future__ import annotations
 
@@ -32,7 +32,10 @@ _SHORTEST_READINESS = timedelta(seconds=5)
 
 
 def completion_of(step: PlanStep, live: JsonObject, written: JsonObject | None) -> Progress:
-    """How far a step that is in effect has come. ``written`` is its target right after it."""
+    """Return how far a step whose change is in effect has come, such as with its rollout.
+
+    ``live`` is the target now, and ``written`` is the target right after the step.
+    """
     progress, kind = step.operation.progress(step.planned, live), step.target.kind
     if progress.state != "underway" or written is None:
         return progress
@@ -57,7 +60,7 @@ def updated_pods(live: JsonObject) -> int | None:
 def removal_of(
     own_pods: Sequence[Pod], began: datetime, *, is_needed: bool, is_stop: bool
 ) -> Progress | None:
-    """The progress of a scale-down whose pods still run; None once they are gone.
+    """Return the progress of a scale-down whose surplus pods still run; None once they are gone.
 
     ``is_needed`` means that a later step may rely on that. A pod whose grace period had ended
     before the request ``began`` is stuck, and counts only for a scale to zero (``is_stop``).
@@ -81,7 +84,10 @@ def replacement_of(
 
 
 def relocation_of(snapshot: Snapshot, baseline: Baseline | None) -> Progress:
-    """Judge a workload whose pods had to leave a node. It may lack as many as before."""
+    """Judge whether a workload whose pods had to leave a node has replaced them.
+
+    The workload may lack as many pods as it did before the request.
+    """
     state, ready, desired = snapshot.state.described, len(snapshot.serving), snapshot.desired
     if snapshot.live is None:
         desired = baseline.desired if baseline else max(desired, 1)
@@ -109,7 +115,7 @@ def maturity_of(snapshot: Snapshot, began: datetime) -> Progress:
 
 
 def interruption_of(plan: Plan, step: PlanStep, live: JsonObject) -> Progress | None:
-    """The result if a planned rollout of a Deployment was paused; otherwise None."""
+    """Return the step's result if another writer has paused its rollout; otherwise None."""
     spec, keeps_pods = part(live, "spec"), touches(step.in_full, "spec.paused", "spec.strategy")
     is_paused = step.target.kind == "Deployment" and spec.get("paused") and not keeps_pods
     if not (is_paused and _replaces_pods(plan, step)):

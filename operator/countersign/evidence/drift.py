@@ -39,7 +39,7 @@ class Drift:
 
 
 def drift(step: PlanStep, live: JsonObject, written: JsonObject | None = None) -> tuple[Drift, ...]:
-    """Where ``live`` differs from what a step has planned; empty if no difference is known.
+    """Return the fields in which ``live`` differs from what a step has planned, as far as known.
 
     ``written`` is the API server's response to the write, if you have it. It shows the values that
     the plan hides, that admission has changed, and those of a new object. Without it, hidden values
@@ -91,6 +91,7 @@ def confirmed_fields(step: PlanStep, live: JsonObject) -> set[str]:
 
 
 def _is_compared(operation: Operation, change: Change) -> bool:
+    """Whether a planned change can be compared with the target, and is no mere description."""
     is_description = operation.in_words(change) and change.after != APPROVAL_TIME
     return not is_description and _is_comparable(change)
 
@@ -113,7 +114,10 @@ def _differing(step: PlanStep, live: JsonObject) -> Iterator[Drift]:
 
 
 def _compare_unmet(change: Change, live: JsonObject, unmet: Mapping[str, str | None]) -> How | None:
-    """Compare a field by the answer of ``Operation.unmet``, which knows that 1Gi is 1024Mi."""
+    """Return how a field differs from the plan, or None, by the operation's own comparison.
+
+    ``unmet`` is the answer of ``Operation.unmet``, which knows, for example, that 1Gi is 1024Mi.
+    """
     container = _CONTAINER.match(change.field)
     if container and _value(live, container[0]) is ABSENT:
         return "changed"
@@ -126,13 +130,11 @@ def _compare_unmet(change: Change, live: JsonObject, unmet: Mapping[str, str | N
 def _is_comparable(change: Change) -> bool:
     """Whether a change names a field of the target and its whole value."""
     field = change.field
-    return not (
-        not is_path(field)
-        or field.partition(".")[0] == "status"
-        or field.endswith(("[order]", f"[{TEMPLATE_GENERATION}]"))
-        or change.before == EMPTIED
-        or is_shortened(change.after)
-    )
+    if not is_path(field) or field.partition(".")[0] == "status":
+        return False
+    if field.endswith(("[order]", f"[{TEMPLATE_GENERATION}]")):
+        return False
+    return change.before != EMPTIED and not is_shortened(change.after)
 
 
 def _compare(operation: Operation, change: Change, live: JsonObject) -> How | None:
@@ -148,7 +150,7 @@ def _compare(operation: Operation, change: Change, live: JsonObject) -> How | No
 
 
 def _texts(value: Any) -> set[str | None]:
-    """The ways in which a plan can write a value."""
+    """Return all the ways in which a plan can write a value as text."""
     if value is ABSENT or value is None:
         return {None, "null", "false"}
     if isinstance(value, (dict, list)):
@@ -157,4 +159,5 @@ def _texts(value: Any) -> set[str | None]:
 
 
 def _value(live: JsonObject, field: str) -> Any:
+    """Return the value of an object at a plan's field path, or ``ABSENT``."""
     return value_at(live, keys_of(field))

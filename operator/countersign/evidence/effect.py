@@ -1,4 +1,4 @@
-"""Is a change in effect? Compares a live object with the UID and the values of a step."""
+"""Decides whether a step's change is still in effect, by comparing its target with the plan."""
 
 from __future__ import annotations
 
@@ -81,10 +81,11 @@ def effect_of(
     request_uid: str,
     is_managed: bool,
 ) -> Effect:
-    """Judge one of ``net_steps``. ``live`` is None if its target does not exist.
+    """Return what has become of a step's change: in effect, reverted, changed again, and so on.
 
-    ``written`` is the API server's response to the write, if you have it. ``is_managed`` means that
-    the plan has warned of a controller.
+    ``step`` is one of ``net_steps``, and ``live`` is None if its target does not exist. ``written``
+    is the API server's response to the write, if you have it. ``is_managed`` means that the plan
+    has warned that a controller may overwrite the change.
     """
     effect = _effect(step, live, written, request_uid, is_managed=is_managed)
     if effect == IN_EFFECT or step.owner_step is None:
@@ -100,11 +101,13 @@ def _effect(
     *,
     is_managed: bool,
 ) -> Effect:
+    """Judge a step's change like ``effect_of``, but ignore any later change of the owner."""
     if step.is_deletion:
         if live is None or live["metadata"].get("uid") == step.target.uid:
             return IN_EFFECT
         return Effect("reverted" if is_managed and gitops_managers(live) else "recreated")
     if live is None:
+        # Pods and Jobs are meant to disappear, so that is no sign of another writer.
         is_short_lived = (step.target.api_version, step.target.kind) in _SHORT_LIVED
         return Effect("ended" if is_short_lived else "gone")
     drifts = list(drift(step, live, written))
@@ -130,11 +133,15 @@ def _effect(
 
 
 def _sets_annotation(change: Change) -> bool:
+    """Whether a change sets an annotation, as opposed to removing one."""
     return change.after is not None and keys_of(change.field)[:2] == ("metadata", "annotations")
 
 
 def _is_consumed(step: PlanStep, difference: Drift, live: JsonObject) -> bool:
-    """Whether an annotation of the step was removed, other than by a sync of the whole object."""
+    """Whether a step's annotation was removed, as controllers do after they have acted on one.
+
+    A sync of the whole object by Argo CD or Flux does not count. It also removes the stamp.
+    """
     if gitops_managers(live) and not any(stamps_on(live)):
         return False
     is_set = any(c.field == difference.field and _sets_annotation(c) for c in step.in_full)
@@ -165,7 +172,7 @@ def _of_drifts(
 
 
 def _taken_over(step: PlanStep, live: JsonObject) -> Iterator[Drift]:
-    """The hidden values that another field manager has written since."""
+    """Yield the fields with hidden values that another field manager has written since the step."""
     for change in step.in_full:
         names = managers(live, keys_of(change.field)) if change.after == HIDDEN else []
         if names and FIELD_MANAGER not in names:
@@ -182,22 +189,30 @@ def _of_field(
     names = managers(live, keys_of(change.field))
     manager = names[-1] if names else ""
     is_hidden = any((value or "").startswith(HIDDEN) for value in (change.before, change.after))
-    is_taken = is_hidden and is_managed and bool(names) and FIELD_MANAGER not in names
+    has_other_owner = bool(names) and FIELD_MANAGER not in names
+    is_taken = is_hidden and is_managed and has_other_owner
     if how != "reverted" and not is_taken:
         return Effect("changed", change, manager)
+    # A rollback or an undo gives up its fields on Helm's objects, so they have no manager.
     is_released = not names and change.before is not None and is_applied_by_helm(live)
     is_chosen = is_expected or is_released or FIELD_MANAGER in names
     return Effect("restored" if is_chosen else "reverted", change, manager)
 
 
 def _of_replicas(step: PlanStep, change: Change, live: JsonObject, otherwise: Effect) -> Effect:
-    """Judge a step whose only drifted field is the number of replicas."""
+    """Judge a step whose only differing field is the number of replicas.
+
+    Autoscalers and further scaling in the same direction are no reverts. For any other writer, the
+    result is ``otherwise``.
+    """
     now, by_autoscaler = number(part(live, "spec"), "replicas", 1), is_autoscaled(live)
     before, after = step.replicas or (None, None)
     is_further = before is not None and after is not None and (now - after) * (after - before) > 0
-    if now and len(step.in_full) > 1 and (by_autoscaler or is_further):
+    is_ordinary_scaling = by_autoscaler or is_further
+    if now and len(step.in_full) > 1 and is_ordinary_scaling:
         return IN_EFFECT  # The other fields are what the step is about.
-    if now and (is_further or (by_autoscaler and before == after)):
+    has_no_direction = by_autoscaler and before == after
+    if now and (is_further or has_no_direction):
         return Effect("scaled-further", change, otherwise.manager, now)
     if by_autoscaler:
         state: State = "autoscaled" if otherwise.state == "changed" else "autoscaled-back"

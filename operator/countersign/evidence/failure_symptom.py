@@ -15,7 +15,7 @@ from countersign.operations.model.plan import Plan
 def symptom_of(
     problem: Problem, plan: Plan, progress: ExecutionProgress, records: Sequence[WorkloadRecord]
 ) -> Symptom | None:
-    """Return what the latest polls show of a problem; None if only its message explains it."""
+    """Return the workload or URL behind a problem, and its fault; None if the polls show none."""
     if problem.cause is Cause.URL_WORSE:
         worse = (url for url in checked_urls(plan, progress) if url.progress.result == "Worse")
         return next(map(symptom_of_url, worse), None)
@@ -29,6 +29,7 @@ def symptom_of(
 def _of_step(
     problem: Problem, plan: Plan, index: int, records: Sequence[WorkloadRecord]
 ) -> Symptom | None:
+    """Return the failing workload or Service that explains a step's failure; None if none does."""
     # A step can fail for a reason of its own, such as a Job's error, while some pod has a fault.
     affected = {entry.name for entry in affected_by(plan, index)}
     step, is_harm = plan.steps[index], problem.cause is Cause.UNHEALTHY
@@ -65,4 +66,5 @@ def symptom_of_pods(records: Iterable[WorkloadRecord]) -> Symptom | None:
 
 
 def symptom_of_url(url: CheckedUrl) -> Symptom:
+    """Return a URL check and its latest error as the symptom of a failure."""
     return Symptom(url_check=url.name, fault=url.progress.error)

@@ -34,17 +34,22 @@ from countersign.operations.model.plan import Plan
 
 
 def health_of(request: ApprovalRequest) -> Health | None:
-    """Judge the latest measurements; None if nothing has run, or there is nothing to measure.
+    """Judge a request's latest measurements as Healthy, Progressing, Failing or Unknown.
 
-    Use ``outcome_of`` to show the health. It also knows what has happened since a request ended.
+    The result is None if nothing has run, or if there is nothing to measure. To show the health,
+    use ``outcome_of``, which also knows what has happened since a request ended.
     """
     plan, progress = request.status.plan, request.progress
-    if plan is None or progress is None or not _has_run(progress) or not _is_measured(plan):
+    if plan is None or progress is None:
+        return None
+    if not _has_run(progress) or not _is_measured(plan):
         return None
     plan = with_arrivals(plan, (record.name for record in request.status.workloads))
     measurements = _Measurements(request, plan, progress)
     parts = {*measurements.of_workloads(), *measurements.of_urls(), *measurements.of_checks()}
     if not request.phase.terminal:
+        # A repair starts with a failing workload. That is progress until the pods have had their
+        # time, unless the request has made it worse.
         is_worse = is_worse_than_before(request)
         is_settling = Health.PROGRESSING in parts or not measurements.are_steps_over
         if Health.FAILING in parts and (is_worse or not is_settling):
@@ -64,7 +69,9 @@ def is_worse_than_before(request: ApprovalRequest) -> bool:
 def worse_urls(request: ApprovalRequest) -> list[CheckedUrl]:
     """Return the URLs whose latest round is worse, while that can still fail a running request."""
     plan, progress = request.status.plan, request.progress
-    if request.phase.terminal or plan is None or progress is None or progress.failure is not None:
+    if plan is None or progress is None:
+        return []
+    if request.phase.terminal or progress.failure is not None:
         return []
     if only_stops_workloads(plan.steps):  # Its pages are meant to go down.
         return []
@@ -72,7 +79,7 @@ def worse_urls(request: ApprovalRequest) -> list[CheckedUrl]:
 
 
 def objections_to_finishing_early(request: ApprovalRequest) -> Iterator[str]:
-    """Yield the signs of harm that keep an approver from ending the observation as a success."""
+    """Yield the signs of harm that prevent an approver from ending the observation as a success."""
     plan, progress = request.status.plan, request.progress
     if plan is None or progress is None:
         return
@@ -86,7 +93,7 @@ def objections_to_finishing_early(request: ApprovalRequest) -> Iterator[str]:
 
 
 def final_pod_counts(request: ApprovalRequest) -> tuple[FinalPodCounts, ...]:
-    """Return the counts of a request that has just ended, except for those that are outdated."""
+    """Return the pod counts of a request that has just ended, without those that are outdated."""
     if (progress := request.progress) is None:
         return ()
     recoveries = {recovery.workload: recovery for recovery in progress.recovery or ()}
@@ -99,21 +106,23 @@ def final_pod_counts(request: ApprovalRequest) -> tuple[FinalPodCounts, ...]:
             return recoveries[record.name].recovered is not None
         is_cause = symptom is not None and symptom.workload == record.name
         is_short = has_failed_for_pods and record.ready < record.desired
-        is_failing = (is_cause or is_short or record.trouble is not None) and not progress.rollback
-        return record.starting is not None or is_failing
+        is_failing = is_cause or is_short or record.trouble is not None
+        return record.starting is not None or (is_failing and not progress.rollback)
 
-    current = filter(is_current, request.status.workloads)
-    return tuple(
-        FinalPodCounts(**{name: getattr(record, name) for name in FinalPodCounts.model_fields})
-        for record in current
-    )
+    def final(record: WorkloadRecord) -> FinalPodCounts:
+        fields = {name: getattr(record, name) for name in FinalPodCounts.model_fields}
+        return FinalPodCounts(**fields)
+
+    return tuple(final(record) for record in request.status.workloads if is_current(record))
 
 
 def _has_run(progress: ExecutionProgress) -> bool:
+    """Whether any step has succeeded, or may have changed something."""
     return any(entry.may_have_changed or entry.state == "Succeeded" for entry in progress.steps)
 
 
 def _is_measured(plan: Plan) -> bool:
+    """Whether a plan has workloads or checks that can show its health. A planned stop has none."""
     has_workload = bool(changed_workloads(plan, range(len(plan.steps))) or existing_workloads(plan))
     has_check = plan.safeguards.has_checks or any(step.is_test for step in plan.steps)
     return (has_workload or has_check) and not only_stops_workloads(plan.steps)
@@ -129,7 +138,7 @@ class _Measurements:
 
     @property
     def are_steps_over(self) -> bool:
-        """Whether the request only observes anymore, without a step or a rollback to come."""
+        """Whether the request is only observing, with no step or rollback to come."""
         return self.progress.observed_since is not None and not self.request.is_rolling_back
 
     @property
@@ -140,6 +149,7 @@ class _Measurements:
     # --- Workloads --------------------------------------------------------------------------------
 
     def of_workloads(self) -> Iterator[Health]:
+        """Yield the health of each workload, and Unknown if some could not be judged."""
         plan, progress = self.plan, self.progress
         if self._has_left_a_workload_stopped:
             yield Health.FAILING
@@ -181,6 +191,7 @@ class _Measurements:
         return is_unobserved or is_interrupted or is_outdated or bool(self.progress.outages)
 
     def _after_rollback(self, recovery: Recovery, record: WorkloadRecord | None) -> Health:
+        """Judge a workload by the wait that followed the rollback."""
         if recovery.recovered:
             return Health.HEALTHY
         if recovery.recovered is None or record is None:
@@ -190,6 +201,7 @@ class _Measurements:
     def _of_changed_workload(
         self, change: ChangedWorkload, record: WorkloadRecord | None
     ) -> Health:
+        """Judge a workload that no rollback has waited for, by its pod counts or verification."""
         if change.is_stopped and not change.is_only("Traffic"):
             return Health.HEALTHY  # It has no pods, as planned.
         # Pods stay as they were counted until their rollout replaces them, but a Service follows
@@ -213,6 +225,7 @@ class _Measurements:
 
     @property
     def _has_failed_for_pods(self) -> bool:
+        """Whether the request has failed because of unhealthy pods or a timeout."""
         failure = self.progress.failure
         return failure is not None and failure.may_be(Cause.UNHEALTHY, Cause.TIMEOUT)
 
@@ -247,12 +260,14 @@ class _Measurements:
     # --- URLs, metrics and tests ------------------------------------------------------------------
 
     def of_urls(self) -> Iterator[Health]:
+        """Yield the health of each URL check."""
         urls = checked_urls(self.plan, self.progress)
         if len(urls) < len(self.plan.safeguards.url_checks):
             yield self._unmeasured
         yield from map(self._of_url, urls)
 
     def _of_url(self, url: CheckedUrl) -> Health:
+        """Judge a URL by its latest round, if that has followed the change or the rollback."""
         if self.progress.rollback and self.request.phase.terminal:
             is_current = url.is_after_rollback
         else:
@@ -267,7 +282,10 @@ class _Measurements:
         return Health.UNKNOWN if url.seems_wrong or was_down else Health.FAILING
 
     def of_checks(self) -> Iterator[Health]:
-        """Judge the metric checks and the tests. They are not repeated after a rollback."""
+        """Yield the health of each metric check and test, unless the change is no longer in place.
+
+        They are not repeated after a rollback, so their results would be outdated.
+        """
         if self._is_reversed:
             return
         measured = self.progress.checks
@@ -285,6 +303,7 @@ class _Measurements:
         yield from map(self._of_test, tests)
 
     def _of_test(self, index: int) -> Health:
+        """Judge the test step with this index."""
         entry, failure = self.progress.of_step(index), self.progress.failure
         if failure is not None and failure.step == index and failure.may_be(Cause.TEST_FAILED):
             return Health.FAILING
@@ -292,4 +311,5 @@ class _Measurements:
 
     @cached_property
     def _is_reversed(self) -> bool:
+        """Whether the whole change was rolled back or overwritten."""
         return change_state_of(self.request) in (ChangeState.ROLLED_BACK, ChangeState.OVERWRITTEN)

@@ -48,7 +48,10 @@ class IndirectEffects:
     """By workload. Only those that are underway are read again."""
 
     async def look(self, own: Progress, live: JsonObject | None, period: Period) -> Progress:
-        """Return the progress of the step. ``own`` is that of its target, which is ``live``."""
+        """Poll the pods and Services that the step affects, and return the step's overall progress.
+
+        ``own`` is the progress of the step's own target, and ``live`` is that target.
+        """
         try:
             if waiting := await self._scale_down(live, period) or await self._taint():
                 return waiting
@@ -77,6 +80,7 @@ class IndirectEffects:
         return own
 
     async def _scale_down(self, live: JsonObject | None, period: Period) -> Progress | None:
+        """Return the progress while the surplus pods of a scale-down terminate; otherwise None."""
         workload = workload_of(self.step)
         # A StatefulSet counts its terminating pods as replicas, so those were waited for.
         if workload is None or workload.kind == "StatefulSet" or not scales_down(self.step):
@@ -115,7 +119,10 @@ class IndirectEffects:
         return {entry.name: entry for entry in entries}
 
     def _deletions(self, index: int) -> list[Affected]:
-        """Return the deleted pods that are due. In a series of deletions, earlier ones stay due."""
+        """Return the workloads whose deleted pods have to be replaced after the step ``index``.
+
+        In a series of deletions, that includes those of the earlier ones.
+        """
         plan, first = self.plan, index
         while first > 0 and _deletes_pod(plan.steps[first]):
             first -= 1
@@ -130,7 +137,7 @@ class IndirectEffects:
         ]
 
     async def _needs_replacements(self) -> bool:
-        """Whether to wait for replacements. Deleting a pod that is not ready needs none."""
+        """Whether to wait for replacements: not if the next step deletes an unready pod."""
         following = next((step for step in self.position.following if step.changes), None)
         if following is None or not _deletes_pod(following):
             return True
@@ -138,6 +145,7 @@ class IndirectEffects:
         return pod.is_ready and pod.uid == following.target.uid
 
     async def _judge(self, evidence: Evidence, entry: Affected, period: Period) -> Progress:
+        """Read an affected workload or Service, and return whether it has ready pods again."""
         unobserved = Progress("unverified", f"{entry.name} is not observed")
         if entry.unobserved == "TooMany":
             return unobserved
@@ -167,16 +175,18 @@ class IndirectEffects:
 
 
 def _deletes_pod(step: PlanStep) -> bool:
+    """Whether a step deletes a pod."""
     return step.is_deletion and step.target.kind == "Pod"
 
 
 def _changes_only_routing(step: PlanStep) -> bool:
-    """Whether a step changes nothing that the pods of a Service do not show, such as its type."""
+    """Whether a step changes only a Service's selector, ports or metadata, as pods can show."""
     fields = ("metadata", "spec.selector", "spec.ports")
     return step.target.kind == "Service" and all(touches([c], *fields) for c in step.in_full)
 
 
 def _unread(error: ApiError) -> Progress:
+    """Return the progress after a failed read: wait on if it is transient, or else unverified."""
     return Progress(
         "underway" if is_transient(error) else "unverified", "its pods could not be listed"
     )

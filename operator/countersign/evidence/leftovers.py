@@ -46,7 +46,7 @@ def _has_exited(step: PlanStep, entry: StepProgress | None, failure: Failure) ->
 def staying_steps(plan: Plan, progress: ExecutionProgress) -> list[int]:
     """Return the steps whose changes remain in effect after the rollback.
 
-    They were kept because they helped, their rollback has failed, or their workload has not
+    They were spared because they helped, their rollback has failed, or their workload has not
     recovered, so that pods with their change may still be running.
     """
     broken = {state.workload for state in progress.recovery or () if state.recovered is False}
@@ -67,6 +67,9 @@ def steps_still_needed(plan: Plan, progress: ExecutionProgress) -> list[int]:
 
 
 def unverified_steps(plan: Plan, progress: ExecutionProgress) -> list[int]:
-    """Return the steps whose effect was not seen. A command has its exit status instead."""
+    """Return the steps that changed something, but were not seen to take effect.
+
+    Commands are left out, because they have their exit status instead.
+    """
     changed = (entry.step for entry in progress.steps if entry.changed and not entry.verified)
     return [index for index in changed if plan.steps[index].operation.repeatable]

@@ -8,9 +8,10 @@ from countersign.api.workloads import MissingPods, WorkloadRecord
 
 
 def with_missing_pods(record: WorkloadRecord, now: datetime, *, is_settled: bool) -> WorkloadRecord:
-    """Return the record of a poll, with the time in which fewer pods were ready than earlier.
+    """Update a workload's record with the time in which it had fewer ready pods than before.
 
-    Until the steps are complete (``is_settled``), that takes a fault, because rollouts remove pods.
+    Until the steps are complete (``is_settled``), that time counts only if a pod shows a fault,
+    because a normal rollout also removes pods.
     """
     counts = [change.ready for change in record.ready_changes]
     most = max((record.baseline.ready_pods if record.baseline else 0, *counts))

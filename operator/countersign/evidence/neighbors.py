@@ -20,9 +20,10 @@ from countersign.schema.models import format_seconds
 
 
 async def idle_neighbors(api: Api, namespace: str) -> str | None:
-    """Return the workloads without ready pods, for a baseline; None if they are not known.
+    """Return the workloads of a namespace that have no ready pods; None if that is unknown.
 
-    The result has digests instead of names, because users may read only the request.
+    The result is for a baseline. It has digests instead of names, separated by spaces, because the
+    users who can read a request may not be allowed to list workloads.
     """
     try:
         digests = " ".join(await _without_ready_pods(api, namespace))
@@ -32,9 +33,9 @@ async def idle_neighbors(api: Api, namespace: str) -> str | None:
 
 
 async def lost_neighbors(api: Api, records: Collection[WorkloadRecord]) -> list[str]:
-    """Return the workloads that had a ready pod at the baseline, and want one but have none now.
+    """Return the other workloads that had a ready pod at the baseline, and have none now.
 
-    Raises ``ApiError``.
+    Workloads that want no pods are left out. Raises ``ApiError``.
     """
     lost: list[str] = []
     for record in records:
@@ -46,6 +47,7 @@ async def lost_neighbors(api: Api, records: Collection[WorkloadRecord]) -> list[
 
 
 def outage_message(names: Iterable[str]) -> str:
+    """Return the sentence that names the other workloads that have lost all their ready pods."""
     return f"Lost all ready pods during the request: {', '.join(names)}."
 
 
@@ -63,7 +65,8 @@ async def _without_ready_pods(
             metadata, status = live["metadata"], part(live, "status")
             is_old = since and metadata.get("creationTimestamp", "") < format_seconds(since)
             has_ready_pods = status.get("readyReplicas") or status.get("numberReady")
-            if not has_ready_pods and (since is None or (is_old and wanted_pods(kind, live))):
+            counts = since is None or (is_old and wanted_pods(kind, live))
+            if counts and not has_ready_pods:
                 digest = hashlib.sha256(str(metadata.get("uid")).encode()).hexdigest()[:7]
                 idle[digest] = Workload(namespace, kind, metadata["name"]).described
 

@@ -11,7 +11,7 @@ from countersign.operations.model.plan import Plan, PlanStep
 
 
 def net_steps(plan: Plan, applied: Collection[int]) -> dict[int, PlanStep]:
-    """The applied steps by index, each with the changes that no later one replaces.
+    """Return the applied steps by index, each with only the changes that no later step replaces.
 
     A step has its ``owner_step`` only if that is applied too.
     """
@@ -27,12 +27,12 @@ def net_steps(plan: Plan, applied: Collection[int]) -> dict[int, PlanStep]:
 
 
 def watched_steps(plan: Plan, applied: Collection[int]) -> dict[int, PlanStep]:
-    """Those of ``net_steps`` whose targets show whether they last."""
+    """Return those of ``net_steps`` whose targets can show whether the change has lasted."""
     return {index: step for index, step in net_steps(plan, applied).items() if _is_watched(step)}
 
 
 def _net(step: PlanStep, earlier: Sequence[PlanStep], later: Sequence[PlanStep]) -> PlanStep:
-    """Return a step with its share of the net change of its target."""
+    """Return a step without the changes that later steps replace, and with the first old values."""
     overriding = [other for other in later if other.changes and _reaches(other, step)]
     preceding = [other for other in earlier if other.target.key == step.target.key]
     if not overriding and not preceding:
@@ -69,10 +69,12 @@ def _from_first_values(
 
 
 def _prefixes(path: tuple[str, ...]) -> list[tuple[str, ...]]:
+    """Return a field path and all its parents."""
     return [path[:length] for length in range(1, len(path) + 1)]
 
 
 def _from(before: str | None, change: Change) -> Change:
+    """Return a change with another old value."""
     return change if before == change.before else change.model_copy(update={"before": before})
 
 
@@ -91,7 +93,7 @@ def is_terminating(step: PlanStep, earlier: PlanStep) -> bool:
 
 
 def _is_watched(step: PlanStep) -> bool:
-    """Whether the target of a step shows for how long its change lasts."""
+    """Whether reading a step's target can show that its change is still in place."""
     operation = step.operation
     if operation.is_deletion:
         return bool(step.changes) and operation.leaves_a_change

@@ -1,4 +1,4 @@
-"""``outcome_of``: the one function that says whether it works, and whether the change is in place.
+"""``outcome_of`` says whether production works, and whether the change is in place.
 
 The operator stores its value for kubectl. Every other interface calls it, so that the requests of
 older operators have an outcome too.
@@ -20,7 +20,7 @@ from countersign.evidence.verdicts import UNHEALTHY
 
 
 def outcome_of(request: ApprovalRequest, now: datetime | None = None) -> RequestOutcome:
-    """Compute the outcome from the stored request.
+    """Compute a request's health, and whether its change is in place, from its stored status.
 
     Pass ``now`` if you have just measured a running request. Otherwise, its outcome has the time at
     which the operator last wrote it.

@@ -26,15 +26,17 @@ _STILL_APPLIED: tuple[State, ...] = ("in-effect", "ended", "consumed")
 
 
 def has_lost_values(effect: Effect) -> bool:
+    """Whether a step's change is no longer fully in place, other than as intended."""
     return effect.state not in _STILL_APPLIED
 
 
 def overwritten_step(
     own: ApprovalRequest, index: int, effect: Effect, later: ApprovalRequest | None, now: datetime
 ) -> OverwrittenStep | None:
-    """Return the record of a step that has lost values to ``later``, or else to another writer.
+    """Return the status entry of a step that has lost values to ``later``, or to another writer.
 
-    Autoscalers often continue in the direction of a scale, which then still counts as applied.
+    The result is None if a scale has only been continued in the same direction, as autoscalers
+    often do. It then still counts as applied.
     """
     if later is None and effect.state == "scaled-further":
         return None
@@ -89,7 +91,7 @@ def _is_later(other: ApprovalRequest, own: ApprovalRequest) -> bool:
 
 
 def _has_run(request: ApprovalRequest, step: Step, live: JsonObject | None) -> bool:
-    """Whether a step has made its change.
+    """Whether a step of another request has made its change.
 
     A request records that only afterward. Until then, it is enough that the step may be running,
     and that the target has its stamp or is gone.

@@ -47,7 +47,7 @@ def is_failing(pod: Pod, now: datetime, allowance: timedelta) -> bool:
 
 
 def is_evidence(pod: Pod) -> bool:
-    """Whether a pod shows how its workload is doing. One that is leaving or lost does not."""
+    """Whether a pod tells anything about its workload's health. A leaving or lost one does not."""
     return pod.is_active and not pod.is_disrupted
 
 
@@ -85,19 +85,20 @@ def startup_time(pod: Pod) -> timedelta | None:
 
 
 def has_lost_readiness(pod: Pod) -> bool:
-    """Whether its running containers were ready, and are not anymore."""
+    """Whether a pod's running containers were ready, and are not anymore."""
     if pod.phase == "Pending" or pod.is_ready:
         return False
     return (startup_time(pod) or timedelta()) > timedelta()
 
 
 def has_just_flapped(pod: Pod, now: datetime) -> bool:
-    """Whether its readiness changed a moment ago, too long after its start to be the first time."""
+    """Whether a pod's readiness has just changed, and that was not the end of a normal start."""
     is_late = (startup_time(pod) or timedelta()) > pod.spec.startup_budget + STEADY
     return is_late and is_after(pod.readiness_changed, now - STEADY)
 
 
 def has_been_ready_for(pod: Pod, duration: timedelta, now: datetime) -> bool:
+    """Whether a pod has been ready, without a restart of a container, for at least this long."""
     times = filter(None, (pod.readiness_changed, last_start(pod)))
     return pod.is_ready and all(now - time >= duration for time in times)
 
@@ -128,10 +129,10 @@ def last_crash(pod: Pod, now: datetime, began: datetime | None = None) -> Crash 
 def recent_crash(
     ended: Exit, restarted: datetime | None, count: int, now: datetime, began: datetime | None
 ) -> Crash | None:
-    """Return an exit as a crash, unless the next run has shown that it does not repeat.
+    """Return a container's exit as a crash; None if the next run has shown that it is over.
 
-    That run has to be clearly longer than the one that crashed, and a run of ten minutes is always
-    enough. ``count`` is the number of all crashes of the container. A single one from before the
+    The next run has to be clearly longer than the one that crashed, and ten minutes are always
+    enough. ``count`` is the number of all crashes of the container. A single crash from before the
     request ``began`` is soon forgotten. Of a run that ended later, only the time since then counts.
     """
     if ended.finished is None:
@@ -162,12 +163,15 @@ def own_eviction(pod: Pod) -> Exit | None:
 
 
 def clearly_longer(duration: timedelta) -> timedelta:
-    """Return a time that allows for the variation of a start or of a crash."""
+    """Return a duration plus a margin for the normal variation of starts and crashes."""
     return 1.5 * duration + timedelta(seconds=5)
 
 
 def crashes(pod: Pod, before: Pod | None = None) -> int:
-    """The most restarts of a container that is down after a crash, since the version ``before``."""
+    """Return the highest number of restarts among a pod's containers that are down after a crash.
+
+    With ``before``, an earlier version of the pod, only the restarts since then count.
+    """
     earlier = {c.name: c.restarts for c in before.containers} if before else {}
     down = (c for c in pod.containers if c.waiting.reason == CRASH_LOOP or c.has_failed)
     return max((c.restarts - earlier.get(c.name, 0) for c in down), default=0)
@@ -179,6 +183,7 @@ def exits(pod: Pod) -> list[Exit]:
 
 
 def exit_reason(ended: Exit) -> str:
+    """Return why a container has ended, such as ``OOMKilled`` or ``exit code 1``."""
     reason = clip(ended.reason or "Error", _REASON_LIMIT)
     return f"exit code {ended.code}" if reason in ("Error", "Completed") else reason
 

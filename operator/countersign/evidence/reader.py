@@ -1,4 +1,4 @@
-"""Reads the targets and pods of a request's applied steps, and has each of them judged."""
+"""Reads the targets and pods of a request's applied steps, and collects the judgment of each."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ A container can restart so quickly that the status of its workload does not chan
 
 
 class Quiet(NamedTuple):
-    """A comparison that holds ``until`` some time, while the workload keeps its ``version``."""
+    """A comparison that can be reused ``until`` some time, while the workload is unchanged."""
 
     comparison: Comparison
     version: str
@@ -55,7 +55,11 @@ QuietWorkloads = dict[Workload, Quiet]
 
 @dataclass
 class Evidence:
-    """One look at the targets, each of which is read once. Errors are collected, not raised."""
+    """One poll of a request's targets, each of which is read once.
+
+    The ``add_`` methods fill its fields. They collect errors in ``errors``, instead of raising
+    them.
+    """
 
     api: Api
     records: dict[str, WorkloadRecord] = field(default_factory=dict)
@@ -80,7 +84,7 @@ class Evidence:
     def after(
         cls, records: Iterable[WorkloadRecord], api: Api, quiet: QuietWorkloads | None = None
     ) -> Evidence:
-        """Return a new look that continues the records of earlier ones."""
+        """Return an empty poll that continues the workloads' records from earlier polls."""
         return cls(api, {record.name: record for record in records}, {} if quiet is None else quiet)
 
     @property
@@ -93,16 +97,18 @@ class Evidence:
         self._objects.setdefault(_path_of(workload), live)
 
     def baseline(self, workload: Workload) -> Baseline | None:
+        """Return a workload's state before the first step; None if it was not recorded."""
         record = self.records.get(workload.described)
         return record.baseline if record else None
 
     async def add_baselines(
         self, plan: Plan, now: datetime, limit: timedelta | None = None
     ) -> None:
-        """Record how the workloads of a plan are doing. Those that cannot be read are left out.
+        """Record the present state of a plan's workloads as their baselines, if they can be read.
 
         When a request starts, pass its timeout as ``limit``. One baseline of each namespace then
-        gets the idle workloads there. A drain does not count, because it has too many namespaces.
+        also lists the workloads there that have no ready pods, so that a later outage of another
+        one can be noticed. A drain is exempt, because it has too many namespaces.
         """
         is_required, listed = bool(plan.safeguards.rollback_required), set[str]()
         for workload, entries in list(existing_workloads(plan).items())[:MAX_NAMES]:
@@ -161,6 +167,7 @@ class Evidence:
     async def add_comparisons(
         self, changes: Iterable[ChangedWorkload], period: Period, pod_specs: Mapping[str, str]
     ) -> None:
+        """Read each workload with its pods, and compare it with its baseline."""
         for change in changes:
             try:
                 self.comparisons[change] = await self._compare(change, period, pod_specs)
@@ -170,6 +177,7 @@ class Evidence:
     async def _compare(
         self, change: ChangedWorkload, period: Period, pod_specs: Mapping[str, str]
     ) -> Comparison:
+        """Compare one workload with its baseline. A quiet workload's last comparison is reused."""
         workload, name = change.workload, change.workload.described
         if (quiet := self.quiet.pop(workload, None)) and period.now < quiet.until:
             live = await self._read(_path_of(workload))
@@ -210,6 +218,7 @@ class Evidence:
     async def _service(
         self, service: Workload, entries: Sequence[Affected], now: datetime
     ) -> Snapshot | None:
+        """Read a Service and the pods that it selects; None if the Service does not exist."""
         target = Target(kind=service.kind, name=service.name, namespace=service.namespace)
         async for live in matching(self.api, target):
             planned = [entry.endpoints for entry in entries if entry.endpoints]
@@ -221,9 +230,10 @@ class Evidence:
     async def _workload(
         self, workload: Workload, entries: Sequence[Affected], now: datetime
     ) -> Snapshot | None:
-        """Read a workload and its pods; None if it is gone.
+        """Read a workload and its pods; None if the workload is gone.
 
-        An account that only removes pods cannot read their workload, so the pods have to do.
+        An account that only removes pods cannot read their workload. The snapshot then has only the
+        pods.
         """
         live, is_gone, is_target = None, False, any(entry.how == "Spec" for entry in entries)
         if workload.kind in WORKLOADS and not any(entry.unobserved for entry in entries):
@@ -261,6 +271,7 @@ class Evidence:
         return _owned_by(workload, self._pods[namespace])
 
     async def _read(self, path: ObjectPath) -> JsonObject | None:
+        """Return an object, which is read only once in this poll; None if it does not exist."""
         if path not in self._objects:
             try:
                 self._objects[path] = await self.api.get(path)
@@ -287,7 +298,10 @@ async def leaving_pods(api: Api, step: PlanStep) -> list[Pod]:
 
 
 def _is_quiet(snapshot: Snapshot, comparison: Comparison, period: Period) -> bool:
-    """Whether a workload would have to lose a ready pod to get worse, which its status shows."""
+    """Whether a workload's pods need not be read again while the workload itself is unchanged.
+
+    That is so if it could get worse only by losing a ready pod, which its status would show.
+    """
     if comparison.is_open or not snapshot.ready:
         return False
     return all(pod.is_ready or not is_created_since(pod, period.began) for pod in snapshot.pods)
@@ -304,6 +318,7 @@ async def _with_causes(api: Api, pods: Sequence[Pod], now: datetime) -> list[Pod
 
 
 def _owned_by(workload: Workload, pods: Iterable[Pod]) -> list[Pod]:
+    """Return those of the pods that belong to a workload."""
     return [pod for pod in pods if workload in (pod.workload, pod.controller)]
 
 

@@ -1,4 +1,4 @@
-"""Has a workload recovered after a rollback? Its rollout is complete, and all its pods serve."""
+"""Decides whether a workload has recovered after a rollback: rolled out, with all pods serving."""
 
 from __future__ import annotations
 
@@ -51,6 +51,7 @@ def recovery_of(snapshot: Snapshot, wanted: int, began: datetime, stay_up: timed
 
 
 def _rollout(snapshot: Snapshot) -> Progress:
+    """Return the progress of a workload's rollout. If only its pods can be read, use those."""
     if snapshot.live is not None:
         return rollout_progress(snapshot.workload.kind, snapshot.live)
     is_done = 0 < snapshot.desired <= snapshot.ready
@@ -70,6 +71,7 @@ def service_recovery(snapshot: ServiceSnapshot, baseline: Baseline | None) -> Pr
 
 
 def ready_pods(snapshot: Snapshot) -> str:
+    """Describe how many of a workload's pods are ready, for a message."""
     return snapshot.state.counts
 
 
@@ -81,9 +83,10 @@ def is_as_before(snapshot: Snapshot, baseline: Baseline | None) -> bool:
 
 
 def has_old_fault(snapshot: Snapshot, baseline: Baseline, began: datetime) -> bool:
-    """Whether no pod is on its way in or out, and one without the change is failing.
+    """Whether a workload has settled with the fault from before the request, so waiting is useless.
 
-    Pods that were created between the baseline and the time that the rollback ``began`` have it.
+    No pod may be starting or leaving, and one without the change must be failing. The pods with the
+    change are those created between the baseline and the time that the rollback ``began``.
     """
     usual = usual_startup(baseline)
     if any(p.is_leaving or is_starting(p, snapshot.now, usual) for p in snapshot.all_pods):
@@ -103,7 +106,10 @@ def has_old_fault(snapshot: Snapshot, baseline: Baseline, began: datetime) -> bo
 def pods_with_the_change(
     kind: str, live: JsonObject, own_pods: Sequence[Pod], approved_at: datetime
 ) -> Progress | None:
-    """The failure if the request has started pods that Kubernetes does not replace by itself."""
+    """Return a failure if pods with the change still run, and Kubernetes will not replace them.
+
+    That happens, for example, with the update strategy OnDelete.
+    """
     kept = keeps_pods(kind, live)
     if kept is None or kind == "ReplicaSet" or has_only_updated_pods(live):
         return None
@@ -115,7 +121,7 @@ def pods_with_the_change(
 def outdated_pods(
     plan: Plan, progress: ExecutionProgress, own_pods: Sequence[Pod]
 ) -> Progress | None:
-    """The result if pods started while a ConfigMap had the values that are now rolled back."""
+    """Return ``unverified`` if pods still run that started with a ConfigMap's reversed values."""
     for restore in (entry for entry in progress.rollback if entry.changed):
         step, change = plan.steps[restore.step], progress.of_step(restore.step)
         if (
@@ -126,12 +132,9 @@ def outdated_pods(
             continue
         # The time at which a pod was created has only whole seconds.
         start = change.started_at + timedelta(seconds=1)
-        if any(
-            is_created_since(pod, start)
-            and not (is_created_since(pod, restore.started_at) or pod.is_leaving)
-            and step.target.name in pod.spec.references("ConfigMap")
-            for pod in own_pods
-        ):
+        users = (pod for pod in own_pods if step.target.name in pod.spec.references("ConfigMap"))
+        after_change = (pod for pod in users if is_created_since(pod, start) and not pod.is_leaving)
+        if any(not is_created_since(pod, restore.started_at) for pod in after_change):
             message = f"pods that started with the new values of {step.described} still run"
             return Progress("unverified", f"{message}; restart them")
     return None

@@ -60,6 +60,7 @@ def reaches(service: JsonObject, pod: Pod, required: Collection[str] = ()) -> bo
 def serving_pods(
     service: JsonObject, candidates: Iterable[Pod], required: Collection[str] = ()
 ) -> list[Pod]:
+    """Return those of the pods that a Service sends traffic to now."""
     publishes_all = part(service, "spec").get("publishNotReadyAddresses")
     served = (pod for pod in candidates if (_has_address(pod) if publishes_all else pod.is_ready))
     return [pod for pod in served if reaches(service, pod, required)]
@@ -73,6 +74,7 @@ class ServiceSnapshot(Snapshot):
 
     @property
     def required_ports(self) -> set[str]:
+        """The target ports that a pod has to declare to count, according to the plan."""
         return {port for endpoints in self.planned for port in endpoints.required_ports}
 
     @property
@@ -100,7 +102,7 @@ class ServiceSnapshot(Snapshot):
 
     @property
     def doubt(self) -> str:
-        """Why clients may get no answer although it has ready pods; empty if nothing is known."""
+        """Why clients may get no answer despite ready pods; empty if no reason is known."""
         if self._undeclared:
             return f"no pod declares port {self._undeclared[0]}"
         removed = {port for endpoints in self.planned for port in endpoints.removed_ports}
@@ -109,6 +111,7 @@ class ServiceSnapshot(Snapshot):
 
     @property
     def _undeclared(self) -> list[str]:
+        """The Service's target ports that none of its pods declares or probes."""
         return undeclared_ports(target_ports(self.live).values(), self.pods)
 
 
@@ -126,6 +129,7 @@ def service_progress(
     before = baseline.ready if baseline else next((e.before for e in snapshot.planned), None)
     if any(_is_on_its_way(snapshot, pod, period) for pod in snapshot.all_pods):
         return Progress("underway", state, inconclusive=not before)
+    # A Service that had no ready pod before has lost nothing.
     if not before:
         return Progress("unverified", state)
     return Progress("degraded", f"{state}, and had {before} before the request", continues=True)
@@ -167,11 +171,13 @@ def compare_service(
 
 def _is_on_its_way(snapshot: ServiceSnapshot, pod: Pod, period: Period) -> bool:
     """Whether a pod of the Service is being replaced, or has been starting since the approval."""
-    is_starting = is_created_since(pod, period.began) and pod_state.is_starting(pod, period.now)
+    is_new = pod.is_active and is_created_since(pod, period.began)
+    is_starting = is_new and pod_state.is_starting(pod, period.now)
     is_stopping = pod_state.is_after(pod.deadline, period.now)
     is_reached = reaches(snapshot.live or {}, pod, snapshot.required_ports)
-    return is_reached and (is_stopping or (is_starting and pod.is_active))
+    return is_reached and (is_stopping or is_starting)
 
 
 def _has_address(pod: Pod) -> bool:
+    """Whether a pod can get traffic from a Service that also publishes unready pods."""
     return pod.is_ready or (pod.is_active and pod.has_address)

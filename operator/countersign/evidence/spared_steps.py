@@ -1,4 +1,4 @@
-"""Decides which steps of a failed request stay, because a rollback could undo a repair."""
+"""Decides which steps of a failed request to spare, because their rollback could undo a repair."""
 
 from __future__ import annotations
 
@@ -20,7 +20,12 @@ from countersign.operations.reverse.dependencies import with_needed
 
 @dataclass(frozen=True)
 class SparedSteps:
-    """One comparison of all changed workloads. The rollout of one can have ``timed_out``."""
+    """Judges one poll of all changed workloads after a failure. Start at ``improvements``.
+
+    ``applied`` are the steps in effect, and ``timed_out`` is the workload whose rollout has timed
+    out, if any. A gain is a lasting rise in serving pods. It is earned if neither changed probes,
+    added replicas nor starting pods can explain it.
+    """
 
     plan: Plan
     applied: tuple[int, ...]
@@ -35,38 +40,53 @@ class SparedSteps:
 
     @property
     def has_earned_gain(self) -> bool:
+        """Whether any workload has gained serving pods in a way that proves a repair."""
         return any(gain and gain.earned for gain in map(self._gain, self.evidence.comparisons))
 
     @property
     def is_urgent(self) -> bool:
-        """Whether a workload has lost pods for too long, so that its rollback must not wait.
+        """Whether a workload has lost pods for too long, so that the rollback must not wait.
 
-        An optional one does wait for unready pods, if it would only trade them for a gain.
+        An optional rollback does wait for pods that are merely unready, if reversing their steps
+        would take another workload's gain away. It also waits if a URL has become better.
         """
-        comparisons, is_required = self.evidence.comparisons, self.plan.safeguards.rollback_required
-        gained = {at for c in comparisons if self._gain(c) for at in self._steps_of(c)}
-        return self.better_url is None and any(
-            is_required or c.record.fault != NOT_READY or not gained >= self._steps_of(change)
-            for change, c in comparisons.items()
-            if c.result == "worse" and c.record.short_since
-        )
+        if self.better_url is not None:
+            return False
+        comparisons = self.evidence.comparisons
+        improved = filter(self._gain, comparisons)
+        helpful_steps = {index for change in improved for index in self._steps_of(change)}
+        for change, comparison in comparisons.items():
+            if comparison.result != "worse" or not comparison.record.short_since:
+                continue
+            is_only_unready = comparison.record.fault == NOT_READY
+            would_cost_a_gain = is_only_unready and helpful_steps >= self._steps_of(change)
+            if self.plan.safeguards.rollback_required or not would_cost_a_gain:
+                return True
+        return False
 
     @property
     def is_open(self) -> bool:
-        """Whether a workload can still become better, or a shortage that would undo a gain end."""
+        """Whether another poll may spare more steps.
+
+        That is so if a failing workload can still become better, or if a shortage of pods may end
+        that would cost another workload its gain.
+        """
         comparisons = self.evidence.comparisons
         has_gain = any(map(self._gain, comparisons))
-        return any(
-            (c.may_improve and (c.record.lacked_pods or self._has_failed(change)))
-            or (has_gain and c.record.short_since)
-            for change, c in comparisons.items()
-        )
+        for change, comparison in comparisons.items():
+            needs_repair = comparison.record.lacked_pods or self._has_failed(change)
+            if comparison.may_improve and needs_repair:
+                return True
+            if has_gain and comparison.record.short_since:
+                return True
+        return False
 
     def improvements(self) -> Iterator[Improvement]:
-        """Yield the workloads that keep their steps, and those that lose a gain.
+        """Yield the workloads whose steps are spared, and those whose gain the rollback will cost.
 
-        Steps stay for a better workload, with all earlier ones, and for a failing one whose
-        pods cannot show whether they help. Steps that are involved in harm do not stay.
+        Steps are spared for a workload that is better, along with all earlier steps. They are also
+        spared for a failing workload whose pods cannot show yet whether the steps help. Steps that
+        are involved in harm are never spared.
         """
         if self.better_url is not None:
             yield from self._with_all_steps_spared()
@@ -75,13 +95,17 @@ class SparedSteps:
         for change, comparison in self.evidence.comparisons.items():
             record, gain, steps = comparison.record, self._gain(change), self._steps_of(change)
             if gain is not None:
+                # The gain can come from the pods of an earlier step, while a later rollout is
+                # stuck.
                 steps -= {*change.indexes}.difference(gain.steps)
             is_spared = self._may_stay(change) and not steps & harmful
             if gain and is_spared and not self.needs_earned_gain:
+                # It is unknown which of the earlier steps the repair depends on.
                 earlier = {at for at in self.applied if at < max(gain.steps, default=0)}
                 steps |= self._reversible(earlier) - harmful
             steps = self._without_temporary_stops(steps, harmful)
-            if record.baseline and steps and (gain or is_spared):
+            is_worth_reporting = gain or is_spared
+            if record.baseline and steps and is_worth_reporting:
                 yield Improvement(
                     workload=record.name,
                     ready_before=record.baseline.ready,
@@ -94,6 +118,7 @@ class SparedSteps:
                 )
 
     def _with_all_steps_spared(self) -> Iterator[Improvement]:
+        """Yield every workload with all reversible steps spared, because a URL got better."""
         steps = self._without_temporary_stops(self._reversible({*self.applied}), set())
         for record in (comparison.record for comparison in self.evidence.comparisons.values()):
             yield Improvement(
@@ -106,10 +131,10 @@ class SparedSteps:
             )
 
     def _without_temporary_stops(self, kept: set[int], harmful: set[int]) -> set[int]:
-        """Return the steps to keep, so that no workload stays stopped that the plan starts again.
+        """Adjust the spared steps, so that no workload stays stopped that the plan starts again.
 
-        A start that has run stays with its stop. Otherwise, the stop is rolled back, unless a
-        command may still be running that needs it, such as a migration.
+        If the step that starts the workload has run, it is spared too. Otherwise, the stop is
+        rolled back, unless a command that needs it may still be running, such as a migration.
         """
         steps, result = self.plan.steps, set(kept)
         for stop in (index for index in kept if steps[index].scales_to_zero):
@@ -127,6 +152,7 @@ class SparedSteps:
         return result
 
     def _may_stay(self, change: ChangedWorkload) -> bool:
+        """Whether a workload's steps may be spared: they have helped, or still may."""
         comparison, gain = self.evidence.comparisons[change], self._gain(change)
         if self.needs_earned_gain:
             return gain is not None and gain.earned
@@ -137,9 +163,9 @@ class SparedSteps:
         return gain is not None or (is_failing and is_in_doubt)
 
     def _gain(self, change: ChangedWorkload) -> Gain | None:
-        """Return the gain of a workload.
+        """Return a workload's lasting rise in serving pods; None if it has none that counts.
 
-        One that the request has started from zero does not keep running after a failure elsewhere,
+        A workload that the request has started from zero has no gain after a failure elsewhere,
         because the rollback may start its predecessor again.
         """
         record = self.evidence.comparisons[change].record
@@ -147,6 +173,7 @@ class SparedSteps:
         return None if was_stopped and not self._has_failed(change) else record.gain
 
     def _has_failed(self, change: ChangedWorkload) -> bool:
+        """Whether a workload is worse than before, or its rollout has timed out."""
         is_worse = self.evidence.comparisons[change].result == "worse"
         return is_worse or change.workload == self.timed_out
 
@@ -160,7 +187,7 @@ class SparedSteps:
     def _steps_of(self, change: ChangedWorkload) -> set[int]:
         """Return the reversible steps on a workload, and on the objects that its pods use.
 
-        A Service also needs the steps that have started its ready pods.
+        For a Service, that includes the steps that have started its ready pods.
         """
         plan, workload, needed = self.plan, change.workload, {*change.indexes}
         if (snapshot := self.evidence.snapshots.get(workload)) and snapshot.live is not None:
@@ -178,5 +205,6 @@ class SparedSteps:
         return self._reversible(needed)
 
     def _reversible(self, indexes: set[int]) -> set[int]:
+        """Return these steps and those that they depend on, as far as they have a rollback."""
         needed = with_needed(self.plan, self.applied, indexes)
         return {index for index in needed if self.plan.steps[index].rollback}

@@ -28,6 +28,7 @@ class StepPosition:
 def position_of(
     plan: Plan, progress: ExecutionProgress, records: Iterable[WorkloadRecord], index: int
 ) -> StepPosition:
+    """Collect what the verification of the step with this index must know of the other steps."""
     started = {entry.step for entry in progress.steps}
     applied, own = tuple(sorted({*progress.in_effect, index})), plan.steps[index].target.key
     return StepPosition(

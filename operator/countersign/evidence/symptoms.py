@@ -45,7 +45,7 @@ _KILLED_BY_PROBE = re.compile(
 
 
 def describe_pod(pod: Pod, warnings: Iterable[JsonObject]) -> str:
-    """Why a pod is not ready: its status, and the latest of its Events if that adds something."""
+    """Describe why a pod is not ready, by its status and, if it adds something, an Event."""
     status, about = symptom(pod), sorted(warnings, key=last_seen, reverse=True)
     latest = next(
         (e for e in about if not (status and _REPEATS_STATUS.fullmatch(str(e.get("message"))))),
@@ -57,7 +57,7 @@ def describe_pod(pod: Pod, warnings: Iterable[JsonObject]) -> str:
 
 
 def reason_to_look_up(pod: Pod, now: datetime) -> str | None:
-    """Return the reason of the Events that can explain more than the status of a pod does."""
+    """Return the reason of the Events to read for a pod; None if its status explains enough."""
     if not pod_state.is_evidence(pod):
         return None
     is_new = pod_state.is_after(pod.created, now - _USUAL_MOUNT)
@@ -80,12 +80,15 @@ def with_causes(pod: Pod, events: Sequence[JsonObject]) -> Pod:
 
 
 def _with_cause(container: Container, event: JsonObject) -> Container:
+    """Return a container with the cause that an Event gives: a missing volume or a failed probe."""
     message, ended = str(event.get("message")), container.last_exit
     if event.get("reason") == _FAILED_MOUNT:
         is_missing = container.is_being_created and _MISSING_SOURCE.search(message)
         return container._replace(waiting=Problem(_FAILED_MOUNT)) if is_missing else container
     killed = _KILLED_BY_PROBE.match(message)
-    if not (killed and killed["name"] == container.name and ended and ended.started):
+    if killed is None or killed["name"] != container.name:
+        return container
+    if ended is None or ended.started is None:
         return container
     if last_seen(event) < format_seconds(ended.started):  # It is about an earlier run.
         return container
@@ -102,7 +105,7 @@ def cannot_start(pod: Pod) -> bool:
 
 
 def symptom(pod: Pod) -> str:
-    """What its status reports about a pod that is not ready; may be empty."""
+    """Describe why a pod is not ready, from its status alone; empty if that shows nothing."""
     if pod.deadline is not None:
         start = format_seconds(pod.deadline - timedelta(seconds=pod.grace_seconds))
         since, finalizers = f"it has been terminating since {start}", ", ".join(pod.finalizers)
@@ -118,7 +121,7 @@ def symptom(pod: Pod) -> str:
 
 
 def _container_problem(container: Container) -> str:
-    """Why a container does not run, or an empty text."""
+    """Describe why a container does not run; empty if it has no problem."""
     name, (reason, message) = f"container {container.name}", container.waiting
     is_restarting = container.previous and not (container.is_ready or container.ended)
     if reason == pod_state.CRASH_LOOP or is_restarting:
@@ -131,6 +134,7 @@ def _container_problem(container: Container) -> str:
 
 
 def _exit(ended: Exit | None) -> str:
+    """Describe how a container has ended, with its exit code and the reason."""
     if ended is None:
         return "end unknown"
     code = f"exit code {ended.code}"
@@ -138,20 +142,20 @@ def _exit(ended: Exit | None) -> str:
 
 
 def _join(reason: str, message: object) -> str:
-    """Add a message of Kubernetes. Its cause is at its end, so that is what is kept."""
+    """Join a reason and a message of Kubernetes. A long message loses its middle."""
     if not message:
         return reason
     return f"{reason}: {shorten(_cause(message), _MESSAGE_LIMIT)}"
 
 
 def _cause(message: object) -> str:
-    """Leave out why preemption does not help and, if the rest is long, its usual beginning."""
+    """Return a message of Kubernetes without secrets, and without parts that explain nothing."""
     text = one_line(without_secrets(str(message))).partition(" preemption: ")[0]
     return _PREAMBLE.sub("", text) if len(text) > _MESSAGE_LIMIT else text
 
 
 def shorten(text: str, limit: int) -> str:
-    """One line of at most ``limit`` characters: the first words and, twice as many, the last."""
+    """Shorten a text to one line of at most ``limit`` characters, by cutting out its middle."""
     line = one_line(text)
     if len(line) <= limit:
         return line
@@ -161,6 +165,7 @@ def shorten(text: str, limit: int) -> str:
 
 
 def describe_event(event: JsonObject) -> str:
+    """Describe an Event by its reason and message, without the output of any program."""
     reason, message = str(event.get("reason")), str(event.get("message"))
     if reason in _WITH_OUTPUT:
         message, _, output = message.partition(":")
@@ -178,6 +183,7 @@ def is_about_workload(event: JsonObject, kind: str, name: str) -> bool:
 
 
 def last_seen(event: JsonObject) -> str:
+    """Return when an Event last occurred, as a timestamp text that sorts by time."""
     times = (
         event.get("lastTimestamp"),
         event.get("eventTime"),

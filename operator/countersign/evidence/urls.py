@@ -1,6 +1,7 @@
-"""Compares the answers of a URL with its baseline, and words the result.
+"""Compares the answers of a URL with its baseline, and describes the result.
 
-Counts are the failed requests of a round. docs/reference/verdicts.md has the same table.
+A round is a fixed number of requests, and is represented by how many of them failed. The baseline
+is the round before the first step. docs/reference/verdicts.md has the same rules.
 """
 
 from __future__ import annotations
@@ -23,7 +24,7 @@ _NAMED = 3
 
 
 class CheckedUrl(NamedTuple):
-    """A URL check of a request that has started."""
+    """The name of a URL check, and how the URL has answered since the request started."""
 
     name: str
     progress: UrlProgress
@@ -32,27 +33,27 @@ class CheckedUrl(NamedTuple):
 
     @property
     def is_down(self) -> bool:
-        """Whether its latest round is worse than the baseline, or half of its requests failed."""
+        """Whether the latest round is worse than the baseline, or at least half of it failed."""
         return self.progress.latest >= _FAILING or self.is_worse
 
     @property
     def is_worse(self) -> bool:
-        """Whether its latest round is worse than the baseline. One round decides nothing."""
+        """Whether the latest round is worse than the baseline. One round alone fails no request."""
         return is_bad_round(self.progress.baseline, self.progress.latest)
 
     @property
     def was_down(self) -> bool:
-        """Whether half of its requests failed before the first step."""
+        """Whether at least half of the requests failed before the first step."""
         return self.progress.baseline >= _FAILING
 
     @property
     def worst_failures(self) -> int | None:
-        """The failures of its worst round; None if no round was worse than the baseline."""
+        """The failures of the worst round; None if no round was worse than the baseline."""
         worst = max(later.failures for later in self.progress.rounds)
         return worst if is_bad_round(self.progress.baseline, worst) else None
 
     def worse_until(self, end: datetime) -> timedelta:
-        """Return the time from each round that was worse to the next count, in whole seconds."""
+        """Return for how long the URL was worse than its baseline, up to the time ``end``."""
         rounds = self.progress.rounds
         ends = (*(later.at for later in rounds[1:]), max(end, rounds[-1].at))
         seconds = sum(
@@ -64,7 +65,7 @@ class CheckedUrl(NamedTuple):
 
     @property
     def seems_wrong(self) -> bool:
-        """Whether it failed like a wrong URL before and after the change, which proves nothing."""
+        """Whether the URL may be mistyped, because it gave the same such error before and after."""
         progress = self.progress
         is_same_error = progress.error == progress.baseline_error
         is_as_before = self.is_down and self.was_down and not self.is_worse
@@ -85,16 +86,19 @@ class CheckedUrl(NamedTuple):
 
 
 def is_bad_round(baseline: int, failures: int) -> bool:
+    """Whether a round has so many more failures than the baseline that chance is unlikely."""
     return baseline <= _HIGHEST_COMPARABLE and failures >= min(2 * baseline + 4, ROUND_SIZE)
 
 
 def is_repaired_round(baseline: int, failures: int) -> bool:
+    """Whether a URL that was down at the baseline has at most one failure in a round."""
     return baseline >= _FAILING and failures <= 1
 
 
 def result_of(baseline: int, rounds: Sequence[int]) -> UrlResult:
-    """Judge the rounds that one process has made in a row."""
+    """Judge a URL by the failures of consecutive rounds: Worse, StillFailing, Better or Same."""
     series = rounds[-SERIES:] if len(rounds) >= SERIES else ()
+    # A series is required, so that a short blip rolls nothing back.
     if series and all(is_bad_round(baseline, failures) for failures in series):
         return "Worse"
     if rounds[-1] >= _FAILING:
@@ -105,7 +109,7 @@ def result_of(baseline: int, rounds: Sequence[int]) -> UrlResult:
 
 
 def checked_urls(plan: Plan, progress: ExecutionProgress | None) -> list[CheckedUrl]:
-    """Return the URLs that have a baseline, the one that decides the result first."""
+    """Return the URL checks that have a baseline, sorted with the most decisive result first."""
     if progress is None:
         return []
     rollbacks = [entry.started_at for entry in progress.rollback_entries]
@@ -118,13 +122,17 @@ def checked_urls(plan: Plan, progress: ExecutionProgress | None) -> list[Checked
 
 
 def proving_urls(urls: Sequence[CheckedUrl]) -> list[CheckedUrl]:
-    """Return the URLs that prove that a request has helped."""
+    """Return the URLs whose improvement proves that a request has helped.
+
+    There are none while any URL is failing or undecided. A URL proves nothing if another request
+    has also made a change in that time.
+    """
     if any(url.progress.result not in ("Better", "Same") for url in urls):
         return []
     return [u for u in urls if u.progress.result == "Better" and not u.progress.other_request]
 
 
 def counts_of(urls: Sequence[CheckedUrl], when: str = "") -> str:
-    """Return the counts of the first few URLs that were requested after the change."""
+    """Describe how the first few URLs answered before and after the change, one sentence each."""
     requested = [url for url in urls if url.progress.was_requested_again]
     return " ".join(url.counts(when) for url in requested[:_NAMED])

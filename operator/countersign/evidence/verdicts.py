@@ -63,14 +63,20 @@ class _Row(NamedTuple):
 
 _UNVERIFIED = _Row("unverified", "unverified", "unverified")
 _EFFECTS: dict[State, _Row] = {
+    # An autoscaler often continues in the direction of a scale, which is no failure.
     "scaled-further": _UNVERIFIED,
+    # An autoscaler that sets another number has made the scale pointless, but has done no harm.
     "autoscaled-back": _Row("overtaken", "overtaken", "overtaken"),
     "autoscaled": _Row("overtaken", "overtaken", "unverified"),
+    # The old value is back, usually from Git, so the repair is gone.
     "reverted": _Row("reverted", "reverted", "reverted", "No"),
+    # The old value is back on purpose, so it is unknown whether the change had helped.
     "restored": _Row("reverted", "reverted", "reverted"),
     "gone": _Row("deleted", "deleted", "deleted", "No"),
     "replaced": _Row("superseded", "superseded", "superseded"),
+    # A third value fails a step that has not taken effect yet. Later, it is a normal release.
     "changed": _Row("superseded", "overtaken", "unverified"),
+    # In these cases, losing the value is expected, but the step can no longer be verified.
     "handed-back": _UNVERIFIED,
     "not-held": _UNVERIFIED,
     "recreated": _UNVERIFIED,
@@ -106,13 +112,15 @@ Comparisons = Mapping[ChangedWorkload, Comparison]
 
 
 def verifies(comparison: Comparison) -> bool:
+    """Whether a workload's state counts as the verification of the steps that changed it."""
     return _CONSEQUENCES[comparison.result].verifies
 
 
 def nothing_serves(comparisons: Comparisons) -> Comparisons:
-    """Return the comparisons of all workloads if none has a serving pod; otherwise nothing.
+    """Return the comparisons of all workloads if none has a serving pod; otherwise none.
 
-    The request then fails. Services and workloads that were only drained are ignored entirely.
+    The request then fails, even if the workloads were down before. Services, stopped workloads and
+    those that were only drained are ignored.
     """
     judged = {
         change: comparison
@@ -152,7 +160,10 @@ def finding_of_effect(step: PlanStep, effect: Effect) -> Finding:
 
 
 def findings_of(comparisons: Comparisons, proof: Proof | None = None) -> Iterator[Finding]:
-    """Answer for each workload whether it was helped. ``proof`` is from an alert or a metric."""
+    """Yield for each workload whether the request has helped it.
+
+    ``proof`` is independent evidence, from an alert or a metric.
+    """
     has_failed = bool(nothing_serves(comparisons))
     for change, comparison in comparisons.items():
         result, message, is_service = (
@@ -161,9 +172,12 @@ def findings_of(comparisons: Comparisons, proof: Proof | None = None) -> Iterato
             change.is_only("Traffic"),
         )
         gain = None if is_service else comparison.record.gain
+        is_unproven = gain is not None and not (gain.earned or proof)
+        # If other workloads serve, one that was down anyway does not make the answer No.
         if result == "down" and not (has_failed or is_service):
             result = "partial"
-        if result == "whole" and gain and not (gain.earned or proof):
+        # Otherwise, a requester could build trust in a repair that only removes a probe.
+        if result == "whole" and is_unproven:
             result = "untried"
             message += " Changed probes, added replicas or starting pods can explain that."
         _, answer, reason = _CONSEQUENCES[result]
@@ -173,7 +187,11 @@ def findings_of(comparisons: Comparisons, proof: Proof | None = None) -> Iterato
 
 
 def with_urls(findings: Sequence[Finding], urls: Sequence[CheckedUrl]) -> list[Finding]:
-    """Add what URLs show. One that is better also answers what the pods leave open."""
+    """Return the findings with what the URL checks show.
+
+    A URL that is still failing leaves the answer unknown. A URL that has become better proves that
+    the request has helped, and replaces the findings that the pods leave open.
+    """
     if failing := [url for url in urls if url.progress.result == "StillFailing"]:
         return [Finding("Unknown", "UrlFailing", counts_of(failing, "with the change")), *findings]
     if not (better := proving_urls(urls)):
@@ -185,19 +203,21 @@ def with_urls(findings: Sequence[Finding], urls: Sequence[CheckedUrl]) -> list[F
 
 
 def checks_only_readiness(plan: Plan) -> bool:
-    """Whether a plan is judged by pods, without a URL, a metric or a test."""
+    """Whether a plan is judged only by its pods, without a URL, a metric or a test."""
     is_tested = plan.safeguards.has_checks or any(step.is_test for step in plan.steps)
     return not is_tested and bool(workloads_of(plan))
 
 
 def changed_later(message: str) -> Finding:
+    """Return the finding that another change makes it impossible to judge this one."""
     return Finding("Unknown", CHANGED_LATER, message)
 
 
 def conclusion(findings: Sequence[Finding]) -> Finding:
-    """Choose which of several findings answers whether a request has helped: the worst one.
+    """Choose the finding that answers whether a request has helped: the worst one.
 
-    If that is about another workload, the message first reports the request's own.
+    If that finding is about a workload that the request has only affected indirectly, the message
+    first reports the request's own target.
     """
 
     def rank(finding: Finding) -> tuple[bool, ...]:
@@ -224,6 +244,7 @@ def conclusion(findings: Sequence[Finding]) -> Finding:
 
 
 def _clause(effect: Effect) -> str:
+    """Describe what another writer has done to a target, for the message of a step."""
     if effect.state == "scaled-further":
         return f"it was scaled to {effect.replicas} since"
     if clause := _CLAUSES.get(effect.state):
@@ -240,6 +261,7 @@ def _clause(effect: Effect) -> str:
 
 
 def _sentence(target: str, effect: Effect) -> str:
+    """Describe what another writer has done to a target, for the check after the request."""
     if effect.state in ("gone", "ended"):
         return f"{target} was deleted after this request."
     if effect.state in ("handed-back", "not-held", "consumed"):

@@ -79,10 +79,10 @@ class Verifier:
     _is_target_done: bool = False
 
     async def verify(self, outcome: Outcome, seconds: float, stop: Stop) -> Progress:
-        """Wait until the change succeeds or fails; it is still ``underway`` after a timeout.
+        """Wait up to ``seconds`` for the step to take effect, and return how that has ended.
 
-        If it did not succeed, the message gives the state of the target, and then the cause that
-        pods and Events report.
+        After a timeout, the state is still ``underway``. If the step has not succeeded, the message
+        gives the state of the target, and then the cause that pods and Events report.
         """
         own = min(seconds, self.step.timeout_seconds or seconds)
         left = max(own - self.elapsed, min(own, _MAX_POLL_SECONDS))  # Look at least once.
@@ -101,14 +101,14 @@ class Verifier:
         return await self.explained(progress, outcome, continues=continues)
 
     async def harmed(self, outcome: Outcome, workload: Workload, harm: str) -> Progress:
-        """The failure if a workload was harmed before the verification had a result."""
+        """Return the step's failure for a workload that got worse before the verification ended."""
         failure = Progress("degraded", harm, continues=True)
         if workload == workload_of(self.step):
             return await self.explained(failure, outcome, continues=True)
         return failure
 
     def _judged(self, outcome: Outcome, live: JsonObject) -> Progress:
-        """How far the change has taken effect."""
+        """Judge whether a version of the target still has the change, and it has taken effect."""
         self.live, step = live, self.position.net or self.step
         if step.is_deletion:
             return completion_of(self.step, live, None)
@@ -126,7 +126,7 @@ class Verifier:
         return progress or completion_of(step, live, outcome.live)
 
     def _note_advance(self, live: JsonObject) -> None:
-        """Restart the timeout if a rollout has advanced. The timeout of a wait stays a deadline."""
+        """Restart the timeout if a rollout has advanced, unless the step has its own timeout."""
         is_extended = workload_of(self.step) is not None and not self.step.timeout_seconds
         if not is_extended or (count := updated_pods(live)) is None:
             return
@@ -137,12 +137,14 @@ class Verifier:
         self.updated_pods = max(count, self.updated_pods or 0)
 
     async def _compared(self, failure: Progress) -> Progress:
-        """Compare a workload whose rollout is incomplete with its baseline.
+        """Reconsider the failure of a rollout by comparing the workload with its baseline.
 
-        The step does not fail if it has replaced every pod, and lacks only those that were missing.
+        The step does not fail if it has replaced every pod, and lacks only as many as were missing
+        before. Otherwise, the failure gets the pod counts.
         """
         step, live, workload = self.step, self.live, workload_of(self.step)
-        if live is None or workload is None or step.is_deletion or self._is_target_done:
+        is_in_rollout = not (step.is_deletion or self._is_target_done)
+        if live is None or workload is None or not is_in_rollout:
             return failure
         if is_released(live, self.position.pod_specs.get(step.described)):
             message = (
@@ -159,7 +161,8 @@ class Verifier:
         counts = with_snapshot(evidence.records[step.described], snapshot).compared
         is_replaced = has_only_updated_pods(live) and len(snapshot.pods) >= snapshot.desired
         is_no_worse = 0 < baseline.ready <= snapshot.ready - baseline.starting
-        if is_replaced and is_no_worse and not (step.replicas or selects_nodes(step)):
+        resizes = step.replicas or selects_nodes(step)
+        if is_replaced and is_no_worse and not resizes:
             return Progress("unverified", counts)
         return replace(failure, message=f"{with_period(failure.message)} {counts}")
 
@@ -182,9 +185,10 @@ class Verifier:
         return replace(progress, message=clip_words(message), advice=advice)
 
     async def stop(self, reason: str, advice: tuple[Notice, ...] = ()) -> Progress:
-        """Stop work in progress. Returns the reason, what was done, and the progress so far.
+        """Stop the step's work in progress, such as a Job, and return the state ``stopped``.
 
-        The ``advice`` applies if nothing could be stopped.
+        The message has the ``reason``, what was stopped, and the progress so far. The ``advice``
+        applies if nothing could be stopped.
         """
         try:
             ended = await self.step.operation.stop(self.api, self.step.planned, self.context)
@@ -195,7 +199,7 @@ class Verifier:
         return Progress("stopped", message, advice=() if ended else advice)
 
     async def _advice(self, outcome: Outcome, *, continues: bool) -> tuple[Notice, ...]:
-        """What users can do. A rollout can wait for pods that a user has to delete."""
+        """Return advice for a step that has not succeeded, such as to delete blocking pods."""
         deletion = outcome.watched and await deletion_of_blocking_pods(self.api, outcome.watched)
         if deletion:
             return (deleting_pods(deletion),)
@@ -213,7 +217,8 @@ class Verifier:
             return own
         self._is_target_done = True
         workload = workload_of(self.step)
-        if own.state == "done" and workload and self.live and not self.step.is_deletion:
+        is_rolled_out = own.state == "done" and not self.step.is_deletion
+        if is_rolled_out and workload and self.live:
             self.snapshots[workload] = Snapshot(workload, self.live, (), self.clock.now())
         # The --timeout of a drain or deletion does not include the replacement of its pods.
         self._deadline, self._timeout = self._deadline + seconds - self._timeout, seconds
@@ -231,6 +236,7 @@ class Verifier:
             pause = min(_MAX_POLL_SECONDS, pause * 1.5)
 
     async def _wait_for_test(self, outcome: Outcome) -> Progress:
+        """Poll the pod of a test until it has a result."""
         if outcome.watched is None or outcome.live is None:
             raise ValueError("a test was applied without its pod")
         uid, container = outcome.live["metadata"]["uid"], self.step.operation.test_container or ""
@@ -249,6 +255,7 @@ class Verifier:
             await asyncio.sleep(_POLL_SECONDS)
 
     async def _wait_for_target(self, outcome: Outcome) -> Progress:
+        """Wait until the step's own target shows success or failure, or until the timeout."""
         if isinstance(self.step.operation, Polled):
             return await self._poll(self.step.operation, outcome)
         if outcome.watched is None or outcome.live is None:
@@ -268,11 +275,13 @@ class Verifier:
                 return self._at_timeout(last or Progress("underway", self.seen))
 
     def _at_timeout(self, last: Progress) -> Progress:
+        """Return the result at the timeout: a failure, unless the last state proves nothing."""
         if last.inconclusive:
             return Progress("unverified", last.message)
         return self._timed_out(last.message)
 
     def _timed_out(self, seen: str) -> Progress:
+        """Return the failure for a timeout. It names the setting, and the last state ``seen``."""
         seconds = self._timeout
         late = f"it did not complete within {seconds:g} s (spec.verify.timeout)"
         if self._has_advanced:
@@ -308,6 +317,7 @@ class Verifier:
     async def _watch_until_result(
         self, outcome: Outcome, path: ObjectPath, live: JsonObject
     ) -> Progress:
+        """Watch the target, and read it again whenever a watch ends, until there is a result."""
         result = await self._result(outcome, path, live)
         while result is None:
             if result := await self._watch(outcome, path, live["metadata"]["resourceVersion"]):
@@ -324,7 +334,7 @@ class Verifier:
         return result
 
     def _crash_loop(self, outcome: Outcome, live: JsonObject) -> Progress | None:
-        """The failure if the target is a pod that keeps crashing; otherwise None."""
+        """Return the failure if the target is a pod that keeps crashing; otherwise None."""
         if self.step.target.kind != "Pod" or self.step.is_deletion:
             return None
         # A change of the image restarts the container once by itself.
@@ -349,10 +359,10 @@ class Verifier:
     async def _result(
         self, outcome: Outcome, path: ObjectPath, live: JsonObject
     ) -> Progress | None:
-        """Whether the change has succeeded or failed; None if it is in progress.
+        """Return the success or failure that a version of the target shows; None if too early.
 
-        A failure is checked again a little later. It may be from before the change, until the
-        object's controller has noticed that.
+        A failure is checked again a little later, because the status may be from before the change
+        until the object's controller has noticed it.
         """
         progress: Progress | None = self._judged(outcome, live)
         if progress is not None and progress.state == "degraded":
@@ -363,7 +373,7 @@ class Verifier:
         return None if progress is None or progress.state == "underway" else progress
 
     async def _read(self, outcome: Outcome, path: ObjectPath) -> Progress | None:
-        """Read the target once; None if that fails."""
+        """Read the target once, and return the step's progress; None if the read fails."""
         try:
             live = await self.api.get(path)
         except ApiError as error:

@@ -28,7 +28,10 @@ StartedSteps = Sequence[tuple[PlanStep, datetime]]
 
 
 async def why_waiting(api: Api, wait: Wait, steps: StartedSteps) -> str | None:
-    """The first thing that a wait after these steps is still waiting for. Raises ``ApiError``."""
+    """Return what a wait is still waiting for, as a clause; None if its condition holds.
+
+    Raises ``ApiError``.
+    """
     for target in wait.targets:
         if reason := await _why_waiting_for(api, wait, target, steps):
             return reason
@@ -36,6 +39,7 @@ async def why_waiting(api: Api, wait: Wait, steps: StartedSteps) -> str | None:
 
 
 async def _why_waiting_for(api: Api, wait: Wait, target: Target, steps: StartedSteps) -> str | None:
+    """Return why one target of a wait is not in the awaited state; None if it is."""
     has_match = False
     async for live in matching(api, target):
         if wait.exists:  # As for kubectl, an object exists until its finalizers are gone.
@@ -55,7 +59,7 @@ async def _why_waiting_for(api: Api, wait: Wait, target: Target, steps: StartedS
 
 
 async def awaited_workloads(api: Api, wait: Wait) -> set[Workload | None]:
-    """Return the workloads whose readiness a wait is for, and None for anything else."""
+    """Return the workloads whose readiness a wait is for. None stands for anything else."""
     is_readiness = (wait.condition or "").lower() in _READINESS or wait.json_path in _READY_PODS
     if wait.until != "rolledOut" and not is_readiness:
         return {None}
@@ -66,6 +70,7 @@ async def awaited_workloads(api: Api, wait: Wait) -> set[Workload | None]:
 
 
 def _workload(target: Target, live: JsonObject) -> Workload | None:
+    """Return an object as a workload, or for a pod, the workload that owns it."""
     namespace, name = name_of(live)
     return owner_of(live) if target.kind == "Pod" else Workload(namespace, target.kind, name)
 
@@ -105,6 +110,7 @@ def _is_ignored(wait: Wait, target: Target, live: JsonObject) -> bool:
 
 
 def _why_not_deleted(target: Target, live: JsonObject, steps: StartedSteps) -> str | None:
+    """Return that an object still exists; None if it only replaces one that a step deleted."""
     named = target.model_copy(update={"name": live["metadata"]["name"]})
     return None if is_replacement(steps, named, live) else f"{awaited(target)} still exists"
 
@@ -125,6 +131,7 @@ def _why_not_reached(wait: Wait, target: Target, live: JsonObject) -> str | None
 
 
 def _has_condition(live: JsonObject, type_: str, wanted: str) -> bool:
+    """Whether an object has a condition with this status, for its present generation."""
     status = part(live, "status")
     conditions = (c for c in listed(status, "conditions") if _is_word(c.get("type"), type_))
     condition = next(conditions, {})
@@ -136,6 +143,7 @@ def _has_condition(live: JsonObject, type_: str, wanted: str) -> bool:
 
 
 def _is_word(value: object, word: str) -> bool:
+    """Whether a value is this word, in any case."""
     return str(value).lower() == word.lower()
 
 
@@ -159,6 +167,7 @@ def is_replacement(steps: StartedSteps, target: Target, live: JsonObject) -> boo
 
 
 def _removes_pods_of(step: PlanStep, workload: Workload) -> bool:
+    """Whether a step can make pods of a workload leave, by a deletion, a rollout or a drain."""
     if step.workload:
         return step.workload == workload.described
     if not (step.pods or step.operation.empties_node):

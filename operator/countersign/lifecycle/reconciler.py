@@ -191,6 +191,7 @@ class Reconciler:
         return Reconciled(saved)
 
     async def _post_events(self, saved: ApprovalRequest, transition: Transition) -> None:
+        """Post the Events of a transition whose status has been written."""
         for event in transition.background_events:
             self._outbox.post_in_background(saved, event)
         # With a time, an Event such as Stale is listed between the plans, and not after the result.
@@ -251,11 +252,13 @@ class Reconciler:
                 return await self._approval.step(request, decision)
 
     async def _follow_up(self, request: ApprovalRequest) -> Transition:
+        """Run the due follow-up tasks of a request that has ended, and return its next status."""
         after = request.with_status(await self._outbox.run_tasks(request))
         events = warnings_since(request, after)
         return Transition(after.status, events, self._outbox.next_run(after))
 
     async def _after_internal_error(self, request: ApprovalRequest, error: Exception) -> Transition:
+        """Return the next status after a bug: a running request fails, and any other is retried."""
         now = self._clock.now()
         if request.phase in MOVING:  # It is unknown what was executed.
             return await self._engine.finish(request, execution_status.broken(error, now))
@@ -272,7 +275,10 @@ class Reconciler:
     async def _save_outcome(
         self, request: ApprovalRequest, status: ApprovalRequestStatus
     ) -> ApprovalRequest:
-        """Write an outcome, and retry while the API server is down: only this process knows it."""
+        """Write the status after an attempt, and retry while the API server is down.
+
+        Only this process knows the outcome, so it must not give up.
+        """
         while True:
             try:
                 return await self._status_writer.save_status(request, status)
@@ -295,7 +301,7 @@ class Reconciler:
 def _needs_mark(
     request: ApprovalRequest, status: ApprovalRequestStatus, *, is_automatic: bool
 ) -> bool:
-    """Whether to write the request's UID into an annotation before its status.
+    """Whether to write the request's UID into an annotation before writing its status.
 
     A copy from a backup has another UID, so it is recognized and does not run. Most requests save
     that write: an approval with a digest also identifies a copy, and a request that only waits for

@@ -55,10 +55,11 @@ _JOB_FAILURES = (
 
 
 async def diagnose(api: Api, step: PlanStep, live: JsonObject, began: datetime) -> str:
-    """The reasons in one line, or an empty text. Never raises ``ApiError``.
+    """Explain in one line why a step has not taken effect; empty if no reason is found.
 
-    ``live`` is the object that was watched. If pods cannot start that were created since the
-    request ``began``, older ones are left out, because they were often broken already.
+    ``live`` is the object that was watched. If pods that were created since the request ``began``
+    cannot start, older pods are left out, because they were often broken already. This never raises
+    ``ApiError``.
     """
     try:
         async with asyncio.timeout(_TIMEOUT):
@@ -72,6 +73,7 @@ async def diagnose(api: Api, step: PlanStep, live: JsonObject, began: datetime) 
 
 
 async def _reasons(api: Api, step: PlanStep, live: JsonObject, began: datetime) -> list[str]:
+    """Return the reasons for a step's failure, from the source that fits its kind of change."""
     kind = str(live.get("kind") or step.target.kind)
     if step.is_deletion and not step.operation.removes_pod:
         return await _diagnose_deletion(api, step)
@@ -85,6 +87,7 @@ async def _reasons(api: Api, step: PlanStep, live: JsonObject, began: datetime) 
 
 
 async def _diagnose_workload(api: Api, kind: str, live: JsonObject, began: datetime) -> list[str]:
+    """Return why a workload's pods are not ready or cannot be created: a few reasons at most."""
     namespace, name = name_of(live)
     try:
         own_pods = await pods_of(api, Workload(namespace, kind, name), live)
@@ -110,7 +113,7 @@ async def _diagnose_workload(api: Api, kind: str, live: JsonObject, began: datet
 
 
 async def _describe_pods(api: Api, unready: Sequence[Pod]) -> list[str]:
-    """One reason for all pods that have the same problem."""
+    """Describe why each pod is not ready. Pods with the same problem share one description."""
     warnings = await events_about(api, unready, "type=Warning")
     names: dict[str, list[str]] = {}
     for pod in unready:

@@ -21,7 +21,7 @@ def deleting_pods(deletion: Operation) -> Notice:
 
 
 def continuation(plan: Plan, step: PlanStep) -> Iterator[Notice]:
-    """Report that an applied change, such as a rollout, continues after the request has ended."""
+    """Yield the notice that Kubernetes goes on applying a failed step, and how to undo it."""
     if plan.safeguards.rollback or step.held or step.is_test:
         return  # The result of the request reports what stays applied.
     if isinstance(step.operation, Polled):

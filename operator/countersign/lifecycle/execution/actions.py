@@ -1,4 +1,4 @@
-"""What an execution can do next."""
+"""The actions that the engine's loop can perform. ``next_action`` chooses one in each turn."""
 
 from __future__ import annotations
 
@@ -11,9 +11,10 @@ from countersign.operations.model.wait import Wait
 
 @dataclass(frozen=True)
 class StepRef:
-    """A step of the plan by its index, or the rollback of that step.
+    """Names a step of the plan by its index, or the rollback of that step.
 
-    ``is_restart`` is the part of its rollback that restarts the pods that the step has started.
+    ``is_restart`` names the last part of a step's rollback: the restart of the pods that the step
+    had started, so that they read a restored ConfigMap.
     """
 
     index: int
@@ -22,10 +23,11 @@ class StepRef:
 
     @property
     def part(self) -> str:
-        """The field of the record that has its entry."""
+        """The name of the field of ``ExecutionProgress`` that lists this step's entry."""
         return "restarts" if self.is_restart else "rollback" if self.is_rollback else "steps"
 
     def entry_in(self, progress: ExecutionProgress) -> StepProgress | None:
+        """Return this step's entry in the record of an execution; None if it has not started."""
         entries: tuple[StepProgress, ...] = getattr(progress, self.part) or ()
         return next((entry for entry in entries if entry.step == self.index), None)
 
@@ -46,7 +48,7 @@ class Verify:
 
 @dataclass(frozen=True)
 class Pause:
-    """Run one of the waits that follow a step, or end it because the request was canceled."""
+    """Run the wait at ``position`` among those that follow a step, such as ``kubectl wait``."""
 
     step: StepRef
     position: int
@@ -54,9 +56,9 @@ class Pause:
 
 @dataclass(frozen=True)
 class Check:
-    """Make sure that the waits before a step hold now.
+    """Make sure that the conditions that a step waits for still hold, just before the step.
 
-    The record does not keep the result, so each attempt that would start the step checks again.
+    The journal does not store the result, so each attempt that would start the step checks again.
     """
 
     step: StepRef
@@ -72,7 +74,7 @@ class Abort:
 
 @dataclass(frozen=True)
 class Recheck:
-    """Look at earlier steps again: after a suspension, or after the last step."""
+    """Check that the earlier steps are still in effect, after a suspension or the last step."""
 
     is_final: bool = False
 
@@ -92,22 +94,23 @@ class Observe:
 
     @property
     def period(self) -> timedelta:
+        """How long the observation lasts, which is the longest of its three periods."""
         return max(self.revert_watch, self.safeguard, self.stay_up)
 
 
 @dataclass(frozen=True)
 class ChooseSparedSteps:
-    """Decide which changes the rollback spares, because they have helped."""
+    """Decide which steps the rollback spares, because they have helped."""
 
 
 @dataclass(frozen=True)
 class Recover:
-    """Wait for the workloads after the rollback."""
+    """Wait for the workloads to become healthy after the rollback."""
 
 
 @dataclass(frozen=True)
 class Finish:
-    """The record has the outcome."""
+    """End the attempt, because the journal has the request's outcome."""
 
 
 Action = (

@@ -27,7 +27,10 @@ from countersign.timing.stopping import Stop
 
 @dataclass(frozen=True)
 class CheckSources:
-    """What the checks of all requests read. ``rounds_of`` takes a URL and its timeout."""
+    """Where the checks of all requests get their data: Prometheus, URLs and other requests.
+
+    ``rounds_of`` takes a URL and its timeout, and returns the object that sends requests to it.
+    """
 
     prometheus: Prometheus | None
     rounds_of: Callable[[str, int], UrlRounds]
@@ -37,13 +40,14 @@ class CheckSources:
     running: dict[str, Journal] = field(default_factory=dict)
 
     def current_approvals(self, now: datetime) -> Iterator[PastApproval]:
+        """Yield all approved requests, with the latest progress of those that are running here."""
         yield from (past for past in self.approvals() if past.facts.uid not in self.running)
         yield from filter(None, (past_approval(j.request, now) for j in self.running.values()))
 
 
 @dataclass
 class UrlSeries:
-    """The rounds that this process has made on a URL in a row."""
+    """The consecutive rounds of requests that this process has sent to one URL."""
 
     failures: list[int] = field(default_factory=list)
     """The number of failed requests in each round."""
@@ -53,9 +57,10 @@ class UrlSeries:
 
 @dataclass
 class TrailingWaits:
-    """The URL rounds during the waits after the last change.
+    """The rounds of the URL checks during the waits that follow the plan's last change.
 
-    They continue from one wait to the next, so that many short waits hide no more than a long one.
+    The rounds continue from one wait to the next. Otherwise, a requester could hide a failing URL
+    behind many waits that are each too short for a series.
     """
 
     since: datetime
@@ -65,7 +70,11 @@ class TrailingWaits:
 
 @dataclass
 class Execution:
-    """What the steps of one attempt share. ``slots`` limits concurrent changes of all requests."""
+    """What the actions of one attempt share.
+
+    ``slots`` limits how many changes all requests together make at the same time. ``stop`` is set
+    when the request is canceled or deleted.
+    """
 
     cluster: Cluster
     clock: Clock
@@ -85,4 +94,5 @@ class Execution:
 
     @cached_property
     def later_requests(self) -> LaterRequests:
+        """Finds the requests that have overwritten this one's steps, and caches what it reads."""
         return LaterRequests(self.sources.requests)

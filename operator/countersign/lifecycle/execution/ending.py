@@ -38,10 +38,10 @@ def ending_of(journal: Journal, attempt: Attempt, warnings: Sequence[Notice]) ->
 
 
 def _facts(journal: Journal, attempt: Attempt, note: ResultNote) -> Ending:
-    """Return the ending without its message.
+    """Return how the request has ended, with an empty message.
 
-    It is verified only if all its changes are. Otherwise a success has no condition ``Verified``:
-    with the status Unknown, the phase would be Executing.
+    The request counts as verified only if all its changes are. Otherwise, a success has no
+    condition ``Verified`` at all, because the status Unknown would mean the phase Executing.
     """
     plan, progress, failure = journal.plan, journal.progress, journal.progress.failure
     verified: bool | None
@@ -77,7 +77,7 @@ def _facts(journal: Journal, attempt: Attempt, note: ResultNote) -> Ending:
 
 
 def _advice(plan: Plan, progress: ExecutionProgress, failure: Failure) -> Iterator[Notice]:
-    """Yield what the operator has found out about a way forward, with any command for it."""
+    """Yield advice for the user after a failure, such as deleting pods or reordering the steps."""
     if failure.diagnosis and failure.step not in progress.rolled_back:
         yield from failure.diagnosis.advice
     for recovery in (recovery for recovery in progress.recovery or () if recovery.command):

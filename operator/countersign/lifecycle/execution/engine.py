@@ -113,7 +113,11 @@ class Engine:
         self._sources = sources
 
     async def attempt(self, request: ApprovalRequest, stop: Stop) -> Transition:
-        """Execute a request, or finish what an earlier attempt has begun, until ``stop`` is set."""
+        """Execute a request, or continue what an earlier attempt has begun.
+
+        Returns the request's next status: the final one, or one that waits for a retry or for a
+        policy. The attempt ends early when ``stop`` is set. Raises ``ApiError``.
+        """
         started = self._clock.now()
         if await self._must_wait(request, stop):
             return Transition()
@@ -165,7 +169,7 @@ class Engine:
         return await self.finish(request, ending)
 
     async def _defeating_holds(self, execution: Execution) -> list[Notice]:
-        """Warn if the request has synced objects on which another request holds fields."""
+        """Return warnings if the request has synced objects whose fields other requests hold."""
         journal = execution.journal
         steps = [(journal.operation(ref), made.live) for ref, made in execution.outcomes.items()]
         try:
@@ -209,6 +213,7 @@ class Engine:
     async def _perform(  # noqa: C901 - one case for each action
         self, execution: Execution, action: Action, runner: Callable[[StepRef], StepRunner]
     ) -> None:
+        """Carry out one action. Its result goes into the journal."""
         match action:
             case Apply(step):
                 if await _prepare_first_change(execution, step):
@@ -233,7 +238,7 @@ class Engine:
                 pass
 
     async def finish(self, request: ApprovalRequest, ending: status.Ending) -> Transition:
-        """Write the knowledge entry and post the Event; returns the final status.
+        """Build the final status, write the knowledge entry, and post the Event of the result.
 
         Neither can change the outcome. The other follow-up tasks start when the status is written.
         """
@@ -266,6 +271,7 @@ class Engine:
         return request.model_copy(update={"metadata": about.model_copy(update=generation)})
 
     def _attempt(self, started: datetime, error: Exception | None) -> Attempt:
+        """Return the entry for ``status.attempts`` of an attempt that ends now."""
         attempt = Attempt(started_at=started, finished_at=self._clock.now())
         if error is None:
             return attempt
@@ -275,7 +281,7 @@ class Engine:
     # --- Attempts that end without an outcome -------------------------------------------------
 
     async def _must_wait(self, request: ApprovalRequest, stop: Stop) -> bool:
-        """Whether it is too early for an attempt: its retry is not due, or it is suspended."""
+        """Whether it is too early for an attempt: no retry is due, or a suspension still holds."""
         due, stop = request.status.next_attempt_at, _stop_of(request.progress, stop)
         if due is not None and due - self._clock.now() > _TIMER_TOLERANCE:
             return not stop.is_set()
@@ -299,6 +305,7 @@ class Engine:
         return Transition(stale, events=(event,))
 
     async def _suspend(self, journal: Journal, suspension: SuspendedError) -> Transition:
+        """Store the journal, and return the status of a request that a policy has suspended."""
         message = messages.suspended_message(journal.progress, suspension.step, suspension.reason)
         await journal.checkpoint(message)
         waiting = status.suspended(journal.recorded, suspension.reason, message, self._clock.now())
@@ -306,6 +313,7 @@ class Engine:
         return Transition(waiting, events=(event,))
 
     def _retry(self, journal: Journal, retry: RetryError, attempt: Attempt) -> Transition:
+        """Return the status that schedules the next attempt after a transient error."""
         request, plan = journal.recorded, journal.plan
         self._meter.retried(plan.type)
         waiting = status.retrying(
@@ -321,7 +329,11 @@ class Engine:
 
 
 async def _prepare_first_change(execution: Execution, step: StepRef) -> bool:
-    """Record the baselines of URLs if nothing has changed yet. Returns whether the step may run."""
+    """Measure the URLs if nothing has changed yet, and return whether the step may run.
+
+    The measurement can wait for another request. The checks before the first step are then
+    repeated, and if one fails, the step must not run.
+    """
     journal = execution.journal
     has_waited = await record_url_baselines(execution)
     if not (has_waited and (checks := lasting(journal.plan.steps[0].waits_before or ()))):
@@ -331,13 +343,18 @@ async def _prepare_first_change(execution: Execution, step: StepRef) -> bool:
 
 
 def _stop_of(progress: ExecutionProgress | None, stop: Stop) -> Stop:
+    """Return the signal that interrupts the present work: after a failure, the rollback's.
+
+    A cancellation with ``--roll-back`` stops the steps, but must not stop their rollback.
+    """
     return stop.of_rollback if progress is not None and progress.failure is not None else stop
 
 
 def _record_bug(journal: Journal, action: Action, error: Exception) -> bool:
-    """Record a bug in an action that only reads, so that it cannot prevent the rollback.
+    """Record an unexpected exception in an action that only reads, so the rollback can follow.
 
-    Returns whether it did. After a bug in any other action, it is unknown what was written.
+    Returns whether the exception was recorded. It is not if the plan has no rollback, or if the
+    action writes, because it is then unknown what was written.
     """
     problem = Problem(Cause.INTERNAL_ERROR, status.internal_error(error))
     match action:
@@ -358,9 +375,10 @@ def _record_bug(journal: Journal, action: Action, error: Exception) -> bool:
 
 
 def _start_requested_rollback(journal: Journal, stop: Stop) -> bool:
-    """If the user has canceled with ``--roll-back``, mark the journal for the rollback.
+    """Mark the journal for a rollback if the user has canceled with ``--roll-back``.
 
-    Returns whether it did. This also applies to changes that would otherwise be kept.
+    Returns whether the journal was changed. Such a rollback also reverses the steps that an
+    automatic rollback has spared.
     """
     failure, progress = journal.progress.failure, journal.progress
     if not (stop.rolls_back and journal.plan.has_rollback):

@@ -80,20 +80,25 @@ class Journal(ABC):
         self._reported: tuple[str, object] | None = None
 
     def _is_current(self, record: WorkloadRecord) -> bool:
-        """Whether a baseline is from this approval, and not from one before a return to Pending."""
+        """Whether a workload's baseline is from this approval, and not from an earlier one."""
         return record.baseline is None or record.baseline.at >= self.approved_at
 
     # --- Reading ------------------------------------------------------------------------------
 
     def entry(self, ref: StepRef) -> StepProgress | None:
+        """Return the journal's entry for a step or its rollback; None if it has not started."""
         return ref.entry_in(self.progress)
 
     def may_have_started(self, ref: StepRef) -> bool:
+        """Whether this attempt or an earlier one may have started a step.
+
+        A journal in memory knows nothing of earlier attempts, so its answer is always yes.
+        """
         return self.entry(ref) is not None or not self.is_stored
 
     @property
     def has_begun(self) -> bool:
-        """Whether a step has made a change, or has got past its start in another way."""
+        """Whether a step has changed its target, or a step with changes is past its start."""
         return any(
             entry.changed or (entry.state != "Started" and self.plan.steps[entry.step].changes)
             for entry in self.progress.steps
@@ -101,10 +106,12 @@ class Journal(ABC):
 
     @property
     def rollback_began(self) -> datetime:
+        """When the first step of the rollback started; now, if none has."""
         starts = (entry.started_at for entry in self.progress.rollback_entries)
         return min(starts, default=self.clock.now())
 
     def operation(self, ref: StepRef) -> Operation:
+        """Return the operation to run for a step: the planned one, its reverse, or a restart."""
         step, forward = self.plan.steps[ref.index], self.progress.of_step(ref.index)
         if ref.is_restart:
             return step.restart
@@ -115,6 +122,7 @@ class Journal(ABC):
         return undo.as_reverse().in_namespace(self.request.metadata.namespace)
 
     def account(self, ref: StepRef) -> ServiceAccount:
+        """Return the service account that a step, or its rollback, runs as."""
         reverse = self.operation(ref) if ref.is_rollback else None
         return self.request.account_for(self.plan.steps[ref.index], reverse)
 
@@ -143,22 +151,26 @@ class Journal(ABC):
 
     @property
     def current(self) -> ApprovalRequest:
-        """A copy of the request with everything in the journal, even if it is never stored."""
+        """A copy of the request with everything in the journal, even what is never stored."""
         fields = {"progress": self.progress, **self.findings}
         return self.request.with_status(self.request.status.model_copy(update=fields))
 
     @property
     @abstractmethod
     def recorded(self) -> ApprovalRequest:
-        """A copy of the request whose status has the journal's present state."""
+        """A copy of the request from which to build its next status.
+
+        Unlike ``current``, it has only what the status of this kind of request stores.
+        """
 
     # --- Changing the record, which the next write includes -----------------------------------
 
     def update(self, **fields: Any) -> None:
+        """Set fields of the record in memory. The next write of the status includes them."""
         self.progress = self.progress.model_copy(update=fields)
 
     def note(self, ref: StepRef, **fields: Any) -> None:
-        """Add or change the entry of a step or of its rollback."""
+        """Set fields in the entry of a step or of its rollback, and create the entry if needed."""
         started = StepProgress(step=ref.index, state="Started", started_at=self.clock.now())
         entries = {entry.step: entry for entry in getattr(self.progress, ref.part) or ()}
         entries[ref.index] = entries.get(ref.index, started).model_copy(update=fields)
@@ -166,7 +178,11 @@ class Journal(ABC):
         self.update(**{ref.part: tuple(entries[index] for index in order)})
 
     def note_target(self, index: int, outcome: Outcome) -> None:
-        """Note the UID and the pod spec of a step's target, to notice later changes."""
+        """Record the UID of an object that a step has created, and a workload's new pod spec.
+
+        Later polls compare the target with them, to notice that another writer has replaced it or
+        released another version.
+        """
         step, live = self.plan.steps[index], outcome.live
         if live is None or not step.operation.writes_fields:
             return
@@ -182,9 +198,11 @@ class Journal(ABC):
             self.update(pod_specs=known | own if is_ours else own | known)
 
     def note_workloads(self, records: Iterable[WorkloadRecord]) -> None:
+        """Replace the records of all workloads, shortened to what the status can hold."""
         self.workloads = bounded(records)
 
     def add_output(self, output: str) -> None:
+        """Append what a command or a Job has printed. Only the end of a long output is stored."""
         if output:
             whole = "\n".join(filter(None, (self.progress.output, output)))
             self.update(output=whole[-OUTPUT_LIMIT:])
@@ -195,7 +213,11 @@ class Journal(ABC):
             self.update(failure=failure.model_copy(update={"observe": None}))
 
     def fail(self, problem: Problem) -> None:
-        """Record a failure, and what follows it. A later one can only start the rollback."""
+        """Record a failure, and whether to roll back, to observe first, or to leave the changes.
+
+        The first failure stays the request's cause. A later one is recorded as observed harm, and
+        can only start the rollback.
+        """
         response = response_to(problem.cause, self.plan.safeguards)
         failure = self.progress.failure or problem.failure
         if self.progress.failure is not None and problem.is_harm:
@@ -210,7 +232,7 @@ class Journal(ABC):
 
     @property
     def _can_find_harm(self) -> bool:
-        """Whether a step can still be rolled back, and pods or checks can show a reason to."""
+        """Whether a step can still be rolled back, and pods or checks could show harm."""
         plan, left = self.plan, {*self.progress.in_effect} - {*self.progress.overwritten}
         has_evidence = plan.safeguards.has_checks or changed_workloads(plan, left)
         return bool(has_evidence) and any(plan.steps[index].rollback for index in left)
@@ -226,10 +248,10 @@ class Journal(ABC):
         """Write the journal to ``status.progress``, unless it is kept only in memory."""
 
     async def report(self, message: str) -> bool:
-        """Write what the request is doing, and its health. Returns whether that succeeded.
+        """Write what the request is doing, and its health. Returns whether the write succeeded.
 
-        While it is observed or in trouble, ``message`` goes only into the conditions, and the
-        status message is its result so far.
+        While the request is observed or in trouble, ``message`` goes only into the conditions, and
+        the status message is the result so far.
         """
         async with self._reporting:
             news = self._news
@@ -252,7 +274,7 @@ class Journal(ABC):
 
     @property
     def _news(self) -> object:
-        """What is worth a write of the status whenever it changes."""
+        """The findings whose change is worth a status write: pod counts and other writers."""
         return tuple(map(without_starting_pods, self.workloads)), self.overwritten_steps
 
     async def report_health(self) -> None:
@@ -268,5 +290,6 @@ class Journal(ABC):
     async def _report(self, message: str) -> bool: ...
 
     def _with_result_so_far(self, running: ApprovalRequestStatus) -> ApprovalRequestStatus:
+        """Return a status whose message is the request's result so far, if there is one yet."""
         message = running_message(self.request.with_status(running))
         return running.model_copy(update={"message": message})

@@ -53,7 +53,11 @@ class StoredJournal(Journal):
         await self._write(message, is_report=False)
 
     async def _write(self, message: str, *, is_report: bool) -> None:
-        """Write the journal. Retry while the API server is down: only this process knows it."""
+        """Write the journal to the status. Raises ``TakenOverError`` if another attempt has.
+
+        The write is retried while the API server is down, because only this process knows what it
+        has done.
+        """
         self._own.append(self.progress)
         is_current = True
         while True:
@@ -80,6 +84,7 @@ class StoredJournal(Journal):
                 return
 
     async def _read(self) -> None:
+        """Reload the request, and raise ``TakenOverError`` unless this attempt may continue it."""
         metadata = self.request.metadata
         answer = await self._status_writer.read(metadata.namespace, metadata.name)
         latest = read_as(ApprovalRequest, "request", answer)
@@ -93,7 +98,7 @@ class StoredJournal(Journal):
 
 
 class MemoryJournal(Journal):
-    """Keeps the journal of a single action in memory, which saves a status write per step."""
+    """Holds the journal of a single action in memory, which saves a status write per step."""
 
     is_stored = False
     _first_report: datetime | None = None
@@ -116,7 +121,7 @@ class MemoryJournal(Journal):
             raise TakenOverError(str(error)) from error
 
     async def checkpoint(self, message: str) -> None:
-        pass
+        """Do nothing, because a single action stores no journal."""
 
     async def _report(self, message: str) -> bool:
         """Write the message and the phase, and return whether that succeeded.
@@ -151,10 +156,12 @@ def journal_of(
 def awaits_first_record(request: ApprovalRequest) -> bool:
     """Whether a request will store its journal in the status, but has not done so yet.
 
-    Its status then needs a precondition, because another replica may have started it since.
+    A write of its status then needs a precondition, because another replica may have started the
+    request in the meantime.
     """
     return _stores_progress(request) and request.status.progress is None
 
 
 def _stores_progress(request: ApprovalRequest) -> bool:
+    """Whether a request stores its journal, as those with steps, safeguards or tests do."""
     return request.status.plan is not None and request.status.plan.is_sequence

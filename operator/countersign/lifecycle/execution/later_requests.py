@@ -23,7 +23,10 @@ log = structlog.get_logger()
 
 @dataclass
 class LaterRequests:
-    """Looks for the later requests of one request's namespace, and remembers those it has read."""
+    """Finds the approved requests that have overwritten one request's steps.
+
+    It searches the request's namespace, and caches the requests that it has read.
+    """
 
     requests: RequestReader
     _others: dict[str, ApprovalRequest] = field(default_factory=dict)
@@ -32,6 +35,7 @@ class LaterRequests:
     """The stamps and the deleted targets for which the requests have been listed."""
 
     def named(self, name: str | None) -> ApprovalRequest | None:
+        """Return the request with this name if a search has read it; otherwise None."""
         return next((r for r in self._others.values() if r.metadata.name == name), None)
 
     async def updated(
@@ -44,7 +48,11 @@ class LaterRequests:
         targets: Mapping[int, JsonObject | None],
         now: datetime,
     ) -> tuple[OverwrittenStep, ...]:
-        """Return the overwritten steps after a look at some ``steps`` and their ``targets``."""
+        """Return the new ``status.overwrittenSteps``, after some of the steps were read again.
+
+        ``earlier`` is the previous list. ``effects`` says what has become of each step that was
+        read, and ``targets`` has the live objects.
+        """
         records = {record.step: record for record in earlier}
         for index, effect in effects.items():
             before = records.pop(index, None)
@@ -64,6 +72,12 @@ class LaterRequests:
         live: JsonObject | None,
         now: datetime,
     ) -> ApprovalRequest | None:
+        """Return the approved request that has overwritten a step; None if another writer has.
+
+        Requests are listed only if the target shows a sign of one, and only once for each such
+        sign.
+        """
+
         def match() -> ApprovalRequest | None:
             return overwriting_request(request, step, effect, live, self._others.values())
 
@@ -83,12 +97,16 @@ class LaterRequests:
         return match()
 
     def _add(self, requests: Iterable[ApprovalRequest]) -> None:
+        """Cache those of the requests that were approved, except for listed commands."""
         approved = (other for other in requests if other.status.approved_at is not None)
         self._others |= {r.metadata.uid: r for r in approved if not r.is_listed_command}
 
 
 def _clues(request: ApprovalRequest, step: PlanStep, live: JsonObject | None) -> set[str]:
-    """Return the signs that a request may be the writer. Without any, no request has to be read."""
+    """Return the signs that another request may have written a target: new stamps, or its deletion.
+
+    Without any sign, no request has to be read.
+    """
     if live is None:
         return {f"deleted {step.target.uid}"}
     earlier, own = (step.target.executed or "").split(","), request.metadata.uid

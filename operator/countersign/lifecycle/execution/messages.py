@@ -1,6 +1,8 @@
-"""The messages of a request while it runs. ``view/result`` words its result."""
+"""The status messages of a request while it runs. ``view/result`` builds its result."""
 
 from __future__ import annotations
+
+from collections.abc import Iterable
 
 from countersign.api.causes import Cause, Problem
 from countersign.api.progress import ExecutionProgress
@@ -26,11 +28,12 @@ NOTHING_LEFT = "Nothing is left to restore"
 
 
 def problem_of(progress: Progress) -> Problem:
-    """Return the report of a verification that has not succeeded."""
+    """Convert the end of a verification that has not succeeded into the report of a failure."""
     return Problem(_CAUSES[progress.state], progress.message, advice=progress.advice)
 
 
 def starting_message(plan: Plan, ref: StepRef, step: PlanStep) -> str:
+    """Return the status message for the start of a step or of its rollback."""
     if title := _title(plan, ref):
         return f"{title}: {step.bare_summary}."
     return "Started." if step.operation.repeatable else "Started; this action cannot be retried."
@@ -44,22 +47,28 @@ def verifying_message(plan: Plan, ref: StepRef, seen: str) -> str:
 
 
 def error_message(plan: Plan, ref: StepRef, error: Exception) -> str:
+    """Return the status message for a step's error, as in ``Step 2 of 3: timeout``."""
     return ": ".join(filter(None, (_title(plan, ref), str(error))))
 
 
 def suspended_message(progress: ExecutionProgress, index: int, reason: str) -> str:
-    """What is applied, that the step with this index waits, and the ``reason`` of the policy."""
+    """Return the status message of a suspended request.
+
+    It lists the steps that are applied, names the step with this index as waiting, and ends with
+    the policy's ``reason``.
+    """
     unknown = [entry.step for entry in progress.steps if entry.changed is None]
     groups = {"Applied": progress.in_effect, "Unknown whether applied": unknown}
-    state = " ".join(
-        f"{name}: {', '.join(f'step {at + 1}' for at in indexes)}."
-        for name, indexes in groups.items()
-        if indexes
-    )
+    state = " ".join(f"{name}: {_step_list(steps)}." for name, steps in groups.items() if steps)
     if not state:  # What the command of a test has done is not known.
         has_tested = any(entry.removed for entry in progress.steps)
         state = "Nothing was changed, except by the test." if has_tested else "Nothing was changed."
     return f"{state} Waiting before step {index + 1}. {reason}"
+
+
+def _step_list(indexes: Iterable[int]) -> str:
+    """Return, for example, ``step 1, step 3``."""
+    return ", ".join(f"step {index + 1}" for index in indexes)
 
 
 def _title(plan: Plan, ref: StepRef) -> str:

@@ -39,11 +39,15 @@ def next_action(  # noqa: PLR0913 - the record, and what only this attempt knows
 ) -> Action:
     """Choose the next action: each step, then the observation, or the rollback after a failure.
 
-    ``revert_watch`` is how long a change is watched if a controller may overwrite it, and
-    ``stay_up`` how long the workloads must stay healthy because of their earlier faults.
-    ``is_resumed`` means that this is the first action after a suspension, and ``is_rechecked`` that
-    this attempt has made the final recheck. ``has_waited`` means that it has ended a wait.
+    ``revert_watch`` is how long a change is watched if a controller may overwrite it. ``stay_up``
+    is how long the workloads must stay healthy, because their earlier faults took that long to
+    appear.
+
+    The flags describe the present attempt. ``is_stopped``: the request was canceled or deleted.
+    ``is_resumed``: this is the first action after a suspension. ``is_rechecked``: the earlier steps
+    were checked again after the last one. ``has_waited``: the attempt has completed a wait.
     """
+    # Other writers had time to overwrite the earlier steps while the request was suspended.
     if is_resumed and verification.enabled:
         return Recheck()
     observe = _periods_to_observe(plan, progress, verification, revert_watch, stay_up)
@@ -55,9 +59,12 @@ def next_action(  # noqa: PLR0913 - the record, and what only this attempt knows
         if is_stopped and not isinstance(action, Pause):
             return _abort(action.step, progress)
         return action if has_waited else _check_before(action, plan, progress) or action
+    # An earlier step can be overwritten while a later one runs. An observation would notice that,
+    # so only a request without one needs the final recheck.
     has_earlier_steps = any(index < len(plan.steps) - 1 for index in progress.in_effect)
-    is_seen_again = is_rechecked or is_stopped or observe.safeguard or progress.observed_since
-    if has_earlier_steps and verification.enabled and not is_seen_again:
+    is_observed = observe.safeguard or progress.observed_since
+    needs_recheck = not (is_rechecked or is_stopped or is_observed)
+    if has_earlier_steps and verification.enabled and needs_recheck:
         return Recheck(is_final=True)
     return observe if observe.period or _has_open_checks(plan, progress) else Finish()
 
@@ -71,6 +78,11 @@ def finished_tests(plan: Plan, progress: ExecutionProgress) -> list[StepRef]:
 
 
 def _next_step(plan: Plan, progress: ExecutionProgress) -> Apply | Verify | Pause | None:
+    """Return the first thing that is left to do for the steps; None if all are complete.
+
+    Each step is applied, verified, and followed by its waits. A step that cannot complete without a
+    later one is verified after that later step.
+    """
     for index, step in enumerate(plan.steps):
         entry = progress.of_step(index)
         if entry is None or entry.state == "Started":
@@ -85,11 +97,13 @@ def _next_step(plan: Plan, progress: ExecutionProgress) -> Apply | Verify | Paus
 
 
 def _abort(step: StepRef, progress: ExecutionProgress) -> Abort:
+    """Return the action that ends a canceled request at this step, or a later unfinished one."""
     unfinished = (entry.step for entry in progress.steps if not entry.has_ended)
     return Abort(StepRef(max((step.index, *unfinished))))
 
 
 def _has_open_checks(plan: Plan, progress: ExecutionProgress) -> bool:
+    """Whether a URL check still lacks its result, or a metric check has not passed yet."""
     if progress.kept_by:
         return False
     if progress.possibly_applied and any(url.result is None for url in progress.url_checks):
@@ -98,9 +112,10 @@ def _has_open_checks(plan: Plan, progress: ExecutionProgress) -> bool:
 
 
 def _check_before(action: Action, plan: Plan, progress: ExecutionProgress) -> Check | None:
-    """Return an action that runs the checks before a step, such as ``kubectl wait``, if any.
+    """Return the checks to repeat before a step is applied; None if there are none.
 
-    An earlier attempt's result may be outdated, so each attempt that starts the step runs them.
+    Such a check is a wait whose condition is meant to last, such as ``kubectl wait``. An earlier
+    attempt's result may be outdated, so each attempt that starts the step runs the checks.
     """
     if not isinstance(action, Apply):
         return None

@@ -73,7 +73,11 @@ def still_to_roll_back(plan: Plan, progress: ExecutionProgress) -> list[StepRef]
 
 
 def recovering(plan: Plan, progress: ExecutionProgress) -> list[Workload]:
-    """Return the workloads to wait for after a rollback: those that existed before the request."""
+    """Return the workloads whose recovery the operator waits for after a rollback.
+
+    Those are the changed workloads that existed before the request, without those whose steps are
+    all spared.
+    """
     applied = progress.possibly_applied
     if progress.failure is None or not progress.failure.roll_back:
         return []
@@ -91,9 +95,10 @@ def recovering(plan: Plan, progress: ExecutionProgress) -> list[Workload]:
 
 
 def is_verified(plan: Plan, progress: ExecutionProgress, ref: StepRef) -> bool:
-    """Whether the operator waits for the effect of this step's rollback by itself.
+    """Whether the operator verifies the rollback of this step separately.
 
-    Otherwise, the wait for its workload or for the next rollback on the same object covers it.
+    Otherwise, the wait for the step's workload, or for the next rollback on the same object, covers
+    it.
     """
     step = plan.steps[ref.index]
     if ref.is_restart:
@@ -108,8 +113,9 @@ def is_verified(plan: Plan, progress: ExecutionProgress, ref: StepRef) -> bool:
 def _is_awaited(plan: Plan, index: int) -> bool:
     """Whether the rollback of a step must take effect before that of the previous step starts.
 
-    This keeps two versions from running together if steps scale to zero in between. Plans of 0.3.0
-    can reverse a patch with ``rollout undo``, which needs the controller's revisions.
+    If a plan stops one version of an application and starts another, this prevents both from
+    running together during the rollback. It also applies to plans of 0.3.0 that reverse a patch
+    with ``rollout undo``, which needs the controller's revisions to be up to date.
     """
     step = plan.steps[index]
     if is_created(step):

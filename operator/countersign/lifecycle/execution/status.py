@@ -1,4 +1,4 @@
-"""The status during and after an execution, and how it ended.
+"""Builds the status of a request during and after its execution.
 
 All executions get their final status here, also one that was interrupted.
 """
@@ -56,6 +56,7 @@ class Ending:
 
     @property
     def success(self) -> bool:
+        """Whether the request has succeeded: all steps ran, and no verification failed."""
         return self.executed and self.verified is not False
 
 
@@ -79,19 +80,22 @@ def broken(error: Exception, now: datetime) -> Ending:
 
 
 def internal_error(error: Exception) -> str:
+    """Describe an unexpected exception in a few words for the status."""
     return f"Internal error ({clip(f'{type(error).__name__}: {error}', VALUE_LIMIT // 2)})"
 
 
 def _interrupted(problem: Problem, now: datetime) -> Ending:
+    """Return the ending of a request that has failed without a record of what it did."""
     failure = problem.failure
     attempt = Attempt(started_at=now, finished_at=now, error=failure.message, transient=False)
     return Ending(problem.message, attempt, failure.reason, failure.cause, executed=False)
 
 
 def retry_delay(error: Exception, number: int, retry: Retry) -> timedelta | None:
-    """The time until the next attempt, after attempt ``number`` has failed; None if there is none.
+    """Return the time until the retry after attempt ``number``; None if there is no retry.
 
-    A longer Retry-After of the server is respected, up to an hour.
+    Only transient errors are retried. If the server's Retry-After is longer than the request's
+    delay, it is respected, up to an hour.
     """
     if not is_transient(error) or number > retry.limit:
         return None
@@ -155,6 +159,7 @@ def suspended(
 
 
 def _set_unfinished(draft: StatusDraft, reason: str, message: str) -> None:
+    """Set the conditions of a request whose steps have started, but are not all applied."""
     draft.set(ConditionType.EXECUTED, "Unknown", reason, message)
     draft.drop(ConditionType.VERIFIED)
 
@@ -221,7 +226,10 @@ def _with_final_measurements(ended: ApprovalRequest) -> ApprovalRequestStatus:
 
 
 def _retention_of_old_values(request: ApprovalRequest, now: datetime) -> OldValuesStatus | None:
-    """Start the period for which the plan keeps the saved values of ConfigMaps."""
+    """Return until when the saved values of ConfigMaps are retained; None if there is no limit.
+
+    It is also None if no step has saved any values.
+    """
     seconds = request.status.plan.keeps_old_values_seconds if request.status.plan else None
     if not seconds or not any(step.forward and step.saves_old_values for step in request.steps):
         return None
@@ -229,17 +237,18 @@ def _retention_of_old_values(request: ApprovalRequest, now: datetime) -> OldValu
 
 
 def _attempts(request: ApprovalRequest, attempt: Attempt) -> tuple[Attempt, ...]:
-    """The latest attempts, with one more."""
+    """Return ``status.attempts`` with one more attempt. The oldest ones are dropped."""
     return (*request.status.attempts, attempt)[-_ATTEMPTS_KEPT:]
 
 
 def milliseconds(attempt: Attempt) -> int:
-    """The duration of an attempt."""
+    """Return the duration of an attempt; 0 if it has not finished."""
     if attempt.finished_at is None:
         return 0
     return max(0, round((attempt.finished_at - attempt.started_at).total_seconds() * 1000))
 
 
 def _target_namespace(request: ApprovalRequest) -> str:
+    """Return the namespace of the first target, or the request's if the target has none."""
     plan = request.status.plan
     return (plan.steps[0].target.namespace if plan else None) or request.metadata.namespace

@@ -104,10 +104,11 @@ class Outbox:
     async def after_execution(
         self, request: ApprovalRequest, *events: EventDraft
     ) -> ApprovalRequestStatus:
-        """List the tasks of a request that has just ended, write its entry and post its Events.
+        """List the follow-up tasks of a request that has just ended, and return its new status.
 
-        Returns the new status. The other tasks start when it is written. The delayed check is
-        scheduled before the knowledge entry, so that the entry adds no trust yet.
+        The knowledge entry and the Events are written here, and the other tasks start once the
+        status is written. The delayed check is scheduled before the knowledge entry, so that the
+        entry adds no trust yet.
         """
         request = request.with_status(with_tasks(request, self._clock.now()))
         if self._check_helped:
@@ -125,9 +126,10 @@ class Outbox:
         self.messages.remind(request)
 
     def released(self, request: ApprovalRequest) -> None:
-        """End the hold of a request that is still running, so that its task has not started yet.
+        """End the hold of a request that is still running, because a user has released it.
 
-        Call it for each version, because a step can write its marks at the same time.
+        The task that normally does so starts only after the request has ended. Call this for each
+        version of the request, because a step can write its marks at the same time.
         """
         if request.may_hold and not request.phase.terminal:
             task = asyncio.create_task(self._release(request), name=f"release of {request.key}")
@@ -135,6 +137,7 @@ class Outbox:
             task.add_done_callback(self._releases.discard)
 
     async def _release(self, request: ApprovalRequest) -> None:
+        """Remove the marks of a request's hold. A failure is only logged."""
         try:
             async with asyncio.timeout(_TASK_TIMEOUT):
                 await retry_conflicts(follow_hold, ExecutedRequest(request, self._backends))
@@ -150,7 +153,7 @@ class Outbox:
         return earliest((retry_at, look_at, self._next_preview(request), *due))
 
     def _next_preview(self, request: ApprovalRequest) -> datetime | None:
-        """When to look at the changed workloads before the check is due; None for never.
+        """Return when to poll the changed workloads ahead of the delayed check; None for never.
 
         Most faults appear early, so the intervals start short and grow.
         """
@@ -164,7 +167,7 @@ class Outbox:
         return at if is_early else None
 
     async def _preview(self, request: ApprovalRequest) -> ApprovalRequest:
-        """Give the answer of the delayed check early, if it is known already."""
+        """Poll the workloads if that is due, and answer "did it help?" early if possible."""
         due, now = self._next_preview(request), self._clock.now()
         if due is None or due - now > _TIMER_TOLERANCE:
             return request
@@ -180,7 +183,7 @@ class Outbox:
         return request.with_status(with_results(request, {REVERT_CHECK: result}, now))
 
     def _due(self, task: Task, request: ApprovalRequest) -> datetime | None:
-        """When to run a task that has failed, or is delayed; None for all others."""
+        """Return when to retry a failed task, or to start a delayed one; None if it is due now."""
         retry_at = self._backoff.retry_at(request.metadata.uid, task.name)
         if retry_at is None and task.delayed:
             return request.status.tasks[task.name].since + self._revert_check_delay
@@ -189,7 +192,10 @@ class Outbox:
     async def _run(
         self, request: ApprovalRequest, seconds: float, only: str | None = None
     ) -> ApprovalRequestStatus:
-        """Run the tasks that are due, each for at most some ``seconds``."""
+        """Run the due tasks, or ``only`` the one with that name, and return the new status.
+
+        Each task gets at most ``seconds``.
+        """
         now, executed = self._clock.now(), ExecutedRequest(request, self._backends)
         for task in TASKS:
             if task not in _pending(executed.request) or only not in (None, task.name):
@@ -202,6 +208,7 @@ class Outbox:
         return executed.request.status
 
     async def _result(self, task: Task, executed: ExecutedRequest, seconds: float) -> TaskResult:
+        """Run one task, and return its result. After an error, the task stays pending."""
         uid = executed.request.metadata.uid
         try:
             async with asyncio.timeout(seconds):
@@ -223,10 +230,11 @@ class Outbox:
     async def before_write(
         self, request: ApprovalRequest, status: ApprovalRequestStatus | None
     ) -> ApprovalRequestStatus | None:
-        """Return the status to write; None if there is nothing to write.
+        """Complete a request's next status, and return it; None if there is nothing to write.
 
-        It contains the results of messages, and the message that is due now. New events are in the
-        language of the team. Those that the timeline has no room for are moved to the store.
+        This adds the results of sent messages and the messages that are now due, and translates new
+        timeline events into the team's language. Events that the timeline has no room for are moved
+        to the store.
         """
         status = status or request.status
         if results := self.messages.results(request):
@@ -242,7 +250,7 @@ class Outbox:
         return self._with_messages(request, status)
 
     async def _keep_events(self, request: ApprovalRequest, status: ApprovalRequestStatus) -> None:
-        """Move the events to the store that are not in the new timeline anymore."""
+        """Save the timeline events that the new status drops to the store."""
         dropped = [each for each in request.status.timeline if each not in status.timeline]
         if not dropped:
             return
@@ -256,7 +264,7 @@ class Outbox:
     def _with_messages(
         self, request: ApprovalRequest, status: ApprovalRequestStatus
     ) -> ApprovalRequestStatus:
-        """Add the messages that a new status requires."""
+        """Return a status with a pending task for each notification that its change calls for."""
         for name in self.messages.due(request, request.with_status(status)):
             status = with_message(request, status, name, self._clock.now())
         return status
@@ -284,6 +292,7 @@ class Outbox:
         task.add_done_callback(self._unposted.discard)
 
     async def _post_in_turn(self, request: ApprovalRequest, event: EventDraft) -> None:
+        """Post an Event once one of the slots for background Events is free."""
         async with self._post_slots:
             await self.post_events(request, event)
 
@@ -299,14 +308,17 @@ class Outbox:
         await asyncio.gather(*late, return_exceptions=True)
 
     def forget(self, uid: str) -> None:
-        """Remove a request that was deleted or is finished."""
+        """Drop what is held in memory about a request that was deleted or is finished."""
         self.messages.forget(uid)
         self._backoff.forget(uid)
         self._previewed.pop(uid, None)
         self._looks.pop(uid, None)
 
     async def flush(self, seconds: float) -> None:
-        """Post Events and write the results of messages, when nothing is reconciled anymore."""
+        """At shutdown, post the waiting Events and record which notifications were delivered.
+
+        Tasks of deleted requests are abandoned.
+        """
         if self._deleted:
             log.warning("tasks of deleted requests are lost", requests=len(self._deleted))
         tasks = [*self._deleted.values(), *self._releases]
@@ -316,6 +328,7 @@ class Outbox:
         await asyncio.gather(self.until_posted(seconds), self._write_all_results(seconds))
 
     async def _write_all_results(self, seconds: float) -> None:
+        """Record all deliveries that no status has yet, for at most this many seconds."""
         writes = map(self._write_results, self.messages.unwritten())
         try:
             async with asyncio.timeout(seconds):
@@ -324,6 +337,7 @@ class Outbox:
             log.warning("failed to record some deliveries; those notifications will be sent again")
 
     async def _write_results(self, request: ApprovalRequest) -> None:
+        """Record in a request's status which of its notifications were delivered."""
         status = with_results(request, self.messages.results(request), self._clock.now())
         try:
             await self._status_writer.save_if_unchanged(request, status)
@@ -352,6 +366,7 @@ class Outbox:
         task.add_done_callback(lambda _: self._deleted.pop(uid, None))
 
     async def _finish_deleted(self, request: ApprovalRequest) -> None:
+        """Run the remaining tasks of a deleted request in memory, until all are done."""
         if request.awaits_check:
             deleted = Finding("Unknown", "NotChecked", "The request was deleted.")
             results = {REVERT_CHECK: task_result(deleted, self._clock.now(), TaskState.SKIPPED)}

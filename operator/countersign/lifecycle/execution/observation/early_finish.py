@@ -1,4 +1,4 @@
-"""Ends the observation of a healthy change as a success, for an approver who keeps it now."""
+"""Ends the observation of a healthy change as a success, because an approver has set ``--keep``."""
 
 from __future__ import annotations
 
@@ -20,9 +20,9 @@ EARLY_FINISH_POLICY = "countersign-keeping"
 
 
 async def finish_early(execution: Execution, seen: TargetPoll, period: timedelta) -> str | None:
-    """Record the success in the journal, or return a sentence on why it is none.
+    """Record an early success in the journal, or return a sentence on why that is denied.
 
-    ``seen`` is the present state of the targets, and ``period`` the approved observation.
+    ``seen`` is the present state of the targets, and ``period`` is the approved observation.
     """
     journal = execution.journal
     problem = seen.failure() or seen.unreadable()
@@ -38,6 +38,8 @@ async def finish_early(execution: Execution, seen: TargetPoll, period: timedelta
         )
     except ApiError as error:
         return f"The admission policy {EARLY_FINISH_POLICY} could not be read: {error}"
+    # If the admission policy did not exist when the request was created, anyone may have set the
+    # field.
     if not is_checked:
         return (
             f"spec.keep is ignored, because the request predates the policy {EARLY_FINISH_POLICY}."
@@ -58,6 +60,7 @@ async def finish_early(execution: Execution, seen: TargetPoll, period: timedelta
 
 
 def _cut_short(journal: Journal, period: timedelta) -> Iterator[str]:
+    """Yield sentences on what the early finish has skipped: observation time, and open checks."""
     progress, now = journal.progress, journal.clock.now()
     if (elapsed := now - (progress.observed_since or now)) < period:
         observed = format_duration(timedelta(seconds=int(elapsed.total_seconds())))
@@ -69,5 +72,6 @@ def _cut_short(journal: Journal, period: timedelta) -> Iterator[str]:
 
 
 def _metric_states(journal: Journal) -> dict[str, str]:
+    """Return the state of each metric check, such as ``Running``, by the check's label."""
     checks = zip(journal.plan.safeguards.checks, journal.progress.checks, strict=True)
     return {check.label: measured.state for check, measured in checks}

@@ -1,4 +1,4 @@
-"""Polls the changed workloads while a step is verified or waits, and reports one that is worse."""
+"""Polls the changed workloads while a step is verified or waits, to notice harm early."""
 
 from __future__ import annotations
 
@@ -35,12 +35,13 @@ class HarmError(CountersignError):
 def new_evidence(
     cluster: Cluster, journal: Journal, quiet: QuietWorkloads | None = None
 ) -> Evidence:
-    """Return a look, as the executor service account, that continues the journal's records."""
+    """Return an empty ``Evidence`` that reads as the executor and has the journal's records."""
     api = cluster.acting_as(journal.request.service_account)
     return Evidence.after(journal.workloads, api, quiet)
 
 
 def period_of(journal: Journal, since: datetime) -> Period:
+    """Return the times of the request that a comparison of pods needs. See ``Period``."""
     plan, verification = journal.plan, journal.request.verification
     return Period(
         journal.approved_at,
@@ -56,13 +57,13 @@ def period_of(journal: Journal, since: datetime) -> Period:
 async def poll(
     evidence: Evidence, journal: Journal, workloads: Sequence[ChangedWorkload], period: Period
 ) -> None:
-    """Compare some workloads with their baselines, and add the result to the journal's records."""
+    """Read some workloads, compare them with their baselines, and update the journal's records."""
     await evidence.add_comparisons(workloads, period, journal.progress.pod_specs)
     journal.note_workloads(evidence.records.values())
 
 
 def stay_up_of(journal: Journal) -> timedelta:
-    """Return how long the workloads must run, because their earlier faults take time to return."""
+    """Return how long the changed workloads must run to show that their earlier faults are gone."""
     limit = journal.request.verification.timeout
     times = {record.name: stay_up_time(record.baseline, limit) for record in journal.workloads}
     if not any(times.values()):
@@ -79,9 +80,10 @@ async def unless_harmed(
     index: int,
     *other_watches: Coroutine[Any, Any, None],
 ) -> T:
-    """Await the work of the step with this index. Raises ``HarmError`` and ``TakenOverError``.
+    """Await the ``work`` of a step, but raise ``HarmError`` once a changed workload is worse.
 
-    The ``other_watches`` run beside it, and can also interrupt it by raising an error.
+    The ``other_watches`` run at the same time, and can also interrupt the work by raising an error.
+    Also raises ``TakenOverError``.
     """
     working = asyncio.create_task(work)
     watches = map(asyncio.create_task, (_watch(cluster, journal, index), *other_watches))
@@ -101,6 +103,7 @@ async def unless_harmed(
 
 
 async def _watch(cluster: Cluster, journal: Journal, index: int) -> None:
+    """Poll the workloads whose steps have started, and raise ``HarmError`` if one is worse."""
     plan, started = journal.plan, len(journal.progress.steps)
     workloads = [
         change
@@ -127,7 +130,7 @@ async def _watch(cluster: Cluster, journal: Journal, index: int) -> None:
 
 
 def _note_completed(journal: Journal, evidence: Evidence) -> None:
-    """Mark the counts of workloads whose steps are complete as a measurement for the outcome."""
+    """Mark the pod counts of workloads whose steps are complete as usable for the outcome."""
     complete = {entry.step for entry in journal.progress.steps if entry.state == "Succeeded"}
     is_tried = {
         change.workload.described: comparison.is_tried
@@ -143,10 +146,11 @@ def _note_completed(journal: Journal, evidence: Evidence) -> None:
 
 
 def _is_due(journal: Journal, change: ChangedWorkload, index: int) -> bool:
-    """Whether a workload has to be healthy at this point of the plan.
+    """Whether a workload has to be healthy while the step with this index runs.
 
-    It does not while it waits for a later step, or while the request has stopped another workload
-    that it will start again. A Job is not interrupted halfway.
+    It does not have to be while it waits for a later step, or while the request has stopped another
+    workload that it will start again. Nothing has to be healthy while a Job runs, because a Job is
+    not interrupted halfway.
     """
     plan, progress = journal.plan, journal.progress
     entry, operation = progress.of_step(index), plan.steps[index].operation

@@ -1,4 +1,4 @@
-"""Takes the measurements of a plan's checks on metrics, and records them."""
+"""Takes the measurements of a plan's metric checks from Prometheus, and records them."""
 
 from __future__ import annotations
 
@@ -55,19 +55,23 @@ class MetricChecks:
 
     @property
     def _pairs(self) -> list[tuple[PlannedCheck, CheckProgress]]:
+        """Each planned check, together with what it has measured so far."""
         return list(zip(self.checks, self.measured, strict=True))
 
     @property
     def _is_running(self) -> bool:
+        """Whether to measure on: a check is still running, and none has failed."""
         states = {each.state for each in self.measured}
         return "Running" in states and "Failed" not in states
 
     async def _note(self, measured: Iterable[CheckProgress]) -> None:
+        """Adopt the new progress of the checks, and write it to the status if it has changed."""
         before, self.measured = self.measured, tuple(measured)
         if self.measured != before:
             await self.record(checks=self.measured)
 
     async def _measure(self, query: Query) -> None:
+        """Take each measurement when it is due, until all checks have ended or one has failed."""
         started = self.clock.now()
         while True:
             rounds = await asyncio.gather(
@@ -82,7 +86,7 @@ class MetricChecks:
     async def _catch_up(
         self, query: Query, check: PlannedCheck, done: CheckProgress, started: datetime
     ) -> tuple[CheckProgress, datetime]:
-        """Take the measurements that are due. Returns the progress, and when to continue."""
+        """Take the due measurements of one check. Returns its progress, and when to continue."""
         end = check.end(self.since)
         for _ in range(_BATCH):
             time, now = check.time_of(done.taken, self.since), self.clock.now()
@@ -100,6 +104,7 @@ class MetricChecks:
         return done, self.clock.now()
 
     def _failure(self) -> Problem | None:
+        """Return the problem of the first check that has failed, or else of one that lacks data."""
         for check, done in self._pairs:
             if done.state == "Failed":
                 time = format_seconds(done.measured_at or self.since)

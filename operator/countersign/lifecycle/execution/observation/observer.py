@@ -73,10 +73,11 @@ class Observation:
         journal.end_observation()
 
     async def _poll_after_checks(self) -> None:
-        """Read the targets once more if URL or metric checks have outlasted their observation.
+        """Read the targets once more if URL or metric checks have outlasted the observation period.
 
-        The outcome must be true when the request ends. What this finds is only reported, because
-        the approved observation period is over. Pods are read only if their workload has changed.
+        The outcome must be true when the request ends. What this finds is only reported, and rolls
+        nothing back, because the approved period is over. The pods of a quiet workload are read
+        only if the workload has changed.
         """
         now, progress = self._clock.now(), self._journal.progress
         if self._last_read is not None and now - self._last_read < _STILL_CURRENT:
@@ -89,17 +90,18 @@ class Observation:
 
     @property
     def _is_over(self) -> bool:
-        """Whether the targets and all checks have their results."""
+        """Whether the polling of the targets, and every metric and URL check, has its result."""
         progress = self._journal.progress
         are_metrics_over = all(check.state != "Running" for check in progress.checks)
         are_urls_over = all(url.result is not None for url in progress.url_checks)
         return progress.observation is not None and are_metrics_over and are_urls_over
 
     async def _stopped(self, why: str) -> Problem | None:
-        """Return the failure if a stop cuts an approved observation or check short.
+        """End the observation of a canceled request, and return its failure, if that is one.
 
-        A success requires every approved safeguard, unless an approver keeps a healthy change.
-        The watch for reverts is no safeguard.
+        A success requires every approved safeguard, unless an approver finishes a healthy request
+        early. The watch for reverts is no safeguard, so a request that only had that still
+        succeeds.
         """
         if self._action.safeguard or self._plan.safeguards.has_checks:
             if self._execution.stop.finished_early_by is None or self._journal.progress.failure:
@@ -113,6 +115,7 @@ class Observation:
         return None
 
     async def _record(self, **fields: Any) -> None:
+        """Set fields in the journal, and write to the status until when the request is observed."""
         ends = [check.end(self._since) for check in self._plan.safeguards.checks]
         ends += (url.end(self._since) for url in self._urls)
         end = max((self._since + self._action.period, *ends))
@@ -128,10 +131,10 @@ class Observation:
             self._execution.stop.only_watching.set()
 
     async def _poll_targets(self) -> Problem | None:
-        """Poll the targets until the period ends, or until a failure decides the outcome.
+        """Poll the targets until the period ends or shows harm, and return the failure, if any.
 
-        It takes up to the verification timeout longer while the comparison of a workload is open,
-        and also while a target may become readable.
+        The polling goes on for up to one more verification timeout while it is too early to judge a
+        workload, and for a minute while a target may become readable.
         """
         if (stranded := self._stranded()) or not self._action.period:
             return stranded
@@ -144,6 +147,8 @@ class Observation:
         while True:
             reaches_end = await self._sleep_until_next_poll(end)
             seen, now = await self._read(), self._clock.now()
+            # Harm ends the observation immediately. After any other failure it goes on, because the
+            # steps that are still in effect can yet do harm, and would then be rolled back.
             if (failure := seen.failure()) is not None and failure.is_harm:
                 return failure
             is_over = reaches_end and now >= end
@@ -158,9 +163,9 @@ class Observation:
             await self._journal.report_health()
 
     def _stranded(self) -> Problem | None:
-        """Return the harm if a failure has prevented the start of a workload that a step stopped.
+        """Return a problem if a step has stopped a workload, and the step to start it did not run.
 
-        It has to stay stopped while a command may still be running, such as a migration.
+        The workload has to stay stopped while a command may still be running, such as a migration.
         """
         plan, progress = self._plan, self._journal.progress
         if self._execution.stop.is_set() or command_may_still_run(plan, progress):
@@ -186,15 +191,18 @@ class Observation:
         return any(not overwritten.issuperset(c.indexes) for c in seen.evidence.comparisons)
 
     async def _report_prolongation(self) -> None:
+        """Write to the status, once, that the observation takes longer than planned."""
         if not self._is_prolonged:
             self._is_prolonged = True
             await self._record()
 
     @property
     def _is_watch(self) -> bool:
+        """Whether it is still the time in which a controller is expected to revert the change."""
         return self._clock.now() < self._since + self._action.revert_watch
 
     async def _read(self) -> TargetPoll:
+        """Read and judge the targets and the observed workloads once."""
         self._last_read, is_watch = self._clock.now(), self._is_watch or not self._workloads
         stage: Stage = "watch" if is_watch else "observation"
         return await poll_targets(
@@ -202,8 +210,10 @@ class Observation:
         )
 
     async def _conclude(self, seen: TargetPoll) -> Problem | None:
-        """Record the result, or return the failure if no workload has a serving pod."""
+        """Record the observation's result, or return a failure if no workload has serving pods."""
         for change, down in nothing_serves(seen.evidence.comparisons).items():
+            # If only a ConfigMap has changed and no pod has read it, the outage says nothing about
+            # the change.
             if down.is_tried or change.writes or not change.configuration:
                 return Problem(Cause.UNHEALTHY, down.message)
             return Problem(Cause.UNTRIED, down.message)
@@ -219,6 +229,7 @@ class Observation:
 
 
 def _is_undecided(seen: TargetPoll) -> bool:
+    """Whether it is too early to judge one of the workloads."""
     return any(comparison.is_open for comparison in seen.evidence.comparisons.values())
 
 

@@ -23,7 +23,11 @@ async def note_other_writers(
     effects: Mapping[int, Effect],
     targets: Mapping[int, JsonObject | None],
 ) -> None:
-    """Record which of the steps that were just read are overwritten, and by whom."""
+    """Record which of the steps that were just read are overwritten, and by which request.
+
+    A step whose values a later approved request has replaced is marked, so that a rollback does not
+    reverse that request's work.
+    """
     journal.overwritten_steps = await later_requests.updated(
         journal.request,
         journal.overwritten_steps,
@@ -47,16 +51,18 @@ async def note_other_writers(
         is_only_reverted = effect.state in ("reverted", "restored") and changes_only(
             later, step, effect.lost_fields
         )
-        if live and workload_of(step) and has_other_changes and is_only_reverted:
+        is_workload = workload_of(step) is not None
+        pods_still_count = is_workload and has_other_changes and is_only_reverted
+        if live and pods_still_count:
             # No other release has changed the pods, so they remain evidence for the other changes.
             digest = {step.described: pod_spec_digest(live)}
             journal.update(pod_specs=journal.progress.pod_specs | digest)
 
 
 def record_failed_verification(journal: Journal, ref: StepRef, progress: Progress) -> Problem:
-    """Note that a step is not verified, and return why.
+    """Mark a step as not verified in the journal, and return the problem to report.
 
-    An approved request that has replaced the step's values is no harm. The values that it has left
+    An approved request that has replaced the step's values is not harm. The values that it has left
     in place can still do harm, so they are observed, and can be rolled back.
     """
     records = (record for record in journal.overwritten_steps if record.step == ref.index)

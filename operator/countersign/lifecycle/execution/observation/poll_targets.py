@@ -1,4 +1,4 @@
-"""One look at the applied steps of a running request, and what the journal records of it."""
+"""Reads the applied steps of a running request once, and records the result in the journal."""
 
 from __future__ import annotations
 
@@ -50,7 +50,11 @@ _NAME_LIMIT = 253
 
 @dataclass(frozen=True)
 class TargetPoll:
-    """The evidence at one time, judged for a stage of the request."""
+    """What one poll has shown of a request's targets and pods, and what follows from it.
+
+    ``stage`` is how far the request has come, on which it depends whether another writer's change
+    fails the request.
+    """
 
     journal: Journal
     evidence: Evidence
@@ -63,12 +67,15 @@ class TargetPoll:
 
     @property
     def changed(self) -> dict[int, Progress]:
-        """The steps that are not simply in effect."""
+        """How each step ends whose target another writer has changed, by the step's index."""
         judged = {i: progress_of(effect, self.stage) for i, effect in self.evidence.effects.items()}
         return {index: progress for index, progress in judged.items() if progress is not None}
 
     def failure(self) -> Problem | None:
-        """Return harm, or else any other failure. Records the overwritten steps."""
+        """Return the gravest problem, such as a worse workload or an overwritten step, or None.
+
+        It also marks the overwritten steps as failed in the journal.
+        """
         failures = [
             Problem(Cause.UNHEALTHY, comparison.message)
             for comparison in self.evidence.comparisons.values()
@@ -78,6 +85,7 @@ class TargetPoll:
         return max(failures, key=_gravity, default=None)
 
     def unreadable(self) -> Problem | None:
+        """Return the problem if a target could not be read; otherwise None."""
         if not self.evidence.errors:
             return None
         error = self.evidence.errors[0]
@@ -95,7 +103,7 @@ class TargetPoll:
             yield index, replace(problem, message=self._about(index, problem.message))
 
     def record_evidence(self) -> list[Finding]:
-        """Record which steps the evidence still verifies, and return the findings."""
+        """Update in the journal which steps count as verified, and return the findings."""
         journal, changed = self.journal, self.changed
         unverified = set(changed)
         for change, comparison in self.evidence.comparisons.items():
@@ -116,23 +124,23 @@ class TargetPoll:
         plan, progress = self.journal.plan, self.journal.progress
         own = [i for i in change.indexes if plan.steps[i].described == change.workload.described]
         changes = changed_workloads(plan, progress.in_effect)
-        own += (
-            index
-            for index in change.configuration
-            if all(index < max(c.templates, default=0) for c in changes if index in c.configuration)
-        )
+        for index in change.configuration:
+            users = (other for other in changes if index in other.configuration)
+            if all(index < max(user.templates, default=0) for user in users):
+                own.append(index)  # Every workload that uses it has got new pods afterward.
         entries = [entry for index in sorted(own) if (entry := progress.of_step(index))]
         if entries and entries[-1].verified:
             for entry in (entry for entry in entries if not entry.verified):
                 self.journal.note(StepRef(entry.step), verified=True, message=None)
 
     def _about(self, index: int, message: str) -> str:
+        """Start a message with the step's target, if the plan has several steps."""
         steps = self.journal.plan.steps
         return message if len(steps) == 1 else f"{steps[index].described}: {message}"
 
 
 def _gravity(failure: Problem) -> tuple[bool, bool]:
-    """Rank harm first. A later request comes last, so that it hides no other writer."""
+    """Return a key that ranks harm highest. A later request is lowest, so it hides no revert."""
     return failure.is_harm, failure.cause is not Cause.LATER_REQUEST
 
 
@@ -145,7 +153,11 @@ async def poll_targets(
     without_last: bool = False,
     quiet: QuietWorkloads | None = None,
 ) -> TargetPoll:
-    """Judge the applied steps, which have been complete ``since`` some time, and some workloads."""
+    """Read the targets of the applied steps and some workloads, and return what they show.
+
+    ``since`` is when the steps were complete. ``without_last`` leaves out the plan's last step,
+    which has just been verified. The journal gets the pod counts and the other writers.
+    """
     journal, request = execution.journal, execution.journal.request
     evidence = new_evidence(execution.cluster, journal, quiet)
     steps = watched_steps(journal.plan, journal.progress.in_effect)
@@ -161,7 +173,11 @@ async def poll_targets(
 
 
 async def recheck(execution: Execution, *, is_final: bool) -> None:
-    """Judge the earlier steps, and record the first failure."""
+    """Check that the earlier steps are still in effect, and record a failure if one is not.
+
+    ``is_final`` means that the last step has ended. Otherwise, the request resumes after a
+    suspension.
+    """
     try:
         if is_final:
             await unless_stopped(_after_last_step(execution), execution.stop)
@@ -215,7 +231,7 @@ async def _after_suspension(execution: Execution) -> None:
 
 
 async def record_lost_neighbors(execution: Execution) -> None:
-    """Record the other workloads that have lost all their ready pods during a success."""
+    """Record the other workloads that have lost all ready pods during a successful request."""
     journal = execution.journal
     if journal.progress.failure or not journal.progress.in_effect or execution.stop.is_set():
         return
@@ -244,7 +260,8 @@ def note_verified_workloads(execution: Execution) -> None:
             records.get(workload.described),
         )
         is_recent = snapshot is not None and execution.clock.now() - snapshot.now < STEADY
-        if snapshot and is_recent and (record is None or record.starting is None):
+        was_counted_since = record is not None and record.starting is not None
+        if snapshot and is_recent and not was_counted_since:
             seen = without_trouble(with_snapshot(record, snapshot))
             records[workload.described] = with_starting_pods(seen)
     journal.note_workloads(records.values())

@@ -1,8 +1,9 @@
-"""Measures the URLs of a plan before its first step.
+"""Measures the URLs of a plan before its first step, which gives their baselines.
 
-A URL that is down at the baseline cannot become worse. If a request took the outage that another
-request has caused for its baseline, its own harm would stay after that one is rolled back. It
-therefore waits for the other request first, but not for long, because it may be the repair.
+A URL that is down at the baseline cannot become worse. Suppose that another request has just broken
+the URL, and is about to be rolled back. If this request took that outage for its baseline, any harm
+of its own would go unnoticed. It therefore waits for the other request first, but not for long,
+because it may itself be the repair.
 """
 
 from __future__ import annotations
@@ -23,7 +24,7 @@ _PAUSE = timedelta(seconds=5)
 
 
 async def record_url_baselines(execution: Execution) -> bool:
-    """Note a round of each URL while nothing has changed. The start of a step stores it.
+    """Measure each URL if nothing has changed yet, and note the baselines in the journal.
 
     Returns whether the request had to wait for another one.
     """
@@ -40,6 +41,10 @@ async def record_url_baselines(execution: Execution) -> bool:
 
 
 async def _record_after_other_requests(execution: Execution) -> bool:
+    """Note the baselines once no other request is suspected of an outage, or after two minutes.
+
+    Returns whether the request had to wait.
+    """
     journal, clock = execution.journal, execution.clock
     checks = journal.plan.safeguards.url_checks
     deadline, awaited = clock.now() + _LONGEST_WAIT, None
@@ -59,6 +64,7 @@ async def _record_after_other_requests(execution: Execution) -> bool:
 
 
 async def _baseline(execution: Execution, check: PlannedUrlCheck) -> UrlProgress:
+    """Send one round of requests to a URL, and return the result as its baseline."""
     answers = await execution.sources.rounds_of(check.url, check.timeout_seconds).next_round()
     progress = UrlProgress(
         rounds=(Round(at=execution.clock.now(), failures=answers.failures),),
@@ -71,10 +77,11 @@ async def _baseline(execution: Execution, check: PlannedUrlCheck) -> UrlProgress
 def _suspect(
     execution: Execution, check: PlannedUrlCheck, failures: int | None = None
 ) -> str | None:
-    """Return another request since whose start the URL has become bad, and that can roll back.
+    """Return the name of a running request that may have broken a URL and can be rolled back.
 
-    ``failures`` are those of a round that has just ended. They are newer than the other request's
-    latest round, and that request makes none at all while its steps run.
+    That is a request since whose start the URL has become worse. ``failures`` are those of a round
+    that has just ended. They are newer than the other request's latest round, and that request
+    makes none at all while its steps run.
     """
     own = execution.journal.request.metadata.uid
     names = (
@@ -90,7 +97,10 @@ def _suspect(
 async def _announce(
     execution: Execution, suspects: Sequence[str | None], deadline: datetime
 ) -> str:
-    """Name the first of the suspects, one for each URL, in the status. Returns its name."""
+    """Write to the status which request this one waits for, and return that request's name.
+
+    ``suspects`` has a name or None for each URL check, and the first name is chosen.
+    """
     checks = execution.journal.plan.safeguards.url_checks
     check, other = next((c, name) for c, name in zip(checks, suspects, strict=True) if name)
     await execution.journal.announce(

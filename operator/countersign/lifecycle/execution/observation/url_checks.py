@@ -39,7 +39,10 @@ class WorseUrlError(CountersignError):
 
 
 async def check_urls_after_rollback(execution: Execution) -> None:
-    """Note whether the rollback has brought the URLs back. Raises ``TakenOverError``."""
+    """Request the URLs again after a rollback, to record whether they have recovered.
+
+    Raises ``TakenOverError``.
+    """
     journal, stop, since = execution.journal, execution.stop.of_rollback, execution.clock.now()
     if not (journal.progress.rollback and journal.progress.url_checks) or stop.is_set():
         return
@@ -61,10 +64,11 @@ async def check_urls_after_rollback(execution: Execution) -> None:
 def url_watches_during_wait(
     execution: Execution, index: int, since: datetime, save: Callable[[], Awaitable[object]]
 ) -> list[Coroutine[Any, Any, None]]:
-    """Return the rounds of each URL for a wait that has followed a step ``since`` some time.
+    """Return a coroutine for each URL that watches it during a wait after the step ``index``.
 
-    They raise ``WorseUrlError``. There are none before the last change, because a later step may be
-    what brings a page back, as after a migration.
+    The wait has started at ``since``. The coroutines raise ``WorseUrlError``. There are none before
+    the plan's last change, because a later step may be what brings a page back, as after a
+    migration.
     """
     journal = execution.journal
     has_later_change = any(step.stays_applied for step in journal.plan.steps[index + 1 :])
@@ -83,21 +87,25 @@ def url_watches(execution: Execution) -> list[UrlWatch]:
 
 @dataclass(frozen=True)
 class UrlWatch:
-    """Makes the rounds of one URL check, and notes them in the journal.
+    """Sends the rounds of requests of one URL check, and notes them in the journal.
 
-    A decision rests only on the rounds of one series, so those before a restart are no evidence.
+    A decision needs a series of consecutive rounds from one process, so the rounds before a restart
+    of the operator do not count.
     """
 
     execution: Execution
     index: int
 
     def end(self, since: datetime) -> datetime:
-        """The end of its rounds if the last step ended at ``since``, unless they are undecided."""
+        """Return when the check is due to end, if the last step ended at ``since``."""
         period = self._journal.plan.safeguards.observe_seconds or 0
         return since + timedelta(seconds=self._check.initial_delay_seconds + period)
 
     async def observe(self, since: datetime, save: Callable[[], Awaitable[None]]) -> Problem | None:
-        """Request the URL until it is worse, or the period ends without an open series."""
+        """Request the URL during the observation, and return the harm if it becomes worse.
+
+        The check goes on past its end while the latest round is bad, until a series decides.
+        """
         if self._progress.result is None:
             await self.wait_for_delay(since)
             async for rounds in self._saved_rounds(UrlSeries(), save):
@@ -125,6 +133,7 @@ class UrlWatch:
 
     @property
     def harm(self) -> Problem | None:
+        """The problem to report if the URL's result is Worse; otherwise None."""
         if self._progress.result != "Worse":
             return None
         counts = CheckedUrl(self._check.name, self._progress).counts("with the change")
@@ -139,6 +148,7 @@ class UrlWatch:
         await self._sleep_for_delay(min(since, waits.since) if waits else since)
 
     async def _sleep_for_delay(self, since: datetime) -> None:
+        """Sleep until the check's ``initialDelay`` has passed since this time."""
         elapsed = (self.execution.clock.now() - since).total_seconds()
         await asyncio.sleep(max(0.0, self._check.initial_delay_seconds - elapsed))
 
@@ -163,7 +173,7 @@ class UrlWatch:
     async def _saved_rounds(
         self, series: UrlSeries, save: Callable[[], Awaitable[object]]
     ) -> AsyncIterator[list[int]]:
-        """Yield like ``_rounds``, and call ``save`` after each round that changes the record."""
+        """Yield like ``_rounds``, and call ``save`` after each round that changes the journal."""
         saved = self._progress
         async for rounds in self._rounds(series):
             yield rounds
@@ -189,9 +199,11 @@ class UrlWatch:
             yield series.failures
 
     def _is_bad(self, rounds: list[int]) -> bool:
+        """Whether the latest of these rounds is clearly worse than the baseline."""
         return is_bad_round(self._progress.baseline, rounds[-1])
 
     def _conclude(self, rounds: list[int]) -> None:
+        """Record the check's result from these rounds, and any request that may explain it."""
         result = result_of(self._progress.baseline, rounds)
         if result == "Worse" and _may_be_down_on_purpose(self._journal):
             result = "StillFailing"
@@ -209,6 +221,7 @@ class UrlWatch:
         return min(others, default=None)
 
     def _note(self, progress: UrlProgress) -> None:
+        """Replace this check's entry in the journal."""
         urls = list(self._journal.progress.url_checks)
         urls[self.index] = progress
         self._journal.update(url_checks=tuple(urls))
@@ -223,11 +236,16 @@ class UrlWatch:
 
     @property
     def _progress(self) -> UrlProgress:
+        """The check's entry in the journal."""
         return self._journal.progress.url_checks[self.index]
 
 
 def _may_be_down_on_purpose(journal: Journal) -> bool:
-    """Whether the plan only stops workloads, or one is stopped for a command that may still run."""
+    """Whether a failing URL is expected, because the request has stopped workloads.
+
+    That is so if the plan does nothing else, or if a workload is stopped for a command that may
+    still be running.
+    """
     plan, progress = journal.plan, journal.progress
     if command_may_still_run(plan, progress) and stopped_workloads(plan, progress):
         return True

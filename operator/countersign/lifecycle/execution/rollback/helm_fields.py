@@ -27,7 +27,10 @@ from countersign.schema.notices import Notice
 
 
 async def release_helm_fields(execution: Execution) -> list[Notice]:
-    """Release the restored fields, and return a warning for each object where that has failed."""
+    """Give up the ownership of the restored fields on Helm's objects, and return any warnings.
+
+    There is a warning for each object on which that has failed.
+    """
     journal, warnings = execution.journal, []
     for ref, changes in _restored(journal):
         target, outcome = journal.plan.steps[ref.index].target, execution.outcomes.get(ref)
@@ -45,6 +48,7 @@ async def release_helm_fields(execution: Execution) -> list[Notice]:
 
 
 async def _read(api: Api, target: ObjectReference) -> JsonObject | None:
+    """Return a target as it is now; None if it does not exist or cannot be read."""
     try:
         return await api.get(await path_of(api, target))
     except (ApiError, RejectedError):
@@ -59,7 +63,7 @@ def _is_of_helm(plan: Plan, target: ObjectReference, live: JsonObject | None) ->
 
 
 def _restored(journal: Journal) -> Iterator[tuple[StepRef, Sequence[Change]]]:
-    """Yield the rollbacks, and the steps of an undo, that have written fields of an object."""
+    """Yield each rollback, and each step of an undo, that has written fields, with its changes."""
     steps, progress = journal.plan.steps, journal.progress
     for entry in progress.rollback:
         if entry.changed and entry.reversal and steps[entry.step].target.uid:
@@ -70,6 +74,7 @@ def _restored(journal: Journal) -> Iterator[tuple[StepRef, Sequence[Change]]]:
 
 
 async def _release(api: Api, target: ObjectReference, changes: Sequence[Change], uid: str) -> None:
+    """Remove the changed fields from the operator's entry in an object's ``managedFields``."""
     path = await path_of(api, target)
     for tries_left in reversed(range(TRIES)):
         live = await api.get(path)

@@ -1,6 +1,7 @@
-"""Decides, between a failure and its rollback, which changes stay because they have helped.
+"""Decides, between a failure and its rollback, which steps to spare because they have helped.
 
-Only plans with ``may_spare_steps`` get here. Decision 26 lists what a requester can gain by it.
+This file gathers the evidence, and ``evidence/spared_steps.py`` has the rules for the pods. Only
+plans with ``may_spare_steps`` get here. Decision 26 lists what a requester can gain by it.
 """
 
 from __future__ import annotations
@@ -40,10 +41,10 @@ _MESSAGE = "A failure has occurred. Checking whether the change has helped befor
 
 
 async def choose_spared_steps(execution: Execution) -> None:
-    """Record the workloads that have improved, and the steps that stay for them.
+    """Record in the journal which workloads have improved, and which steps are spared for them.
 
-    Nothing stays after a cancellation, a failed metric check, or a failed wait for another object.
-    Raises ``TakenOverError``.
+    No step is spared after a cancellation, a failed metric check, or a failed wait for another
+    object. Raises ``TakenOverError``.
     """
     journal, stop = execution.journal, execution.stop
     failure, improved = journal.progress.failure, tuple[Improvement, ...]()
@@ -59,27 +60,31 @@ async def choose_spared_steps(execution: Execution) -> None:
 
 
 def _may_spare_steps(journal: Journal, failure: Failure) -> bool:
-    """Whether a change can stay after this failure.
-
-    A failed test may be wrong itself. It is overruled only if no workload served before, because
-    the rollback would then bring back a total outage. A worse URL may be another request's fault.
-    """
+    """Whether this kind of failure allows the rollback to spare steps at all."""
+    # A worse URL rolls everything back, unless another request may be to blame.
     if worse := _worse_urls(journal):
         return all(url.other_request for url in worse)
     baselines = {record.name: record.baseline for record in journal.workloads}
     if not failure.may_be(Cause.TEST_FAILED, Cause.METRIC_FAILED, Cause.URL_WORSE):
         return any(baselines.values())
+    # A failed test may be wrong itself. It is overruled only if no workload served before, because
+    # the rollback would then bring back a total outage.
     before = [baselines.get(workload.described) for workload in existing_workloads(journal.plan)]
     was_all_down = all(baseline is not None and not baseline.ready for baseline in before)
     return _is_failed_test(failure) and was_all_down
 
 
 def _worse_urls(journal: Journal) -> list[UrlProgress]:
+    """Return the URL checks whose result is Worse."""
     return [url for url in journal.progress.url_checks if url.result == "Worse"]
 
 
 def _urls_outweigh(journal: Journal, failure: Failure) -> bool:
-    """Whether a better URL would keep the changes: only pods fail, and the rollback is optional."""
+    """Whether a URL that has become better would spare all steps after this failure.
+
+    That requires that only pods have failed, that the rollback is optional, and that no other
+    writer has overwritten a step.
+    """
     plan = journal.plan
     has_pods = failure.step is None or plan.steps[failure.step].affects
     is_of_pods = has_pods and failure.may_be(Cause.UNHEALTHY, Cause.TIMEOUT, Cause.WAIT_FAILED)
@@ -88,15 +93,19 @@ def _urls_outweigh(journal: Journal, failure: Failure) -> bool:
 
 
 def _is_failed_test(failure: Failure) -> bool:
+    """Whether the failure is that of a test step."""
     return failure.may_be(Cause.TEST_FAILED) and failure.step is not None
 
 
 @dataclass(frozen=True)
 class _ChoiceOfSparedSteps:
+    """Polls the workloads and runs the plan's checks, until it is clear which steps helped."""
+
     execution: Execution
     failure: Failure
 
     async def result(self) -> tuple[Improvement, ...]:
+        """Return the improved workloads, each with the steps that are spared for it, if any."""
         settled = await self._with_urls(await self._settled())
         improved = tuple(settled.improvements())
         if not any(workload.kept_steps for workload in improved):
@@ -110,19 +119,21 @@ class _ChoiceOfSparedSteps:
             return improved
         if settled.is_urgent or not await self._pass_checks():
             return _without_spared_steps(improved)
+        # The metric checks took time, in which the pods can have changed.
         return tuple((await self._settled()).improvements())
 
     async def _with_urls(self, settled: SparedSteps) -> SparedSteps:
-        """Request the URLs if they can change what stays, and return the comparison after that.
+        """Run the URL checks if they can change which steps are spared, and compare the pods again.
 
-        Otherwise, failing early would let a change stay without them.
+        Otherwise, a requester could avoid the checks by making the request fail early.
         """
         journal, urls = self.execution.journal, url_watches(self.execution)
         may_become_better = _urls_outweigh(journal, self.failure) and any(
             is_repaired_round(url.baseline, 0) for url in journal.progress.url_checks
         )
         spares_steps = any(workload.kept_steps for workload in settled.improvements())
-        if not urls or _worse_urls(journal) or not (may_become_better or spares_steps):
+        can_matter = may_become_better or spares_steps
+        if not urls or _worse_urls(journal) or not can_matter:
             return settled
         await self._record()
         since = journal.progress.observed_since or journal.clock.now()
@@ -134,18 +145,23 @@ class _ChoiceOfSparedSteps:
         return await self._compare()
 
     async def _settled(self) -> SparedSteps:
-        """Poll until no workload can become better anymore, unless waiting does harm."""
+        """Poll until no workload can become better anymore, and return the last comparison.
+
+        The polling ends early if a workload has lost pods, because waiting would prolong that.
+        """
         clock, start = self.execution.clock, self.execution.clock.now()
         end = start + self.execution.journal.request.verification.timeout + STEADY
         while True:
             latest, now = await self._compare(), clock.now()
             is_unread = latest.evidence.transient_error and now < start + PATIENCE
-            if latest.is_urgent or not (is_unread or (latest.is_open and now < end)):
+            may_change = is_unread or (latest.is_open and now < end)
+            if latest.is_urgent or not may_change:
                 return latest
             await self._record()
             await asyncio.sleep(INTERVAL.total_seconds())
 
     async def _compare(self) -> SparedSteps:
+        """Poll all changed workloads once, and return which steps that poll would spare."""
         journal, index = self.execution.journal, self.failure.step
         plan, applied = journal.plan, journal.progress.in_effect
         changes = changed_workloads(plan, applied)
@@ -167,7 +183,10 @@ class _ChoiceOfSparedSteps:
         )
 
     async def _is_wait_about(self, improved: set[str]) -> bool:
-        """Whether no wait has failed, or it was only for pods of the improved workloads."""
+        """Whether no wait has failed, or the failed wait was only for the improved workloads.
+
+        A wait for anything else is a condition of the requester that has not been met.
+        """
         journal, failure = self.execution.journal, self.failure
         if failure.step is None or failure.wait is None or failure.may_be(Cause.UNREADABLE):
             return True
@@ -182,7 +201,7 @@ class _ChoiceOfSparedSteps:
     async def _pass_checks(self) -> bool:
         """Run the plan's metric checks, and return False if one fails.
 
-        Otherwise, failing early would let a change stay without them.
+        Otherwise, a requester could avoid the checks by making the request fail early.
         """
         journal, clock = self.execution.journal, self.execution.clock
         checks, since = journal.plan.safeguards.checks, journal.progress.observed_since
@@ -195,11 +214,16 @@ class _ChoiceOfSparedSteps:
         return failure is None or not failure.is_harm
 
     async def _record(self, **fields: Any) -> None:
+        """Set fields in the journal, and write to the status that the decision is still open."""
         self.execution.journal.update(**fields)
         await self.execution.journal.report(_MESSAGE)
         self.execution.stop.only_watching.set()
 
 
 def _without_spared_steps(improved: tuple[Improvement, ...]) -> tuple[Improvement, ...]:
+    """Return the workloads that had gained pods, but without sparing their steps.
+
+    The result then tells users that the rollback has taken a gain away.
+    """
     gains = (w for w in improved if w.most_ready or w.ready > w.ready_before)
     return tuple(workload.model_copy(update={"kept_steps": ()}) for workload in gains)

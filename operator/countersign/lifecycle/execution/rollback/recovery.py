@@ -40,7 +40,10 @@ _MESSAGE_LIMIT = 400
 
 
 async def recover(execution: Execution) -> None:
-    """Wait for all workloads concurrently. Raises ``TakenOverError``."""
+    """Wait for the workloads after a rollback, and record whether each has recovered.
+
+    Raises ``TakenOverError``.
+    """
     journal, stop = execution.journal, execution.stop.of_rollback
     waits = [_Wait(execution, workload) for workload in recovering(journal.plan, journal.progress)]
     if journal.request.verification.enabled:
@@ -64,6 +67,8 @@ async def _until_all_end(waits: list[_Wait]) -> None:
 
 @dataclass
 class _Wait:
+    """The wait for one workload to recover, and what it has found so far."""
+
     execution: Execution
     workload: Workload
     recovered: bool | None = None
@@ -75,6 +80,7 @@ class _Wait:
 
     @property
     def result(self) -> Recovery:
+        """The workload's entry for ``recovery`` in the journal."""
         return Recovery(
             workload=self.workload.described,
             recovered=self.recovered,
@@ -85,7 +91,10 @@ class _Wait:
         )
 
     async def until_end(self) -> None:
-        """Poll the workload until it has recovered or the timeout ends; once if nothing changed."""
+        """Poll the workload until it has recovered, cannot recover, or the timeout has passed.
+
+        If the rollback has changed nothing, there is nothing to wait for, so one poll is enough.
+        """
         journal, clock = self.execution.journal, self.execution.clock
         has_changed = any(entry.changed for entry in journal.progress.rollback_entries)
         has_changed = has_changed or bool(journal.progress.overwritten)
@@ -102,6 +111,7 @@ class _Wait:
         self.message, self.has_ended = progress.message, True
 
     async def _poll(self) -> Progress:
+        """Read the workload once, update its record, and return how far it has recovered."""
         journal = self.execution.journal
         entries = existing_workloads(journal.plan)[self.workload]
         evidence = new_evidence(self.execution.cluster, journal)
@@ -124,7 +134,7 @@ class _Wait:
     async def _judge(
         self, snapshot: Snapshot, baseline: Baseline | None, *, is_moved: bool
     ) -> Progress:
-        """Return how far the workload has recovered, and delete pods that keep it from doing so.
+        """Return how far the workload has recovered, and delete the pods that block its rollout.
 
         ``is_moved`` means that its pods were only evicted, so none of them runs a change.
         """
@@ -147,6 +157,7 @@ class _Wait:
 
     @property
     def _stays_scaled_down(self) -> bool:
+        """Whether a step that has scaled this workload down is still in effect."""
         journal = self.execution.journal
         steps = (journal.plan.steps[index] for index in journal.progress.in_effect)
         return any(scales_down(step) and workload_of(step) == self.workload for step in steps)
@@ -171,7 +182,10 @@ class _Wait:
         return record
 
     async def _delete(self, pod: Pod) -> bool:
-        """Delete a stuck pod if the request has created it, and its plan includes that."""
+        """Delete a stuck pod if the request has created it, and if the plan includes that.
+
+        Returns False if the pod is left for a user to delete.
+        """
         journal = self.execution.journal
         steps = (journal.plan.steps[index] for index in journal.progress.possibly_applied)
         approved = {step.workload or step.described for step in steps if step.deletes_stuck_pods}

@@ -15,16 +15,19 @@ from countersign.operations.model.plan import PlanStep
 
 @dataclass(frozen=True)
 class CrashRecovery:
-    """Reads only the targets of steps that may have started. It raises no errors."""
+    """Reads the targets of steps that may have started, to see whether they were changed.
+
+    Its methods raise no errors. What cannot be read counts as unknown.
+    """
 
     cluster: Cluster
     journal: Journal
 
     async def has_begun(self) -> bool:
-        """Whether an operator process was stopped after a change, before it wrote the status.
+        """Whether an earlier attempt has made a change, but was stopped before it wrote the status.
 
-        A missing object may have been deleted by another client. It therefore counts only if all
-        objects are gone.
+        A missing target may have been deleted by another client. Missing targets therefore count as
+        the request's work only if all of them are gone.
         """
         steps = list(self._unrecorded(0))
         for ref, step in steps:
@@ -33,7 +36,11 @@ class CrashRecovery:
         return bool(steps)
 
     async def is_under_way(self, index: int) -> bool:
-        """Whether a step can continue without starting a change. If not, record what is known."""
+        """Whether an earlier attempt has made the next change from this step on, without a record.
+
+        Such a step may finish despite a suspension, because it writes nothing new. Otherwise, this
+        notes in the journal that the step has changed nothing, or that this is unknown.
+        """
         for ref, step in self._unrecorded(index):
             trace = await self._trace(ref, step)
             if trace in (Trace.DONE, Trace.GONE):
@@ -54,7 +61,7 @@ class CrashRecovery:
         return None if trace is None or is_deleted else trace is Trace.DONE
 
     async def record_steps_after(self, index: int) -> None:
-        """Record the later steps that were applied, up to the first one that was not."""
+        """Record the later steps that an earlier attempt has applied, up to the first other one."""
         for ref, step in self._unrecorded(index + 1):
             changed = await self.has_changed(ref, step)
             if changed is not False:
@@ -63,13 +70,13 @@ class CrashRecovery:
                 return
 
     def _unrecorded(self, first: int) -> Iterator[tuple[StepRef, PlanStep]]:
-        """The steps from an index on that change something and may have started."""
+        """Yield the steps from an index on that change something and may have started."""
         for index, step in enumerate(self.journal.plan.steps[first:], first):
             if step.changes and self.journal.may_have_started(StepRef(index)):
                 yield StepRef(index), step
 
     async def _trace(self, ref: StepRef, step: PlanStep) -> Trace | None:
-        """What the target of a step shows; None if it cannot be read."""
+        """Return what a step's target shows of an earlier attempt; None if it cannot be read."""
         api = self.cluster.acting_as(self.journal.account(ref))
         try:
             return await step.operation.trace(api, step.planned, self.journal.context(ref))

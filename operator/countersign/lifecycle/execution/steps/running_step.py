@@ -29,13 +29,16 @@ class RunningStep:
 
     @property
     def entry(self) -> StepProgress | None:
+        """The step's entry in the journal; None if the step has not started."""
         return self.journal.entry(self.ref)
 
     def note(self, **fields: Any) -> None:
+        """Set fields in the step's entry in the journal."""
         self.journal.note(self.ref, **fields)
 
     @property
     def can_return_to_pending(self) -> bool:
+        """Whether the request has changed nothing yet, so that it can be planned again."""
         return self.journal.request.phase is Phase.APPROVED and not self.journal.has_begun
 
     @property
@@ -49,6 +52,7 @@ class RunningStep:
 
     @property
     def operation(self) -> Operation:
+        """The operation to run, which for a rollback is the reverse of the planned one."""
         return self.journal.operation(self.ref)
 
     @property
@@ -64,10 +68,12 @@ class RunningStep:
 
     @property
     def planned(self) -> PlanStep:
+        """The planned step, or for a rollback its reverse, which must be planned by now."""
         if (step := self.planned_if_known) is None:
             raise ValueError("a rollback was applied without its changes in the record")
         return step
 
     @property
     def api(self) -> Api:
+        """The Kubernetes API, as the service account that runs the step."""
         return self.execution.cluster.acting_as(self.journal.account(self.ref))

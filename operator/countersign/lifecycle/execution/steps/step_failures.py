@@ -51,6 +51,10 @@ class StepFailures:
 
     @asynccontextmanager
     async def recording_errors(self) -> AsyncIterator[None]:
+        """Turn the API errors and rejections of a ``with`` block into a retry or a failure.
+
+        ``StaleError`` passes through while the request can still be planned again.
+        """
         try:
             yield
         except StaleError as error:
@@ -66,6 +70,7 @@ class StepFailures:
         """Raise ``RetryError`` if a retry is left and can help. Otherwise, record a failure."""
         journal, entry, request = (self._journal, self._step.entry, self._journal.request)
         may_repeat = entry is None or self._step.operation.repeatable
+        # Without a response, a command may or may not have run, and it must never run twice.
         if not may_repeat and isinstance(error, ApiError) and error.code is None:
             return self.fail_with_unknown_outcome(str(error))
         retries = (entry.retries if entry else None) or 0
@@ -120,8 +125,10 @@ class StepFailures:
         self.record(Problem(Cause.COMMAND_UNKNOWN, why, advice=notices))
 
     def record(self, problem: Problem) -> None:
+        """Mark the step as failed in the journal. Unless it is a rollback, the request fails."""
         message, entry = clip_words(problem.message, VALUE_LIMIT), self._step.entry
         was_prevented = problem.cause is Cause.STOPPED and not self._ref.is_rollback
+        # A step that was canceled before it did anything has not run, so it has not failed either.
         if entry is not None and not (was_prevented and entry.has_done_nothing):
             self._step.note(state="Failed", message=message)
         if not self._ref.is_rollback:

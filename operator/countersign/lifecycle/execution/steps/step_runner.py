@@ -95,7 +95,8 @@ class StepRunner:
                     state="Succeeded", changed=False, message=messages.NOTHING_LEFT
                 )
             outcome = await self._execute(step)
-            if has_new_baselines and step.changes and (outcome.earlier or not outcome.changed):
+            was_in_place = outcome.earlier or not outcome.changed
+            if has_new_baselines and step.changes and was_in_place:
                 self._journal.note_workloads(())  # They may show the effect of an earlier attempt.
             was_interrupted = (
                 entry is not None and entry.changed is None and self._journal.is_stored
@@ -140,7 +141,7 @@ class StepRunner:
             self._conclude(outcome, progress)
 
     async def _note_findings(self, verifier: Verifier, progress: Progress) -> None:
-        """Note what the verification of a step has seen of its workloads and of other writers."""
+        """Record what a step's verification has seen of its workloads and of other writers."""
         if self._ref.is_rollback:
             return
         execution, index = self._execution, self._ref.index
@@ -190,7 +191,7 @@ class StepRunner:
         return await self._failures.fail(STOPPED, stopped)
 
     async def remove_test(self) -> None:
-        """Record the result of a test, and then delete its pod. After an error, the pod stays."""
+        """Store the result of a test, and then delete its pod. If that fails, the pod stays."""
         journal, step = self._journal, self._step.planned
         with suppress(GoneError):
             await journal.checkpoint(
@@ -217,9 +218,11 @@ class StepRunner:
             raise SuspendedError(self._ref.index, reason)
 
     async def _record_baselines(self) -> bool:
-        """Note the pod counts of the workloads before the first step. Returns whether it did.
+        """Record the pod counts of the workloads before the first step, and return whether it did.
 
-        A rollback depends on them, so it raises a transient error while nothing has changed yet.
+        A rollback is decided by comparing with those counts. So if the plan has one and a read
+        fails, this raises the transient error, and the attempt is retried while nothing has changed
+        yet.
         """
         journal = self._journal
         is_judged = journal.request.verification.enabled or journal.plan.has_rollback
@@ -239,7 +242,10 @@ class StepRunner:
         return True
 
     async def _start(self) -> PlanStep | None:
-        """Record the start, and return the step to run; None for a rollback with no work left."""
+        """Record the step's start, and return what to run; None if a rollback has no work left.
+
+        A rollback is planned here, from the target as it is now.
+        """
         journal = self._journal
         if (step := self._step.planned_if_known) is None:
             step = await self._plan_rollback()
@@ -254,6 +260,7 @@ class StepRunner:
         return step
 
     async def _plan_rollback(self) -> PlanStep | None:
+        """Plan the step's reverse, or the restart after it; None if nothing is left to do."""
         journal, index = self._journal, self._ref.index
         if self._ref.is_restart:
             return await plan_restart(self._step.api, self._step.operation)
@@ -278,7 +285,7 @@ class StepRunner:
         )
 
     async def _execute(self, step: PlanStep) -> Outcome:
-        """Run the operation and note its outcome. A change with a stamp is not repeated."""
+        """Run the operation, and record its outcome. A stamped change is not repeated."""
         if self._stop.is_set():
             raise RejectedError(STOPPED, f"it was {self._stop.reason}")
         context = replace(self._journal.context(self._ref), save_old_values=self._save_old_values)
@@ -312,7 +319,7 @@ class StepRunner:
             raise ApiError(f"it was {self._stop.reason}") from error
 
     def _conclude(self, outcome: Outcome, progress: Progress | None) -> None:
-        """Record how an applied step has ended. ``progress`` is its verification, if any."""
+        """Record whether an applied step has succeeded, given the result of any verification."""
         index = self._ref.index
         if self._ref.is_restart and self._journal.plan.steps[index].operation.is_restart:
             # Repeating a restart is its rollback.
@@ -333,6 +340,7 @@ class StepRunner:
             self._failures.record(record_failed_verification(self._journal, self._ref, progress))
 
     def _verifier(self, step: PlanStep) -> Verifier:
+        """Create the object that waits for this step to take effect."""
         journal = self._journal
         context = journal.context(self._ref)
         position = StepPosition()

@@ -61,7 +61,10 @@ async def replace_stuck_pods(
 
 
 async def _stuck_pods(cluster: Cluster, journal: Journal, index: int) -> list[Pod]:
-    """Return the approved pods that still block. A running one gets the time of its probes."""
+    """Return the pods that the plan lists for deletion, and that still block the rollout.
+
+    A running pod first gets the time that its probes allow for a start.
+    """
     step, now = journal.plan.steps[index], journal.clock.now()
     if not (names := {*(step.replaces_stuck_pods or ())}.difference(_deleted(journal, index))):
         return []
@@ -79,5 +82,6 @@ async def _stuck_pods(cluster: Cluster, journal: Journal, index: int) -> list[Po
 
 
 def _deleted(journal: Journal, index: int) -> tuple[str, ...]:
+    """Return the names of the stuck pods that were already deleted for a step."""
     entry = journal.progress.of_step(index)
     return (entry.deleted_pods if entry else None) or ()

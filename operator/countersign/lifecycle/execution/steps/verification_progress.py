@@ -55,9 +55,10 @@ async def verify_and_report(
 async def _report(
     verifier: Verifier, outcome: Outcome, journal: Journal, ref: StepRef, stop: Stop
 ) -> None:
-    """Report the progress whenever it changes. If there is none for some time, report why.
+    """Write the verification's progress to the status whenever it changes, until canceled.
 
-    Once the status records the change, another process can resume the verification.
+    If there is no progress for some time, the message also gives the reason. Once the status
+    records the change, another process can resume the verification.
     """
     await asyncio.sleep(_REPORT_AFTER)
     clock, written = journal.clock, None

@@ -32,7 +32,10 @@ _INTERVAL = timedelta(seconds=2)
 
 
 async def run_wait(execution: Execution, action: Pause) -> None:
-    """Record the end of the wait, or the request's failure. Raises ``TakenOverError``."""
+    """Run one wait after a step, and record its end or the request's failure.
+
+    Raises ``TakenOverError``.
+    """
     journal, stop, ref = execution.journal, execution.stop, action.step
     step = journal.plan.steps[ref.index]
     wait = (step.waits or ())[action.position]
@@ -60,9 +63,10 @@ async def run_wait(execution: Execution, action: Pause) -> None:
 
 
 async def run_check(execution: Execution, action: Check) -> None:
-    """Record the request's failure unless all waits hold. Raises ``TakenOverError``.
+    """Run the waits before a step, and record the request's failure if one does not complete.
 
-    Before the first step, the request stays Approved, so all policies still apply afterward.
+    Before the first step, the request stays Approved, so all policies still apply afterward. Raises
+    ``TakenOverError``.
     """
     journal, stop, index = execution.journal, execution.stop, action.step.index
     for wait in action.waits:
@@ -112,12 +116,13 @@ async def _wait_after_step(
 def _fail_step(
     execution: Execution, ref: StepRef, position: int | None, cause: Cause, message: str
 ) -> None:
-    """Record the failure of the wait at a position after a step."""
+    """Mark a step and the request as failed. ``position`` is the step's failed wait, if any."""
     execution.journal.note(ref, state="Failed", verified=False, message=clip(message, VALUE_LIMIT))
     execution.journal.fail(Problem(cause, message, ref.index, position))
 
 
 def _what(wait: Wait, end: datetime) -> str:
+    """Describe a wait for the status message, as in ``waiting until …``."""
     until = format_seconds(end)
     if wait.until == "time":
         return f"waiting until {until}"
@@ -125,9 +130,9 @@ def _what(wait: Wait, end: datetime) -> str:
 
 
 async def _complete(execution: Execution, wait: Wait, end: datetime) -> tuple[Cause, str] | None:
-    """Wait, and return the cause and the message if that fails.
+    """Wait until a condition holds, or ``end``. Returns the cause and message of a failure.
 
-    It looks at least once, even if the time was up before the operator restarted.
+    The objects are read at least once, even if the time ran out while no operator was running.
     """
     clock, journal = execution.clock, execution.journal
     if wait.until == "time":
