@@ -51,7 +51,7 @@ def note(harness):
 
 def test_the_manual_has_the_table_of_the_code():
     manual = (Path(__file__).parents[4] / "docs/reference/rollback.md").read_text("utf-8")
-    answers = "(Roll back|Observe|Keep)"
+    answers = "(Roll back|Observe|Leave)"
     rows = re.findall(rf"^\| .+ \| {answers} \| {answers} \|$", manual, re.MULTILINE)
     kinds = Safeguards(rollback=True), Safeguards(rollback=True, rollback_required=True)
     causes = list(Cause)
