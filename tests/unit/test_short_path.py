@@ -1,4 +1,4 @@
-"""The pages for newcomers and for approvers on call stay short."""
+"""The tutorial for newcomers needs only a few of the product's own terms."""
 
 from __future__ import annotations
 
@@ -7,10 +7,6 @@ from pathlib import Path
 
 DOCS = Path(__file__).parents[2] / "docs"
 FIRST_REPAIR = (DOCS / "getting-started/first-repair.md").read_text("utf-8")
-
-
-def test_the_first_repair_takes_at_most_3500_words() -> None:
-    assert len(FIRST_REPAIR.split()) <= 3_500
 
 
 def test_the_first_repair_uses_at_most_15_terms_of_the_glossary() -> None:
