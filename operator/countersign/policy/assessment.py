@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
-from datetime import MAXYEAR, datetime, timedelta
+from datetime import MAXYEAR, datetime
 from functools import cached_property, reduce
 
 from countersign.api.approval_request import ApprovalRequest
@@ -19,6 +19,7 @@ from countersign.policy.approval_policy import (
     built_in_policy,
     earliest,
 )
+from countersign.policy.expiry import Expiry
 from countersign.policy.facts import PastApproval, RequestFacts, facts_of
 from countersign.policy.match import NamespaceLabels
 from countersign.policy.requirement import Blocker, Delay, Denial, Review, TrustScore, Undone
@@ -40,8 +41,6 @@ from countersign.text.untrusted import clip
 
 _MAX_REFERENCES = 64
 _MAX_MISSING = 16
-_MAX_POSTPONEMENT = timedelta(hours=24)
-"""How far ahead ``spec.notBefore`` can be and still postpone the expiry of policies."""
 
 
 @dataclass(frozen=True)
@@ -412,42 +411,21 @@ class Assessment:
         return tuple(each.model_copy(update={"comment": comment}) for each in missing)
 
     @property
-    def quorum_reached_at(self) -> datetime | None:
-        """Since when a request with ``spec.notBefore`` has had its approvals.
-
-        After that time, it is kept even if approvals are missing, so that a plan which turns out to
-        be stale can be approved again.
-        """
-        start, recorded = self.request.spec.not_before, self.request.status.quorum_reached_at
-        if start is not None and self.approval is not None:
-            return recorded or self.now
-        return recorded if start is not None and self.now >= start else None
+    def expiry(self) -> Expiry:
+        """The deadlines that the request and its policies set."""
+        is_scheduled = self.request.spec.not_before is not None
+        is_scheduled_and_approved = is_scheduled and self.approval is not None
+        return Expiry(self.request, self.policies, self.now, is_scheduled_and_approved)
 
     @property
     def expires_at(self) -> datetime | None:
-        """The earliest deadline of the request and of its policies."""
-        original = self._deadline(self.request.metadata.creation_timestamp)
-        reached_at = self.quorum_reached_at
-        is_in_time = original is not None and reached_at is not None and reached_at < original
-        return self.expiry_once_approved if is_in_time else original
-
-    @property
-    def expiry_once_approved(self) -> datetime | None:
-        """When the request expires if it has its approvals before its original deadline."""
-        created, start = self.request.metadata.creation_timestamp, self.request.spec.not_before
-        is_postponed = start is not None and created < start <= created + _MAX_POSTPONEMENT
-        return self._deadline(start if start and is_postponed else created)
+        """When the request expires; None if neither the request nor a policy sets a deadline."""
+        return self.expiry.at
 
     @property
     def expires_before_start(self) -> bool:
         """Whether the request would expire while it waits, even if it were approved now."""
-        expiry = self.expiry_once_approved
-        ends = (delay.until for delay in (*self.delays, *self.freezes))
-        return expiry is not None and any(end >= expiry for end in ends)
-
-    def _deadline(self, start: datetime) -> datetime | None:
-        deadlines = (policy.require.deadline(start) for policy in self.policies)
-        return earliest((own_deadline(self.request), *deadlines))
+        return self.expiry.comes_during((*self.delays, *self.freezes))
 
     def _review(self, policy: ParsedPolicy) -> Review:
         return Review(
@@ -472,12 +450,6 @@ def _window(freeze: Delay) -> tuple[str, str | None] | None:
 def _with_confidence(policy: str, automatic: AutoApproveConditions) -> str:
     least = automatic.confidence_at_least
     return policy + (f" (confidenceAtLeast: {least:g})" if least else "")
-
-
-def own_deadline(request: ApprovalRequest) -> datetime | None:
-    """When a request expires because of its own ``spec.expiresAfter``."""
-    after = request.spec.expires_after
-    return request.metadata.creation_timestamp + after if after is not None else None
 
 
 def assess(

@@ -10,7 +10,7 @@ from countersign.api.conditions import SUSPENDED, ConditionType
 from countersign.api.phase import Phase
 from countersign.api.status import Approval, ApprovalMode
 from countersign.policy.approval_policy import earliest
-from countersign.policy.assessment import Assessment, PolicyContext, assess, own_deadline
+from countersign.policy.assessment import Assessment, PolicyContext, assess
 from countersign.policy.decision import (
     Approve,
     Cancel,
@@ -25,6 +25,7 @@ from countersign.policy.decision import (
     Reject,
     Wait,
 )
+from countersign.policy.expiry import own_deadline
 from countersign.policy.requirement import Denial
 from countersign.policy.requirements.exemptions import Objection, Repetition
 from countersign.schema.models import format_seconds
@@ -181,7 +182,7 @@ def delay_notice(assessment: Assessment) -> str:
 
 def _expiry_warning(assessment: Assessment) -> str:
     """Return a warning if the request expires before its delays end; otherwise empty."""
-    expires = assessment.expiry_once_approved
+    expires = assessment.expiry.once_approved
     if expires is None or not assessment.expires_before_start:
         return ""
     return (

@@ -251,7 +251,7 @@ def _assessed_fields(assessment: Assessment) -> dict[str, Any]:
 def _timing_fields(assessment: Assessment) -> dict[str, Any]:
     """Fields that change only together with others. An older CRD drops them from each write."""
     return {
-        "quorum_reached_at": assessment.quorum_reached_at,
+        "quorum_reached_at": assessment.expiry.quorum_reached_at,
         "expires_before_start": assessment.expires_before_start or None,
     }
 
