@@ -61,31 +61,33 @@ class CheckProgress(Model):
             return self.without_data(check, problem)
         known = [*numbers, *(float(each) for each in (self.lowest, self.highest) if each)]
         worst = min(numbers, key=lambda each: _margin(check, each))
-        measured = _with(
+        measured = _updated(
             self,
-            value=_written(check, worst),
+            value=_format_value(check, worst),
             measured_at=time,
-            lowest=_written(check, min(known)),
-            highest=_written(check, max(known)),
+            lowest=_format_value(check, min(known)),
+            highest=_format_value(check, max(known)),
             problem=self.problem if self.missing else None,
         )
         if not check.allows(worst):
-            return _with(measured, state="Failed")
+            return _updated(measured, state="Failed")
         if len(numbers) < len(values):
             return measured.without_data(check, problem)
-        return _concluded(check, _with(measured, passed=(self.passed or 0) + 1))
+        return _concluded(check, _updated(measured, passed=(self.passed or 0) + 1))
 
     def without_data(self, check: PlannedCheck, problem: str) -> CheckProgress:
         """After a measurement that shows nothing. Later ones can still fail the check."""
-        return _concluded(check, _with(self.with_problem(problem), missing=(self.missing or 0) + 1))
+        return _concluded(
+            check, _updated(self.with_problem(problem), missing=(self.missing or 0) + 1)
+        )
 
     def with_problem(self, problem: str) -> CheckProgress:
         """While the next measurement is retried."""
-        return _with(self, problem=clip(problem, _PROBLEM_LIMIT))
+        return _updated(self, problem=clip(problem, _PROBLEM_LIMIT))
 
     def given_up(self, problem: str) -> CheckProgress:
         """If no more measurements can be taken."""
-        return _with(self.with_problem(problem), state="Unknown")
+        return _updated(self.with_problem(problem), state="Unknown")
 
 
 class CheckReport(PlannedCheck):
@@ -96,14 +98,14 @@ class CheckReport(PlannedCheck):
     )
 
 
-def _with(progress: CheckProgress, **fields: Any) -> CheckProgress:
+def _updated(progress: CheckProgress, **fields: Any) -> CheckProgress:
     return progress.model_copy(update=fields)
 
 
 def _concluded(check: PlannedCheck, progress: CheckProgress) -> CheckProgress:
     if progress.taken < check.measurements:
         return progress
-    return _with(progress, state="Unknown" if progress.missing else "Passed")
+    return _updated(progress, state="Unknown" if progress.missing else "Passed")
 
 
 def _margin(check: PlannedCheck, value: float) -> float:
@@ -113,7 +115,7 @@ def _margin(check: PlannedCheck, value: float) -> float:
     return min(above, below)
 
 
-def _written(check: PlannedCheck, value: float) -> str:
+def _format_value(check: PlannedCheck, value: float) -> str:
     """Six digits, or all if rounding would move the value across the threshold."""
     short = f"{value:.6g}"
     return short if check.allows(float(short)) == check.allows(value) else repr(value)

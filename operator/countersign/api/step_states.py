@@ -111,10 +111,12 @@ def steps_of(status: ApprovalRequestStatus) -> tuple[Step, ...]:
     planned, progress = status.plan.steps if status.plan else (), progress_of(status)
     if progress is None:
         return tuple(Step(index, step) for index, step in enumerate(planned))
-    return tuple(_step(status, progress, index, step) for index, step in enumerate(planned))
+    return tuple(
+        _step_with_state(status, progress, index, step) for index, step in enumerate(planned)
+    )
 
 
-def _step(
+def _step_with_state(
     status: ApprovalRequestStatus, progress: ExecutionProgress, index: int, planned: PlanStep
 ) -> Step:
     forward, rollback = progress.of_step(index), progress.of_rollback(index)
@@ -216,7 +218,9 @@ def _from_result(status: ApprovalRequestStatus, plan: Plan, result: Result) -> E
     )
     results = result.steps[: len(plan.steps)] or [whole] * len(plan.steps)
     since = status.approved_at or plan.planned_at
-    steps = (_entry(index, step, since, verified=verified) for index, step in enumerate(results))
+    steps = (
+        _progress_entry(index, step, since, verified=verified) for index, step in enumerate(results)
+    )
     failure = None
     if status.phase is Phase.FAILED:
         failed = next((at for at, step in enumerate(results) if step.outcome == "Failed"), None)
@@ -238,7 +242,9 @@ def _from_result(status: ApprovalRequestStatus, plan: Plan, result: Result) -> E
     )
 
 
-def _entry(index: int, step: StepResult, since: datetime, *, verified: bool) -> StepProgress | None:
+def _progress_entry(
+    index: int, step: StepResult, since: datetime, *, verified: bool
+) -> StepProgress | None:
     if step.outcome == "NotRun" and not (step.changed or step.unknown):
         return None
     return StepProgress(
@@ -254,10 +260,12 @@ def _entry(index: int, step: StepResult, since: datetime, *, verified: bool) -> 
 
 def step_results(plan: Plan, progress: ExecutionProgress) -> tuple[StepResult, ...]:
     """``status.result.steps`` of a single action. ``progress_of`` reads it back."""
-    return tuple(_result(step, progress.of_step(index)) for index, step in enumerate(plan.steps))
+    return tuple(
+        _step_result(step, progress.of_step(index)) for index, step in enumerate(plan.steps)
+    )
 
 
-def _result(step: PlanStep, entry: StepProgress | None) -> StepResult:
+def _step_result(step: PlanStep, entry: StepProgress | None) -> StepResult:
     target = step.operation.one.short
     if entry is None:
         return StepResult(target=target, outcome="NotRun")

@@ -42,10 +42,10 @@ def explanation(
         return "Forbidden", _explain_missing_permission(request, operation, error)
     if str(error).startswith(_UNKNOWN_FIELD):
         return "Invalid", _explain_unknown(operation, error)
-    return _quote(request, error)
+    return _quote_api_server(request, error)
 
 
-def _quote(request: ApprovalRequest, error: ApiError) -> tuple[str, str]:
+def _quote_api_server(request: ApprovalRequest, error: ApiError) -> tuple[str, str]:
     if error.code in _REJECTIONS:
         reason = "DryRunBlocked" if request.phase is Phase.PENDING else "Blocked"
         return reason, f"The API server rejected the change: {error}"

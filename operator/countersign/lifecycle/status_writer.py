@@ -52,7 +52,7 @@ class KubernetesStatusWriter:
     ) -> ApprovalRequest:
         """Write those fields of the status that differ, without a precondition."""
         body = {"status": status_patch(request, status, self._clock.now())}
-        return await self._saved(request_path(request), body)
+        return await self._save(request_path(request), body)
 
     async def save_if_unchanged(
         self, request: ApprovalRequest, status: ApprovalRequestStatus
@@ -62,7 +62,7 @@ class KubernetesStatusWriter:
             "metadata": precondition(request.metadata),
             "status": status_patch(request, status, self._clock.now()),
         }
-        return await self._saved(request_path(request), body)
+        return await self._save(request_path(request), body)
 
     async def mark_original(self, request: ApprovalRequest) -> ApprovalRequest:
         """Write the request's UID into its annotation ``ORIGINAL``, if it has not changed."""
@@ -117,7 +117,7 @@ class KubernetesStatusWriter:
         path = ObjectPath(API_VERSION, POLICY_PLURAL, None, name)
         await self._patch_status(path, {"status": status})
 
-    async def _saved(self, path: ObjectPath, body: JsonObject) -> ApprovalRequest:
+    async def _save(self, path: ObjectPath, body: JsonObject) -> ApprovalRequest:
         answer = await self._patch_status(path, body)
         saved = read_as(ApprovalRequest, "request", answer)
         if saved.status.completed_on is not None:

@@ -105,14 +105,16 @@ class Assessment:
         own = RequiredSignatures(signatures=self.request.spec.required_signatures)
         default = (self.built_in,) if self.built_in is not None else ()
         required = [(each.name, each.require) for each in (*default, *self.policies)]
-        return count_signatures(self.request, self.plan, [("", own), *required], self._against)
+        return count_signatures(
+            self.request, self.plan, [("", own), *required], self._why_chat_entry_is_ignored
+        )
 
     @cached_property
     def barred_from_chat(self) -> str | None:
         """An operation of the plan that cannot be approved in chat."""
         return barred_operation(self.plan, [(each.require, each.partial) for each in self.policies])
 
-    def _against(self, relayed: Signature) -> str | None:
+    def _why_chat_entry_is_ignored(self, relayed: Signature) -> str | None:
         """Why an entry from chat does not count; None if it does."""
         if self.context.relayed is None:
             approval = self.request.status.approval
@@ -173,7 +175,9 @@ class Assessment:
     def delays(self) -> tuple[Delay, ...]:
         """Why an approved request has to wait."""
         found = [
-            delay for each in self._delaying for delay in each.require.delays(self._review(each))
+            delay
+            for each in self._delaying_policies
+            for delay in each.require.delays(self._review(each))
         ]
         moment = self.request.spec.not_before
         if moment is not None and self.now < moment:
@@ -182,7 +186,7 @@ class Assessment:
         return tuple(found)
 
     @property
-    def _delaying(self) -> list[ParsedPolicy]:
+    def _delaying_policies(self) -> list[ParsedPolicy]:
         """The policies whose freeze windows and limits apply."""
         return [
             policy
@@ -199,16 +203,16 @@ class Assessment:
         freezes: list[Delay] = []
         start = max(self.now, self.request.spec.not_before or self.now)
         while len(freezes) < MAX_BLOCKS:
-            known = set(map(_window, freezes))
+            known = set(map(_window_key, freezes))
             active = self._freezes_at(start, self.quorum.approvals)
-            if not (new := [freeze for freeze in active if _window(freeze) not in known]):
+            if not (new := [freeze for freeze in active if _window_key(freeze) not in known]):
                 break
             freezes += new
             start = max(freeze.until for freeze in new)
         return sorted(freezes, key=lambda freeze: freeze.until, reverse=True)
 
     @cached_property
-    def _overridden(self) -> list[Block]:
+    def _overridden_freezes(self) -> list[Block]:
         """The active freeze windows that an approval has lifted. Later approvers need to know."""
         binding = self._freezes_at(self.now, self.quorum.approvals)
         lifted = (freeze for freeze in self._freezes_at(self.now, ()) if freeze not in binding)
@@ -217,7 +221,7 @@ class Assessment:
     def _freezes_at(self, moment: datetime, approvals: tuple[Signature, ...]) -> list[Delay]:
         return [
             delay
-            for policy in self._delaying
+            for policy in self._delaying_policies
             if policy.require.freeze_windows and moment.year < MAXYEAR
             for delay in policy.require.delays(
                 replace(self._review(policy), now=moment, approvals=approvals)
@@ -232,15 +236,15 @@ class Assessment:
         Cooldowns and rate limits are left out. They change with the approvals of other requests,
         which would then cause a write to every waiting request.
         """
-        active = set(map(_window, self._freezes_at(self.now, ())))
+        active = set(map(_window_key, self._freezes_at(self.now, ())))
         upcoming = (
             freeze.block.model_copy(update={"upcoming": True})
             for freeze in self.freezes
-            if freeze.block and _window(freeze) not in active
+            if freeze.block and _window_key(freeze) not in active
         )
-        blockers = (*self.blockers, *(f for f in self.freezes if _window(f) in active))
+        blockers = (*self.blockers, *(f for f in self.freezes if _window_key(f) in active))
         blocks = (blocker.block for blocker in blockers if blocker.block)
-        return (*blocks, *upcoming, *self._overridden)[:MAX_BLOCKS]
+        return (*blocks, *upcoming, *self._overridden_freezes)[:MAX_BLOCKS]
 
     @property
     def blocks_change_at(self) -> datetime | None:
@@ -249,7 +253,7 @@ class Assessment:
         return earliest((*starts, *(block.until for block in self.blocks)))
 
     @cached_property
-    def _listing(self) -> list[ParsedPolicy]:
+    def _policies_listing_commands(self) -> list[ParsedPolicy]:
         """The policies that list commands, if the request only runs commands."""
         policies = self.policies if self.facts.commands else ()
         return [policy for policy in policies if policy.require.approved_commands]
@@ -257,9 +261,9 @@ class Assessment:
     @cached_property
     def against_commands(self) -> tuple[Objection, ...]:
         """Why the ``approvedCommands`` of policies do not apply; empty if they do, or are unset."""
-        if not self._listing:
+        if not self._policies_listing_commands:
             return ()
-        if objection := self._against_exemption(self._listing):
+        if objection := self._against_exemption(self._policies_listing_commands):
             return (objection,)
         reasons = [
             f"Policy {policy.name}: {reason}."
@@ -273,7 +277,7 @@ class Assessment:
     @cached_property
     def is_listed_command(self) -> bool:
         """Whether policies approve the request because they list its commands."""
-        return bool(self._listing) and not self.against_commands
+        return bool(self._policies_listing_commands) and not self.against_commands
 
     def _against_exemption(self, exempting: Collection[ParsedPolicy]) -> Objection | None:
         """Why these policies cannot approve the request, whatever their conditions are."""
@@ -369,7 +373,7 @@ class Assessment:
         """How the request can be approved; None while approvals are missing."""
         signers = tuple(signature.signer for signature in self.quorum.approvals)
         if self.is_listed_command:
-            names = ", ".join(policy.name for policy in self._listing)
+            names = ", ".join(policy.name for policy in self._policies_listing_commands)
             return Approval(
                 mode=ApprovalMode.AUTOMATIC,
                 signers=signers,
@@ -379,14 +383,14 @@ class Assessment:
         if not self.quorum.missing:
             return Approval(mode=ApprovalMode.SIGNATURES, signers=signers)
         if not self.objections:
-            reason = clip(self._exemption(), VALUE_LIMIT)
+            reason = clip(self._automatic_approval_reason(), VALUE_LIMIT)
             return Approval(mode=ApprovalMode.AUTOMATIC, signers=signers, reason=reason)
         if (one := self.emergency) is not None:
             mode = ApprovalMode.BREAK_GLASS
             return Approval(mode=mode, signers=(one.signer,), reason=one.comment)
         return None
 
-    def _exemption(self) -> str:
+    def _automatic_approval_reason(self) -> str:
         """The policies that approve the request automatically."""
         undoing = [
             each.name
@@ -443,7 +447,7 @@ class Assessment:
         )
 
 
-def _window(freeze: Delay) -> tuple[str, str | None] | None:
+def _window_key(freeze: Delay) -> tuple[str, str | None] | None:
     return (freeze.block.policy, freeze.block.window) if freeze.block else None
 
 

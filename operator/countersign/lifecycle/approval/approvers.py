@@ -29,7 +29,7 @@ _TIMEOUT = 5.0
 """Seconds for all questions about a request."""
 _PAUSE = 60.0
 """Seconds to pause access reviews after one was rejected."""
-_REMEMBERED = 300.0
+_CACHE_SECONDS = 300.0
 """Seconds for which answers are cached."""
 _ALL_USERS = "system:authenticated"
 
@@ -68,16 +68,16 @@ class ApproverFinder:
         """
         if not isinstance(decision, Wait) or decision.needs_trust or decision.assessment is None:
             return None
-        found = decision.assessment
-        if not found.missing:
+        assessment = decision.assessment
+        if not assessment.missing:
             return None
         now = asyncio.get_running_loop().time()
         if now >= self._forget_at:
-            self._answers, self._forget_at = {}, now + _REMEMBERED
+            self._answers, self._forget_at = {}, now + _CACHE_SECONDS
         if now >= self._paused_until:
             try:
                 async with asyncio.timeout(seconds), self._lock:
-                    return await self._find(found)
+                    return await self._find(assessment)
             except TimeoutError:
                 log.info("timed out looking up approvers")
             except ApiError as error:
@@ -85,47 +85,55 @@ class ApproverFinder:
                 self._paused_until = now + _PAUSE
         return None
 
-    async def _find(self, found: Assessment) -> Approvers | None:
+    async def _find(self, assessment: Assessment) -> Approvers | None:
         signers = self._policy_cache.signers
-        of_team = self._team_groups.get(found.facts.namespace, ())
-        likely = (*of_team, *_groups(found, signers), *self._known_groups)
-        groups = await self._able(found, (("", (each,)) for each in likely))
+        of_team = self._team_groups.get(assessment.facts.namespace, ())
+        likely = (*of_team, *_candidate_groups(assessment, signers), *self._known_groups)
+        groups = await self._permitted_subjects(assessment, (("", (each,)) for each in likely))
         names = tuple(group for _, (group,) in groups)
-        others = (each for each in _users(found, signers) if set(names).isdisjoint(each[1]))
-        people = await self._able(found, others)
-        without_right = self._without_right(found, [*groups, *people])
-        if not groups and not people and not without_right:
+        others = (
+            each for each in _candidate_users(assessment, signers) if set(names).isdisjoint(each[1])
+        )
+        permitted_users = await self._permitted_subjects(assessment, others)
+        without_right = self._required_without_permission(assessment, [*groups, *permitted_users])
+        if not groups and not permitted_users and not without_right:
             return None
-        users = tuple(name for name, _ in people)
+        users = tuple(name for name, _ in permitted_users)
         line = clip(", ".join((*names, *users)) or "nobody", APPROVERS_LIMIT)
         return Approvers(groups=names, users=users, without_right=without_right, names=line)
 
-    def _without_right(self, found: Assessment, able: list[Subject]) -> tuple[str, ...]:
+    def _required_without_permission(
+        self, assessment: Assessment, able: list[Subject]
+    ) -> tuple[str, ...]:
         """Groups and users whose approval is missing, if none of them has permission to give it."""
         signers = self._policy_cache.signers
         named: list[tuple[str, Subject]] = []
-        for each in found.missing:
+        for each in assessment.missing:
             if not any(each.accepts(*subject) for subject in able):
                 named += [(f"group {group}", ("", (group,))) for group in each.groups]
                 named += [(f"user {user}", (user, signers.get(user, ()))) for user in each.users]
-        where = (found.facts.namespace, found.facts.risk)
+        where = (assessment.facts.namespace, assessment.facts.risk)
         rejected = [
             name for name, subject in named if self._answers.get((*where, subject)) is False
         ]
         return tuple(dict.fromkeys(rejected))[:MAX_APPROVERS]
 
-    async def _able(self, found: Assessment, subjects: Iterable[Subject]) -> list[Subject]:
+    async def _permitted_subjects(
+        self, assessment: Assessment, subjects: Iterable[Subject]
+    ) -> list[Subject]:
         """Of the first subjects whose approval is missing, those with permission to give it."""
         wanted = [
             subject
             for subject in dict.fromkeys(subjects)
-            if any(each.accepts(*subject) for each in found.missing)
+            if any(each.accepts(*subject) for each in assessment.missing)
         ][:MAX_APPROVERS]
-        namespace, risk = found.facts.namespace, found.facts.risk
-        answers = await asyncio.gather(*(self._may_sign(namespace, risk, each) for each in wanted))
+        namespace, risk = assessment.facts.namespace, assessment.facts.risk
+        answers = await asyncio.gather(
+            *(self._may_approve(namespace, risk, each) for each in wanted)
+        )
         return [each for each, allowed in zip(wanted, answers, strict=True) if allowed]
 
-    async def _may_sign(self, namespace: str, risk: Risk, subject: Subject) -> bool:
+    async def _may_approve(self, namespace: str, risk: Risk, subject: Subject) -> bool:
         key = (namespace, risk, subject)
         if key not in self._answers:
             user, groups = subject
@@ -138,17 +146,17 @@ class ApproverFinder:
         return self._answers[key]
 
 
-def _groups(found: Assessment, signers: dict[str, tuple[str, ...]]) -> Iterator[str]:
+def _candidate_groups(assessment: Assessment, signers: dict[str, tuple[str, ...]]) -> Iterator[str]:
     """Groups that may have the permission, the likeliest first."""
-    if found.request.status.approvers is not None:
-        yield from found.request.status.approvers.groups
-    yield from _named_in(found.policies)
+    if assessment.request.status.approvers is not None:
+        yield from assessment.request.status.approvers.groups
+    yield from _groups_named_in(assessment.policies)
     shared = Counter(group for groups in signers.values() for group in groups)
     yield from (group for group, _ in shared.most_common())
-    yield from _named_in(found.context.policies)
+    yield from _groups_named_in(assessment.context.policies)
 
 
-def _named_in(policies: Iterable[ParsedPolicy]) -> Iterator[str]:
+def _groups_named_in(policies: Iterable[ParsedPolicy]) -> Iterator[str]:
     for each in policies:
         for threshold in each.require.thresholds:
             yield from threshold.groups
@@ -156,13 +164,19 @@ def _named_in(policies: Iterable[ParsedPolicy]) -> Iterator[str]:
             yield from each.require.break_glass.groups
 
 
-def _users(found: Assessment, signers: dict[str, tuple[str, ...]]) -> Iterator[Subject]:
+def _candidate_users(
+    assessment: Assessment, signers: dict[str, tuple[str, ...]]
+) -> Iterator[Subject]:
     """Users who may have the permission, except the requester and those who have approved."""
-    spec, known = found.request.spec, found.request.status.approvers
-    done = {spec.requested_by, spec.submitted_by, *(each.signer for each in found.quorum.approvals)}
+    spec, known = assessment.request.spec, assessment.request.status.approvers
+    done = {
+        spec.requested_by,
+        spec.submitted_by,
+        *(each.signer for each in assessment.quorum.approvals),
+    }
     names = [
         *(known.users if known is not None else ()),
-        *(user for each in found.missing for user in each.users),
+        *(user for each in assessment.missing for user in each.users),
         *reversed(signers),
     ]
     return ((name, signers.get(name, ())) for name in names if name not in done)

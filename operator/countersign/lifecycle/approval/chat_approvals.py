@@ -29,21 +29,21 @@ class RelayedEntries:
         Raises ``ApiError`` if that is unknown at the moment.
         """
         relayed = (each for each in request.spec.signatures if each.chat_link is not None)
-        return {each.signer: await self._against(request, each, now) for each in relayed}
+        return {each.signer: await self._why_ignored(request, each, now) for each in relayed}
 
-    async def _against(
+    async def _why_ignored(
         self, request: ApprovalRequest, entry: Signature, now: datetime
     ) -> str | None:
-        if why := against_link(entry, await self._link(entry.chat_link or ""), now):
+        if why := against_link(entry, await self._read_link(entry.chat_link or ""), now):
             return why
-        if not await self._may(request, "approve", entry.signer, *entry.groups):
+        if not await self._is_allowed(request, "approve", entry.signer, *entry.groups):
             return "the user may not approve this risk"
         # The risk can have risen since admission checked this.
-        if not entry.recorded_by or not await self._may(request, "relay", entry.recorded_by):
+        if not entry.recorded_by or not await self._is_allowed(request, "relay", entry.recorded_by):
             return "this risk cannot be approved in chat"
         return None
 
-    async def _link(self, name: str) -> ChatLink | None:
+    async def _read_link(self, name: str) -> ChatLink | None:
         call = Call("GET", ObjectPath(API_VERSION, LINK_PLURAL, None, name).url)
         try:
             return ChatLink.model_validate(await self._connection.request(call))
@@ -52,6 +52,8 @@ class RelayedEntries:
                 raise
             return None  # Also if the relay is not installed.
 
-    async def _may(self, request: ApprovalRequest, verb: str, user: str, *groups: str) -> bool:
+    async def _is_allowed(
+        self, request: ApprovalRequest, verb: str, user: str, *groups: str
+    ) -> bool:
         subject = {"user": user, "groups": [*groups, _EVERYONE]}
         return await is_allowed(self._connection, request.permission(verb), **subject)

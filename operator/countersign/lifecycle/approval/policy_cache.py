@@ -201,7 +201,7 @@ class PolicyCache:
         self._namespaces_synced = True
         self._update_synced()
         names = labels.keys() | before.keys()
-        return self._in_namespaces({n for n in names if labels.get(n) != before.get(n)})
+        return self._requests_in_namespaces({n for n in names if labels.get(n) != before.get(n)})
 
     def labels_of(self, namespace: str) -> Labels | None:
         return self._namespaces.get(namespace)
@@ -214,14 +214,14 @@ class PolicyCache:
             self._deleted_namespaces[name] = self._namespaces.pop(name)
         else:
             self._namespaces[name] = labels
-        return self._in_namespaces({name})
+        return self._requests_in_namespaces({name})
 
     def lose_namespaces(self) -> None:
         """Let decisions wait, if a policy needs them, until namespaces have been listed again."""
         self._namespaces_synced = False
         self._update_synced()
 
-    def _in_namespaces(self, names: set[str]) -> list[str]:
+    def _requests_in_namespaces(self, names: set[str]) -> list[str]:
         if not self.selects_namespaces:
             return []
         requests = self._open_requests.items()
@@ -277,9 +277,9 @@ class PolicyCache:
         has_ended = known is not None and known.running and not (past and past.running)
         if known is None or known.is_listed_command or not has_ended:
             return []
-        return self._with_steps_of(known.facts, uid)
+        return self._requests_sharing_a_step(known.facts, uid)
 
-    def _with_steps_of(self, facts: RequestFacts, uid: str) -> list[str]:
+    def _requests_sharing_a_step(self, facts: RequestFacts, uid: str) -> list[str]:
         """Open requests, except the one with this UID, that share a step with ``facts``."""
         return [
             other

@@ -91,17 +91,19 @@ def planned(
 ) -> ApprovalRequestStatus:
     """Return the status of a request with a new plan that can be approved."""
     draft = StatusDraft(request, now)
-    found = assess(request, plan, context, now, risk)
+    assessment = assess(request, plan, context, now, risk)
     # Signatures are counted in the next step.
-    quorum = Quorum(found.quorum.required, missing=found.quorum.missing)
-    past = () if found.is_listed_command else tuple(earlier_approvals(context.past, request))
-    targets = found.facts.targets
+    quorum = Quorum(assessment.quorum.required, missing=assessment.quorum.missing)
+    past = () if assessment.is_listed_command else tuple(earlier_approvals(context.past, request))
+    targets = assessment.facts.targets
     warning = reversing(plan, targets, past) or flapping(targets, past, now)
     plan = plan.model_copy(update={"flapping": warning})
     summary = f"{plan.summary}. {warning}" if warning else plan.summary
     reason = "Planned" if plan.changes_anything else NO_CHANGE
     draft.set(ConditionType.PLANNED, "True", reason, plan.summary)
-    waits = quorum.message + delay_notice(found) + objection_notice(found.against_commands)
+    waits = (
+        quorum.message + delay_notice(assessment) + objection_notice(assessment.against_commands)
+    )
     draft.set(ConditionType.APPROVED, "False", SIGNATURES_MISSING, waits)
     if plan.revision == 1:
         draft.fields["timeline"] = happened(
@@ -123,13 +125,13 @@ def planned(
         "risk_level": risk,
         "required_signatures": quorum.required,
         "signed": quorum.signed,
-        "missing_signatures": found.missing,
-        "ignored_signatures": found.quorum.ignored,
-        "blocks": found.blocks,
-        "policies": found.references,
-        "expires_at": found.expires_at,
+        "missing_signatures": assessment.missing,
+        "ignored_signatures": assessment.quorum.ignored,
+        "blocks": assessment.blocks,
+        "policies": assessment.references,
+        "expires_at": assessment.expires_at,
         "next_attempt_at": None,
-    } | _timing_fields(found)
+    } | _timing_fields(assessment)
     advice = "" if plan.changes_anything else _NO_CHANGE_NOW
     return draft.done(f"{summary.removesuffix('.')}.{advice} {waits}")
 
@@ -203,8 +205,8 @@ def waiting(
     old = request.status.condition(ConditionType.APPROVED)
     fields = _assessed_fields(wait.assessment) | {"approvers": approvers}
     same = all(getattr(request.status, name) == value for name, value in fields.items())
-    said = (wait.reason, clip(wait.message), request.metadata.generation)
-    if same and old and (old.reason, old.message, old.observed_generation) == said:
+    new_condition = (wait.reason, clip(wait.message), request.metadata.generation)
+    if same and old and (old.reason, old.message, old.observed_generation) == new_condition:
         return None
     draft = StatusDraft(request, now)
     draft.set(ConditionType.APPROVED, "False", wait.reason, wait.message)
@@ -326,7 +328,7 @@ def ended_unapproved(
             reason, message = DRY_RUN, "Planned only (spec.dryRun); nothing was done."
     draft.set(ConditionType.APPROVED, "False", reason, message)
     draft.add_event("decide", "success", reason, message, **actor)
-    draft.fields |= _unapproved() | {"undo": None}
+    draft.fields |= _cleared_approval_fields() | {"undo": None}
     return draft.done(message)
 
 
@@ -345,7 +347,7 @@ def stale(request: ApprovalRequest, message: str, now: datetime) -> ApprovalRequ
     draft.set(ConditionType.APPROVED, "False", STALE, text)
     draft.drop(ConditionType.EXECUTED)
     draft.add_event("plan", "warning", "Plan is stale", text, role="planner")
-    draft.fields |= _unapproved() | {"attempts": ()}
+    draft.fields |= _cleared_approval_fields() | {"attempts": ()}
     draft.fields["next_attempt_at"] = now + delay if delay else None
     return draft.done(text)
 
@@ -383,7 +385,7 @@ def held_back(
     draft.set(ConditionType.APPROVED, "False", reason, message)
     text = f"The request was approved, but has not started: {message}"
     draft.add_event("decide", "warning", "Held back", text, role="policy")
-    draft.fields |= _unapproved()
+    draft.fields |= _cleared_approval_fields()
     if decision.assessment is not None:
         draft.fields |= _assessed_fields(decision.assessment)
     return draft.done(message)
@@ -394,7 +396,7 @@ def _denials(assessment: Assessment) -> tuple[PolicyDenial, ...]:
     return tuple(entries)[:MAX_DENIALS]
 
 
-def _unapproved() -> dict[str, Any]:
+def _cleared_approval_fields() -> dict[str, Any]:
     return {
         "missing_signatures": (),
         "approvers": None,

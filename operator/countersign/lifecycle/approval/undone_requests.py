@@ -37,12 +37,12 @@ class UndoneRequests:
         """
         if request.spec.undoes is None:
             return [None] * len(operations)
-        undone = await self._read(request)
+        undone = await self._read_original(request)
         if undone is None:
             message = f"There is no request {request.spec.undoes} in this namespace. {_ADVICE}"
             raise RejectedError("Invalid", message)
-        parts = [_parts(each, request.metadata.namespace) for each in operations]
-        _check(request, [part for each in parts for part in each], undone)
+        parts = [_one_per_target(each, request.metadata.namespace) for each in operations]
+        _check_is_undo_of(request, [part for each in parts for part in each], undone)
         types = {key: step.operation.type for key, step in recorded_undo(undone)}
         return [types[undo_key(each[0])] if each else None for each in parts]
 
@@ -50,7 +50,7 @@ class UndoneRequests:
         """The request that another one undoes, for policies; None if it cannot be read."""
         user = request.spec.requested_by or ""
         try:
-            undone = await self._read(request)
+            undone = await self._read_original(request)
             if undone is None or undone.status.risk_level is None:
                 return None
             # Not the groups of the earlier signature: the user may have left them since.
@@ -64,15 +64,17 @@ class UndoneRequests:
             return None
         return Undone(undone, may_approve)
 
-    async def _read(self, request: ApprovalRequest) -> ApprovalRequest | None:
+    async def _read_original(self, request: ApprovalRequest) -> ApprovalRequest | None:
         return await self._repository.request(request.metadata.namespace, request.spec.undoes or "")
 
 
-def _parts(operation: Operation, namespace: str) -> list[Operation]:
+def _one_per_target(operation: Operation, namespace: str) -> list[Operation]:
     return [part.on(target) for part in operation.split(namespace) for target in part.all_targets]
 
 
-def _check(request: ApprovalRequest, parts: Sequence[Operation], undone: ApprovalRequest) -> None:
+def _check_is_undo_of(
+    request: ApprovalRequest, parts: Sequence[Operation], undone: ApprovalRequest
+) -> None:
     """Raise ``RejectedError`` if operations are not the recorded undo of a request."""
     problem, account = None, undone.spec.service_account_name
     if not undone.phase.terminal:

@@ -50,7 +50,7 @@ class EarlierLooks:
 
 
 @dataclass(frozen=True)
-class _Look:
+class _Inspection:
     evidence: Evidence
     findings: list[Finding]
     overwritten_steps: tuple[OverwrittenStep, ...] = ()
@@ -77,24 +77,28 @@ def task_result(finding: Finding, now: datetime, state: TaskState) -> TaskResult
 
 async def preview_helped(executed: ExecutedRequest, earlier: EarlierLooks) -> TaskResult:
     """Look before the check is due. Only harm, a revert or a later request ends the check early."""
-    look = await _look(executed, earlier)
-    worse = {change: c for change, c in look.evidence.comparisons.items() if c.result == "worse"}
-    reverts = [finding for finding in look.findings if finding.reason == "Reverted"]
-    by_requests = (step for step in look.overwritten_steps if step.request and not step.is_undo)
+    inspection = await _inspect(executed, earlier)
+    worse = {
+        change: c for change, c in inspection.evidence.comparisons.items() if c.result == "worse"
+    }
+    reverts = [finding for finding in inspection.findings if finding.reason == "Reverted"]
+    by_requests = (
+        step for step in inspection.overwritten_steps if step.request and not step.is_undo
+    )
     replaced = {step.step for step in by_requests if not step.partly}
     result = TaskResult(TaskState.PENDING)
     if replaced and replaced >= {step.index for step in executed.request.changed_steps}:
-        result = task_result(conclusion(look.findings), executed.now, TaskState.DONE)
+        result = task_result(conclusion(inspection.findings), executed.now, TaskState.DONE)
     elif worse or reverts:
         finding = conclusion([*reverts, *findings_of(worse)])
         result = task_result(finding, executed.now, TaskState.DONE)
-    return look.recorded_in(result)
+    return inspection.recorded_in(result)
 
 
 async def check_helped(executed: ExecutedRequest) -> TaskResult:
     """Look at the planned values, the workloads and the incident's alerts again."""
-    look = await _look(executed, EarlierLooks(LaterRequests(executed.repository)))
-    evidence, findings = look.evidence, list(look.findings)
+    inspection = await _inspect(executed, EarlierLooks(LaterRequests(executed.repository)))
+    evidence, findings = inspection.evidence, list(inspection.findings)
     plan, progress = executed.request.status.plan, executed.request.progress
     try:
         earlier = progress.outages if progress else None
@@ -107,7 +111,7 @@ async def check_helped(executed: ExecutedRequest) -> TaskResult:
             raise error
         findings.append(Finding("Unknown", "NotChecked", f"It could not be checked: {error}"))
     proof: Proof | None = "Metrics" if progress and progress.has_passed_checks else None
-    alerts = await _alerts(executed, finished_at(executed.request) or executed.now)
+    alerts = await _finding_of_alerts(executed, finished_at(executed.request) or executed.now)
     if alerts is _ALERTS_ENDED:
         proof = "Alerts"
     elif alerts is not None:
@@ -120,18 +124,18 @@ async def check_helped(executed: ExecutedRequest) -> TaskResult:
     finding = conclusion(findings)
     if finding.answer == "Yes" and executed.request.ended_failing:
         finding = _ENDED_FAILING
-    return look.recorded_in(task_result(finding, executed.now, state))
+    return inspection.recorded_in(task_result(finding, executed.now, state))
 
 
-async def _look(executed: ExecutedRequest, earlier: EarlierLooks) -> _Look:
+async def _inspect(executed: ExecutedRequest, earlier: EarlierLooks) -> _Inspection:
     request, now = executed.request, executed.now
     api = executed.cluster.acting_as(request.service_account)
     evidence = Evidence.after(request.status.workloads, api, earlier.quiet)
     if (plan := request.status.plan) is None:
-        return _Look(evidence, [])
+        return _Inspection(evidence, [])
     plan = plan.with_uids(request.progress.created if request.progress else {})
     plan = with_arrivals(plan, evidence.records)
-    await _read(evidence, request, plan, finished_at(request) or now, now)
+    await _collect_evidence(evidence, request, plan, finished_at(request) or now, now)
     overwritten = await earlier.overwriters.updated(
         request,
         request.status.overwritten_steps,
@@ -140,10 +144,10 @@ async def _look(executed: ExecutedRequest, earlier: EarlierLooks) -> _Look:
         targets=evidence.targets,
         now=now,
     )
-    return _Look(evidence, list(_findings(evidence, request, plan, overwritten)), overwritten)
+    return _Inspection(evidence, list(_findings(evidence, request, plan, overwritten)), overwritten)
 
 
-async def _read(
+async def _collect_evidence(
     evidence: Evidence, request: ApprovalRequest, plan: Plan, since: datetime, now: datetime
 ) -> None:
     status, verification, applied = request.status, request.verification, range(len(plan.steps))
@@ -172,7 +176,7 @@ def _findings(
         yield Finding("Unknown", "NotObservable", f"{name} is not observed.")
 
 
-async def _alerts(executed: ExecutedRequest, since: datetime) -> Finding | None:
+async def _finding_of_alerts(executed: ExecutedRequest, since: datetime) -> Finding | None:
     """Judge the incident's alerts. Their end alone is no success: requesters can edit it."""
     incident = await executed.incident()
     if incident is None or await executed.undoes_repair():

@@ -55,9 +55,9 @@ async def follow_hold(executed: ExecutedRequest) -> TaskResult:
         held = known.get(index)
         try:
             if reported is None or (held is not None and held.state == "Held"):
-                was_held = held is not None or _has_marked(request, step)
+                was_held = held is not None or _has_left_hold(request, step)
                 record = await _read_held_object(executed, step, until, was_held=was_held)
-                held = _reported(index, record, held) if record else None
+                held = _status_entry(index, record, held) if record else None
         except (ApiError, RejectedError) as error:
             if is_transient(error) or now < until:
                 raise
@@ -79,7 +79,7 @@ def _warn_at(request: ApprovalRequest, until: datetime) -> datetime:
     return until - min(_LONGEST_WARNING, (until - (request.status.approved_at or until)) / 4)
 
 
-def _has_marked(request: ApprovalRequest, step: PlanStep) -> bool:
+def _has_left_hold(request: ApprovalRequest, step: PlanStep) -> bool:
     """Whether the execution has left a hold on a step's target. It may be lost already."""
     if request.progress is None or not step.held:
         return False
@@ -94,7 +94,7 @@ def _has_marked(request: ApprovalRequest, step: PlanStep) -> bool:
     return not own[-1].planned.is_deletion
 
 
-def _reported(index: int, record: HoldRecord, earlier: HeldObject | None) -> HeldObject:
+def _status_entry(index: int, record: HoldRecord, earlier: HeldObject | None) -> HeldObject:
     """Convert an object's hold record to its entry in the status, and count the losses.
 
     Anyone who can edit the object can write its record, so only known causes are copied.
@@ -103,8 +103,8 @@ def _reported(index: int, record: HoldRecord, earlier: HeldObject | None) -> Hel
         step=index,
         state=cast("HoldState", record.state),
         reason=str(record.cause) if record.cause in set(HoldCause) else None,
-        field=_field(record.path) or None,
-        fields=tuple(map(_field, record.held_paths[: marks.MAX_FIELDS])) or None,
+        field=_field_name(record.path) or None,
+        fields=tuple(map(_field_name, record.held_paths[: marks.MAX_FIELDS])) or None,
     )
     earlier = earlier or HeldObject(step=index, state="Held")
     is_known = earlier.is_lost and (held.reason, held.field) == (earlier.reason, earlier.field)
@@ -112,7 +112,7 @@ def _reported(index: int, record: HoldRecord, earlier: HeldObject | None) -> Hel
     return held.model_copy(update={"losses": losses or None})
 
 
-def _field(path: str) -> str:
+def _field_name(path: str) -> str:
     return clip(".".join(keys_of(path)), _FIELD_LIMIT)
 
 
@@ -132,7 +132,11 @@ async def _read_held_object(
     if live is None or live["metadata"]["uid"] != step.target.uid:
         return HoldRecord("Ended", HoldCause.OBJECT_DELETED) if was_held else None
     record, changes = marks.record_on(live, uid), marks.repairs(live)
-    if record and record.state == "Held" and (due := _due(request, record, until, executed.now)):
+    if (
+        record
+        and record.state == "Held"
+        and (due := _due_ending(request, record, until, executed.now))
+    ):
         record = due
         for field, values in marks.ending(live, uid, record).items():
             changes[field] = changes.get(field, {}) | values
@@ -156,7 +160,7 @@ def _as_undone(record: HoldRecord) -> HoldRecord:
     return HoldRecord("Ended", HoldCause.UNDONE)
 
 
-def _due(
+def _due_ending(
     request: ApprovalRequest, record: HoldRecord, until: datetime, now: datetime
 ) -> HoldRecord | None:
     """Return how a hold ends whose lines are still on an object; None if it continues."""
@@ -173,8 +177,8 @@ def _why_ended(request: ApprovalRequest) -> HoldCause | None:
         return HoldCause.RELEASED if request.spec.hold_ended_by else HoldCause.REQUEST_DELETED
     if request.status.undone_by:
         return HoldCause.UNDONE
-    is_kept = request.progress is not None and request.progress.changes_stay_on_purpose
-    return None if request.phase is Phase.SUCCEEDED or is_kept else HoldCause.REQUEST_FAILED
+    changes_stay = request.progress is not None and request.progress.changes_stay_on_purpose
+    return None if request.phase is Phase.SUCCEEDED or changes_stay else HoldCause.REQUEST_FAILED
 
 
 async def _is_undone(executed: ExecutedRequest) -> bool:

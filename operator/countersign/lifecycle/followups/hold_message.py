@@ -42,12 +42,12 @@ def hold_message(request: ApprovalRequest, hold: HoldStatus, problem: str) -> st
     ended = [held for held in hold.objects if held.is_lost or held.state == "Ended"]
     earlier = reported.objects if reported else ()
     ended.sort(key=lambda held: held in earlier)  # The latest news survives the length limit.
-    causes = " ".join(dict.fromkeys(" ".join(_ending(request, held)) for held in ended))
-    state = _state(request, hold, has_endings=bool(ended))
+    causes = " ".join(dict.fromkeys(" ".join(_ending_sentences(request, held)) for held in ended))
+    state = _state_sentence(request, hold, has_endings=bool(ended))
     return clip_before(causes, "".join(f" {text}" for text in (state, problem) if text)).strip()
 
 
-def _ending(request: ApprovalRequest, held: HeldObject) -> Iterator[str]:
+def _ending_sentences(request: ApprovalRequest, held: HeldObject) -> Iterator[str]:
     if held.reason not in _CAUSES:
         yield _WITHOUT_CAUSE[held.state]
         return
@@ -62,7 +62,7 @@ def _ending(request: ApprovalRequest, held: HeldObject) -> Iterator[str]:
         yield "Unless Git has the change, syncs revert it."
 
 
-def _state(request: ApprovalRequest, hold: HoldStatus, *, has_endings: bool) -> str:
+def _state_sentence(request: ApprovalRequest, hold: HoldStatus, *, has_endings: bool) -> str:
     until = format_seconds(hold.until)
     if hold.expires_soon:
         return f"The hold expires at {until}. Merge the change, or Git reverts it."
@@ -70,14 +70,14 @@ def _state(request: ApprovalRequest, hold: HoldStatus, *, has_endings: bool) -> 
         subject = "The other changes are" if has_endings else "The change is"
         return f"{subject} held until {until}."
     if hold.objects:
-        return "" if has_endings else _persisted(request)
+        return "" if has_endings else _persisted_sentence(request)
     is_failed = request.phase is not Phase.SUCCEEDED
     return (
         "Nothing is held, because the request did not succeed." if is_failed else "Nothing is held."
     )
 
 
-def _persisted(request: ApprovalRequest) -> str:
+def _persisted_sentence(request: ApprovalRequest) -> str:
     plan = request.status.plan
     if plan is not None and any(notice.reason == NOT_HELD for notice in plan.all_notices):
         return (

@@ -46,17 +46,19 @@ class OldValuesExpiry:
 
     async def expire(self, request: ApprovalRequest) -> None:
         """Delete the copies of a request if they are due, and record the result."""
-        kept = request.status.old_values
-        if kept is None or self._backends.clock.now() < kept.until:
+        old_values = request.status.old_values
+        if old_values is None or self._backends.clock.now() < old_values.until:
             return
         try:
-            if (result := await self._deleted(request, kept)) != kept:
+            if (result := await self._delete_copies(request, old_values)) != old_values:
                 status = request.status.model_copy(update={"old_values": result})
                 await self._status_writer.save_if_unchanged(request, status)
         except CountersignError as error:
             log.warning("failed to delete expired values", request=request.key, error=str(error))
 
-    async def _deleted(self, request: ApprovalRequest, kept: OldValuesStatus) -> OldValuesStatus:
+    async def _delete_copies(
+        self, request: ApprovalRequest, old_values: OldValuesStatus
+    ) -> OldValuesStatus:
         """It acts as the service account that wrote them, so the operator needs no permission."""
         try:
             for step in request.steps:
@@ -66,5 +68,5 @@ class OldValuesExpiry:
         except ApiError as error:
             if is_transient(error):
                 raise
-            return kept.model_copy(update={"error": clip(str(error))})
-        return OldValuesStatus(state="Deleted", until=kept.until)
+            return old_values.model_copy(update={"error": clip(str(error))})
+        return OldValuesStatus(state="Deleted", until=old_values.until)

@@ -48,8 +48,8 @@ async def with_affected(
             evidence.add_read(workload, draft.live)  # Only that of its first step is kept.
         services = await affected_services(api, builder.view, drafts, index)
         blocked = await _blocked_by_quota(api, step)
-        lists.append([*_workloads(step, impact.of_steps[index]), *blocked, *services])
-    plan = plan.model_copy(update={"steps": tuple(_within_limit(plan, lists))})
+        lists.append([*_affected_workloads(step, impact.of_steps[index]), *blocked, *services])
+    plan = plan.model_copy(update={"steps": tuple(_with_affected_entries(plan, lists))})
     await evidence.add_baselines(plan, plan.planned_at)
     steps = [
         await _with_stuck_pods(step, draft, evidence.snapshots, rollbacks)
@@ -78,23 +78,27 @@ async def _with_stuck_pods(
     return step.model_copy(update=fields)
 
 
-def _workloads(step: PlanStep, found: FoundPods) -> Iterator[Affected]:
+def _affected_workloads(step: PlanStep, found: FoundPods) -> Iterator[Affected]:
     if not step.changes:
         return
     if changes_workload(step):
         yield Affected(name=step.described, how="Spec")
     elif step.is_deletion and step.target.kind == "Pod":
-        yield from _of_pods(found.stopping, "Deletion")
+        yield from _workloads_of_pods(found.stopping, "Deletion")
     elif found.leave_node:  # A DaemonSet does not replace its pod on another node.
         yield from (
-            e for e in _of_pods(found.stopping, "Eviction") if e.workload.kind != "DaemonSet"
+            e
+            for e in _workloads_of_pods(found.stopping, "Eviction")
+            if e.workload.kind != "DaemonSet"
         )
     else:
-        using = _of_pods(found.using, "Unblocking" if is_created(step) else "Configuration")
+        using = _workloads_of_pods(
+            found.using, "Unblocking" if is_created(step) else "Configuration"
+        )
         yield from (entry for entry in using if entry.workload.kind in WORKLOADS)
 
 
-def _of_pods(affected: Iterable[Pod], how: How) -> Iterator[Affected]:
+def _workloads_of_pods(affected: Iterable[Pod], how: How) -> Iterator[Affected]:
     by_workload: dict[Workload, list[Pod]] = {}
     for pod in affected:
         if (workload := pod.replacing_workload) is not None:
@@ -121,7 +125,7 @@ async def _blocked_by_quota(api: Api, step: PlanStep) -> list[Affected]:
         return []
 
 
-def _within_limit(plan: Plan, lists: Sequence[list[Affected]]) -> Iterator[PlanStep]:
+def _with_affected_entries(plan: Plan, lists: Sequence[list[Affected]]) -> Iterator[PlanStep]:
     """Yield the steps with their lists. Only the most affected workloads are observed."""
     names = dict.fromkeys(entry.name for entries in lists for entry in entries)
     worst = (w.name for w in (plan.blast_radius.affected if plan.blast_radius else ()))

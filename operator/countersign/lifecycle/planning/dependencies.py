@@ -45,7 +45,7 @@ def verified_after(
             last[at] or at
             for at, later in enumerate(drafts[index + 1 : next(tests, None)], index + 1)
             if at in manifest
-            or _waits(step, later)
+            or _needs_later_step(step, later)
             or (is_repair and _is_part_of_repair(step, later))
         )
         last[index] = max(awaited, default=None)
@@ -84,7 +84,7 @@ def _is_part_of_repair(step: Drafted, later_step: Drafted) -> bool:
     )
 
 
-def _waits(step: Drafted, later_step: Drafted) -> bool:
+def _needs_later_step(step: Drafted, later_step: Drafted) -> bool:
     (operation, draft), (later_operation, later) = step, later_step
     if not draft.changes or not later.changes:
         return False

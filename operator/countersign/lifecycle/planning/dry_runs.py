@@ -88,7 +88,9 @@ async def dry_run(request: ApprovalRequest, operation: Operation, api: Api) -> D
             with collected_warnings() as warnings:
                 draft = with_data_loss(operation, await operation.plan(api))
             state = state_of(operation.one, draft.live)
-            return replace(draft, state=state, server_warnings=tuple(map(_warning, warnings)))
+            return replace(
+                draft, state=state, server_warnings=tuple(map(_storable_warning, warnings))
+            )
         except (ApiError, RejectedError) as error:
             # A controller may write the target between our read and our dry run.
             conflict = isinstance(error, ApiError) and error.conflict
@@ -97,7 +99,7 @@ async def dry_run(request: ApprovalRequest, operation: Operation, api: Api) -> D
         attempts += 1
 
 
-def _warning(text: str) -> str:
+def _storable_warning(text: str) -> str:
     return clip(without_secrets(text), SERVER_WARNING_LIMIT)
 
 

@@ -123,28 +123,30 @@ async def with_hold(
     held = [changed for changed in objects if changed.held_paths(request)]
     restored = [changed for changed in objects if changed.returns_to_git]
     if request.spec.hold is None:
-        return _with_offer(request, _silenced(cautions, restored), held)
+        return _with_hold_suggestion(request, _without_revert_warnings(cautions, restored), held)
     namespaced = next((changed.target for changed in objects if changed.target.namespace), None)
     if namespaced and not await can_hold(api, await path_of(api, namespaced)):
         raise RejectedError("Unsupported", _NO_POLICY)
-    gaps = list(_gaps(objects))
+    gaps = list(_unheld_field_warnings(objects))
     if not held:
         why = f"{gaps[0].text} Propose it without a hold." if gaps else _NOT_SYNCED
         raise RejectedError("Unsupported", f"{_NOTHING} {why}")
     for changed in held:
         for version, marks in changed.versions:
             marks.metadata(version)  # It checks the limits.
-    warnings = (*_doubts(request, held), *_unseen_merge(request, held), *gaps)
-    return [*map(Caution, warnings), *_silenced(cautions, (*held, *restored))]
+    warnings = (*_git_value_warnings(request, held), *_unseen_merge_warning(request, held), *gaps)
+    return [*map(Caution, warnings), *_without_revert_warnings(cautions, (*held, *restored))]
 
 
-def _silenced(cautions: list[Caution], objects: Sequence[ChangedObject]) -> list[Caution]:
+def _without_revert_warnings(
+    cautions: list[Caution], objects: Sequence[ChangedObject]
+) -> list[Caution]:
     """Drop the warnings that these objects are reverted. The cautions stay, so that is watched."""
     names = {changed.target.described for changed in objects}
     return [replace(c, notice=None, steps=None) if c.reverts in names else c for c in cautions]
 
 
-def _gaps(objects: Sequence[ChangedObject]) -> Iterator[Notice]:
+def _unheld_field_warnings(objects: Sequence[ChangedObject]) -> Iterator[Notice]:
     for changed in objects:
         for keys, reason in changed.gaps.items():
             where = field_of(keys, changed.target)
@@ -152,7 +154,9 @@ def _gaps(objects: Sequence[ChangedObject]) -> Iterator[Notice]:
             yield Notice.of(NOT_HELD, text, changed.target.described)
 
 
-def _doubts(request: ApprovalRequest, held: Sequence[ChangedObject]) -> Iterator[Notice]:
+def _git_value_warnings(
+    request: ApprovalRequest, held: Sequence[ChangedObject]
+) -> Iterator[Notice]:
     for changed in held:
         own, (live, marks) = changed.held_paths(request), changed.versions[0]
         doubts = [keys for keys in changed.doubts if values.path_of(keys) in own]
@@ -182,7 +186,9 @@ def is_sure_of_git(holding: ApprovalRequest | None, target: ObjectReference) -> 
     return (_DOUBT, target.described) not in ((n.reason, n.target) for n in plan.notices or ())
 
 
-def _unseen_merge(request: ApprovalRequest, held: Sequence[ChangedObject]) -> Iterator[Notice]:
+def _unseen_merge_warning(
+    request: ApprovalRequest, held: Sequence[ChangedObject]
+) -> Iterator[Notice]:
     if not all(_shows_merges(changed.versions[0][0]) for changed in held):
         yield Notice.of(
             MERGE_UNSEEN,
@@ -212,19 +218,19 @@ def field_of(keys: values.Keys, target: ObjectReference) -> str:
     return f"{clip('.'.join(keys), _FIELD_LIMIT)} of {target.described}"
 
 
-def _with_offer(
+def _with_hold_suggestion(
     request: ApprovalRequest, cautions: list[Caution], holdable: Sequence[ChangedObject]
 ) -> list[Caution]:
     """Add the command with ``--hold`` to the first warning that a hold would remove."""
     names = {changed.target.described for changed in holdable}
     for index, caution in enumerate(cautions):
         if caution.notice and caution.reverts in names:
-            offered = replace(caution, notice=_offer(request, caution.notice))
+            offered = replace(caution, notice=_suggest_hold(request, caution.notice))
             return [*cautions[:index], offered, *cautions[index + 1 :]]
     return cautions
 
 
-def _offer(request: ApprovalRequest, warning: Notice) -> Notice:
+def _suggest_hold(request: ApprovalRequest, warning: Notice) -> Notice:
     actions = [each.action or "" for each in request.spec.all_steps]
     text = on_one_line("\n".join(actions))
     # A comment would swallow the steps after it.

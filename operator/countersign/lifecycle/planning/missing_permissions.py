@@ -64,7 +64,7 @@ async def with_advice(
     if account.name != EXECUTOR:  # Neither setup nor the chart manages it.
         return error
     try:
-        survey = _Survey(cluster.acting_as(account), await _live_account(cluster, request))
+        survey = _MissingGrants(cluster.acting_as(account), await _live_account(cluster, request))
         for operation, undone in wanted:
             await survey.add(operation, undone)
     except _NotGrantableError as obstacle:
@@ -83,7 +83,7 @@ async def _live_account(cluster: Cluster, request: ApprovalRequest) -> JsonObjec
         return None
 
 
-class _Survey:
+class _MissingGrants:
     """Collects the grants that operations need. ``account`` is None if it does not exist."""
 
     def __init__(self, api: Api, account: JsonObject | None) -> None:
@@ -136,12 +136,14 @@ class _Survey:
         if is_new is None and operation.only_creates:
             is_new = True
         needed = list(_permissions(operation, resource, target, creates=is_new is not False))
-        is_permitted = await self._has(needed)
+        is_permitted = await self._has_permissions(needed)
         try:
             if not (is_permitted and is_listed):
                 self.missing += self._grants(operation, resource, target, is_new=is_new)
                 self._may_need_creation |= is_new is None and not resource.namespaced
-            elif is_new and not await self._has([replace(needed[0], verb="delete")]):  # The undo.
+            elif is_new and not await self._has_permissions(
+                [replace(needed[0], verb="delete")]
+            ):  # The undo.
                 self.missing += self._grants(operation, resource, target, is_new=is_new)
         except _NotGrantableError:
             if not is_permitted:
@@ -157,9 +159,9 @@ class _Survey:
         """What allows an operation on a target. Raises ``_NotGrantableError``."""
         is_namespace = resource.full_name == NAMESPACES
         if is_namespace and "delete" in operation.verbs:
-            raise _by_hand("Countersign cannot grant deleting a Namespace.")
+            raise _not_grantable("Countersign cannot grant deleting a Namespace.")
         if is_new and not resource.namespaced:
-            raise _by_hand(_NO_CREATION)
+            raise _not_grantable(_NO_CREATION)
         if operation.custom_kinds and not resource.is_built_in:
             grants = [operation.type, self._grant_of(resource, target.name)]
         elif operation.kinds is not None or resource.full_name in _resources_of(operation.role):
@@ -173,7 +175,7 @@ class _Survey:
     def _grant_of(self, resource: Resource, name: str | None) -> str | ResourceGrant:
         """The narrowest grant of a kind or an object. Raises ``_NotGrantableError``."""
         if why := why_never(resource, name, self._namespace):
-            raise _by_hand(f"{why} {_SEALED}" if resource.full_name == "secrets" else why)
+            raise _not_grantable(f"{why} {_SEALED}" if resource.full_name == "secrets" else why)
         if not resource.namespaced:
             if name is None or name.startswith("$"):
                 raise _NotGrantableError(
@@ -196,13 +198,13 @@ class _Survey:
     async def _add_rules(self, role: JsonObject, namespace: str | None) -> None:
         """The API server lets an account write a Role only if it has the Role's permissions."""
         for permission in _permissions_in(role, namespace):
-            if await self._has([permission]):
+            if await self._has_permissions([permission]):
                 continue
             self._check_namespace(namespace)
             resource = await self._resource(permission.resource)
             if resource is None or not resource.namespaced or permission.verb not in kind_verbs():
                 what = clip(f"{permission.verb} {permission.resource}", _LEAST_OF_ERROR)
-                raise _by_hand(f"Countersign cannot grant a permission in the Role ({what}).")
+                raise _not_grantable(f"Countersign cannot grant a permission in the Role ({what}).")
             self.missing.append(self._grant_of(resource, None))
 
     async def _resource(self, full_name: str) -> Resource | None:
@@ -226,7 +228,7 @@ class _Survey:
             return True if error.not_found else None
         return False
 
-    async def _has(self, permissions: Iterable[_Permission]) -> bool:
+    async def _has_permissions(self, permissions: Iterable[_Permission]) -> bool:
         for permission in permissions:
             if permission not in self._answers:
                 self._answers[permission] = await account_may(self._api, permission.attributes)
@@ -235,7 +237,7 @@ class _Survey:
         return True
 
 
-def _by_hand(why: str) -> _NotGrantableError:
+def _not_grantable(why: str) -> _NotGrantableError:
     return _NotGrantableError(f"{why} {_BY_HAND}")
 
 

@@ -46,17 +46,21 @@ class OtherHolds:
         now: datetime,
     ) -> list[Notice]:
         """Warn of the holds that a plan ends, takes over or is defeated by. Raises ``ApiError``."""
-        taken = list(_taken(request, objects, now))
-        affected = [*_ended(request, objects, now), *_deleted(drafts, now), *taken]
+        taken = list(_taken_over_holds(request, objects, now))
+        affected = [
+            *_overwritten_holds(request, objects, now),
+            *_holds_on_deleted_objects(drafts, now),
+            *taken,
+        ]
         namespaces = {target.namespace or "" for _, target, _ in affected}
-        requests = await self._holding(
+        requests = await self._requests_with_holds(
             {request.metadata.namespace, *namespaces} if affected else ()
         )
         by_uid = {other.metadata.uid: other for other in requests}
         names = {uid: other.key for uid, other in by_uid.items()}
         undone = f"{request.metadata.namespace}/{request.spec.undoes}"
         warnings = [
-            _describe(names.get(uid, uid), target, path, is_taken=(uid, target, path) in taken)
+            _hold_warning(names.get(uid, uid), target, path, is_taken=(uid, target, path) in taken)
             for uid, target, path in affected
             if names.get(uid) != undone
         ]
@@ -88,11 +92,11 @@ class OtherHolds:
                 step.described,
                 f"kubectl countersign release {other.key}",
             )
-            for other in await self._holding(namespaces)
+            for other in await self._requests_with_holds(namespaces)
             async for step in self._held_steps(other, synced, now)
         ]
 
-    async def _holding(self, namespaces: Iterable[str]) -> list[ApprovalRequest]:
+    async def _requests_with_holds(self, namespaces: Iterable[str]) -> list[ApprovalRequest]:
         requests: list[ApprovalRequest] = []
         for namespace in sorted(filter(None, namespaces)):
             try:
@@ -119,7 +123,7 @@ class OtherHolds:
                     yield step
 
 
-def _ended(
+def _overwritten_holds(
     request: ApprovalRequest, objects: Sequence[ChangedObject], now: datetime
 ) -> Iterator[tuple[str, ObjectReference, str]]:
     """The holds with a field that the request overwrites, each with the path of one."""
@@ -133,7 +137,7 @@ def _ended(
         yield from _holds_of(changed, lines, now)
 
 
-def _taken(
+def _taken_over_holds(
     request: ApprovalRequest, objects: Sequence[ChangedObject], now: datetime
 ) -> Iterator[tuple[str, ObjectReference, str]]:
     """The holds with a field that the request holds itself, each with the path of one."""
@@ -152,7 +156,7 @@ def _holds_of(
     yield from ((uid, changed.target, paths[uid]) for uid in holds_on(live, now) if uid in paths)
 
 
-def _deleted(
+def _holds_on_deleted_objects(
     drafts: Sequence[Drafted], now: datetime
 ) -> Iterator[tuple[str, ObjectReference, None]]:
     for operation, draft in drafts:
@@ -160,7 +164,9 @@ def _deleted(
             yield from ((uid, draft.target, None) for uid in holds_on(draft.live, now))
 
 
-def _describe(name: str, target: ObjectReference, path: str | None, *, is_taken: bool) -> Notice:
+def _hold_warning(
+    name: str, target: ObjectReference, path: str | None, *, is_taken: bool
+) -> Notice:
     where = field_of(keys_of(path), target) if path else target.described
     if is_taken:
         text = f"This takes over {where} from the hold of request {name}."

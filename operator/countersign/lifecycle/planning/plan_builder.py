@@ -41,12 +41,12 @@ from countersign.text.untrusted import clip, clip_before
 
 _MAX_STEPS = MAX_STEPS - 1
 """The stored plan also has the guard against older operators."""
-_SPLIT = "If an earlier step makes this change possible, propose it in a separate request."
-_OVERRIDE = (
+_SPLIT_ADVICE = "If an earlier step makes this change possible, propose it in a separate request."
+_OVERRIDE_ADVICE = (
     "To give the pod a security context or resources, use --overrides. "
     "docs/reference/actions.md#tests has an example for restricted Pod Security."
 )
-_PREFIX = len("Action 10: ")
+_ACTION_PREFIX_LENGTH = len("Action 10: ")
 
 
 @dataclass(frozen=True)
@@ -93,11 +93,11 @@ class PlanBuilder:
     def __init__(self, api: Api, rollbacks: RollbackPlanner, *, is_sequence: bool) -> None:
         self._api = api
         self._rollbacks = rollbacks
-        self._anticipating = ApiAfterEarlierSteps(api)
-        self._simulation = Simulation(self._anticipating) if is_sequence else None
+        self._api_after_earlier_steps = ApiAfterEarlierSteps(api)
+        self._simulation = Simulation(self._api_after_earlier_steps) if is_sequence else None
         self._steps: list[_DraftedStep] = []
         self._manifests: list[range] = []
-        self.view: Api = self._simulation or self._anticipating
+        self.view: Api = self._simulation or self._api_after_earlier_steps
 
     async def add(
         self, request: ApprovalRequest, operation: Operation, undone_operation: str | None = None
@@ -126,12 +126,12 @@ class PlanBuilder:
         same = changing(earlier, draft)
         present = self._simulation.present(await path_of(self._api, draft.target))
         if same and present is not None and draft.live is not None:
-            combined = replace(draft, live=present, changes=_from_the_start(same, draft))
+            combined = replace(draft, live=present, changes=_changes_from_original(same, draft))
         if same:  # The state of the target is reported once, by the first step.
             draft = replace(draft, state=None)
         not_validated = assumed or why_not_validated(earlier, draft)
         rollback = await self._rollbacks.plan(
-            earlier, operation, draft, _workload(operation, draft)
+            earlier, operation, draft, _replacing_workload(operation, draft)
         )
         self._simulation.next_step(is_lasting=not operation.is_test)
         self._steps.append(
@@ -149,21 +149,23 @@ class PlanBuilder:
     ) -> tuple[Draft, str | None]:
         """Return the draft, and why the API server could not validate it."""
         earlier = self.drafts
-        self._anticipating.earlier, self._anticipating.assumed = earlier, None
+        self._api_after_earlier_steps.earlier, self._api_after_earlier_steps.assumed = earlier, None
         try:
             draft = await dry_run(request, operation, self.view)
         except RejectedError as error:
             if error.reason != "DryRunBlocked" or not (earlier or operation.is_test):
                 raise
-            advice = _OVERRIDE if operation.is_test else _SPLIT
-            message = clip_before(str(error).rstrip("."), f". {advice}", VALUE_LIMIT - _PREFIX)
+            advice = _OVERRIDE_ADVICE if operation.is_test else _SPLIT_ADVICE
+            message = clip_before(
+                str(error).rstrip("."), f". {advice}", VALUE_LIMIT - _ACTION_PREFIX_LENGTH
+            )
             raise RejectedError(error.reason, message) from error
         if request.spec.undoes is not None:
             draft = replace(draft, is_reverse=True)
             is_deleted = operation.is_deletion and draft.changes
             if is_deleted and (why := why_secret_could_be_deleted(draft.target, draft.live)):
                 raise RejectedError("Invalid", why)
-        return draft, self._anticipating.assumed
+        return draft, self._api_after_earlier_steps.assumed
 
     @property
     def combined(self) -> list[Drafted]:
@@ -208,7 +210,7 @@ class PlanBuilder:
                 )
 
     @property
-    def _awaited(self) -> list[int | None]:
+    def _verified_after(self) -> list[int | None]:
         return verified_after(self.drafts, unavailable_workloads(self.drafts), self._manifests)
 
     @property
@@ -220,17 +222,17 @@ class PlanBuilder:
             has_version = any((c.before or "").startswith(HIDDEN) for c in draft.changes)
             if same and (has_version or draft.target.uid in (None, FUTURE_UID)):
                 return True
-        return self._awaited != verified_after(drafts, (), self._manifests)
+        return self._verified_after != verified_after(drafts, (), self._manifests)
 
     def plan_steps(self, assessor: Assessor) -> tuple[PlanStep, ...]:
         """Return the steps as the plan stores them."""
         steps = []
-        for step, awaited in zip(self._steps, self._awaited, strict=True):
+        for step, awaited in zip(self._steps, self._verified_after, strict=True):
             operation, draft, rollback = step.operation, step.draft, step.rollback
             has_rollback = self._rollbacks.is_wanted and draft.undo and draft.changes
             fields: dict[str, object] = {
                 "verified_after": awaited,
-                "workload": _workload(operation, draft),
+                "workload": _replacing_workload(operation, draft),
                 "dangers": step.dangers(assessor),
                 "needs_earlier_step": step.needs_earlier_step or None,
             }
@@ -254,7 +256,7 @@ class PlanBuilder:
             operation.check_replanned(step.planned, draft.changes)
 
 
-def _from_the_start(earlier: Sequence[Draft], draft: Draft) -> tuple[Change, ...]:
+def _changes_from_original(earlier: Sequence[Draft], draft: Draft) -> tuple[Change, ...]:
     """The changes of a step, with the values from before the first step on its target."""
     first = {change.field: change.before for other in reversed(earlier) for change in other.changes}
     return tuple(
@@ -262,7 +264,7 @@ def _from_the_start(earlier: Sequence[Draft], draft: Draft) -> tuple[Change, ...
     )
 
 
-def _workload(operation: Operation, draft: Draft) -> str | None:
+def _replacing_workload(operation: Operation, draft: Draft) -> str | None:
     """The workload that replaces the pod that a step deletes."""
     live = draft.live
     if not (operation.is_deletion and draft.changes and live):

@@ -110,15 +110,17 @@ class Planner:
         cautions = await with_hold(api, request, objects, cautions)
         holds = await self._other_holds.warnings(request, objects, drafts, now)
         assessor = await self._assessor(builder, impact)
-        risk, reasons = _effective(request, *assessor.assess(builder.assessed))
+        risk, reasons = _effective_risk(request, *assessor.assess(builder.assessed))
         steps = _with_owner_steps(waits.added_to(builder.plan_steps(assessor)), cautions)
         steps = _with_limits_of_tests(request, with_held_fields(request, steps, objects))
-        doomed = self._why_it_would_fail(request, zip(steps, drafts, strict=True), safeguards)
+        certain_failures = self._why_it_would_fail(
+            request, zip(steps, drafts, strict=True), safeguards
+        )
         notices = (
-            *_statement(stated or ()),
-            *doomed,
+            *_not_passwords_warning(stated or ()),
+            *certain_failures,
             *await missing_config_maps(api, drafts, steps),
-            *_ignored_urls(steps, safeguards),
+            *_ignored_urls_warning(steps, safeguards),
             *holds,
             *(Notice.of("DoubtfulCheck", text) for text in waits.warnings),
             *builder.warnings,
@@ -128,10 +130,14 @@ class Planner:
         plan = Plan(
             digest=plan_digest(steps, revision, safeguards if is_sequence else None),
             revision=revision,
-            summary=_with_hold(_summary(steps, safeguards, is_sequence=is_sequence), safeguards),
+            summary=_with_hold_prefix(
+                _summary(steps, safeguards, is_sequence=is_sequence), safeguards
+            ),
             steps=steps,
             blast_radius=impact.radius,
-            managed_by=_bounded(each.manager for each in cautions) if notices or cautions else None,
+            managed_by=_distinct_and_clipped(each.manager for each in cautions)
+            if notices or cautions
+            else None,
             notes=tuple(dict.fromkeys(map(clip, waits.notes)))[:MAX_NAMES] or None,
             risk_reasons=reasons[:MAX_WARNINGS],
             keeps_old_values_seconds=await rollbacks.lifetime(steps, self._keep_old_values),
@@ -144,7 +150,7 @@ class Planner:
         if (plan.replaces_stuck_pods or needs_format_6) and not is_sequence:  # Formats 5 and 6.
             return await self.plan(request, wanted, revision, now, safeguards, is_sequence=True)
         plan = with_format(plan, builder, needs_format_6=needs_format_6, has_statement=bool(stated))
-        return _of_limited_size(plan), risk
+        return _within_size_limit(plan), risk
 
     def _rollbacks(self, request: ApprovalRequest, safeguards: Safeguards) -> RollbackPlanner:
         is_verified = request.spec.verify.under(safeguards).enabled
@@ -213,7 +219,7 @@ class Planner:
         async with self._measurements:
             impact = await measure(api, builder.drafts, builder.combined)
         assessor = await self._assessor(builder, impact)
-        risk, reasons = _effective(request, *assessor.assess(builder.assessed))
+        risk, reasons = _effective_risk(request, *assessor.assess(builder.assessed))
         named = {name for step in plan.steps for name in step.deletes}
         # A deletion names its target, also in plans of earlier releases.
         named |= {step.operation.one.described for step in plan.steps if step.is_deletion}
@@ -236,30 +242,32 @@ class Planner:
                 elif isinstance(action.meaning, Wait):
                     await waits.add(action.meaning.in_namespace(request.metadata.namespace), action)
                 elif action.ignores_missing:
-                    waits.notes += await self._draft_if_found(request, next(wanted), builder)
+                    waits.notes += await self._add_steps_if_found(request, next(wanted), builder)
                 else:
-                    await self._draft(request, next(wanted), builder)
+                    await self._add_steps(request, next(wanted), builder)
                 if seconds := action.own_timeout:
                     waits.own_timeouts |= dict.fromkeys(range(first, len(builder.drafts)), seconds)
         if not builder.drafts:
             message = "None of the objects to delete exists, so there is nothing to approve."
             raise RejectedError("TargetNotFound", message)
 
-    async def _draft_if_found(
+    async def _add_steps_if_found(
         self, request: ApprovalRequest, wanted: Wanted, builder: PlanBuilder
     ) -> list[str]:
         """Add a deletion step for each target that exists, and return a note for each other one."""
         (operation, undone), notes = wanted, []
         for target in operation.all_targets:
             try:
-                await self._draft(request, (operation.on(target), undone), builder)
+                await self._add_steps(request, (operation.on(target), undone), builder)
             except RejectedError as error:
                 if error.reason != "TargetNotFound":
                     raise
                 notes.append(f"{awaited(target)} does not exist, so its deletion is left out.")
         return notes
 
-    async def _draft(self, request: ApprovalRequest, wanted: Wanted, builder: PlanBuilder) -> None:
+    async def _add_steps(
+        self, request: ApprovalRequest, wanted: Wanted, builder: PlanBuilder
+    ) -> None:
         """Dry-run an operation on each of its targets, and add a step for each to ``builder``."""
         operation, undone = wanted
         if operation.values_from and undone is None:
@@ -287,13 +295,13 @@ class Planner:
         return Assessor(impact.radius, impact.using, writers, impact.has_all_pods)
 
 
-def _statement(not_passwords: Sequence[str]) -> Iterator[Notice]:
+def _not_passwords_warning(not_passwords: Sequence[str]) -> Iterator[Notice]:
     if names := ", ".join(not_passwords):
         text = f"The requester states that there is no password in {names}. Check that."
         yield Notice.of(NOT_A_PASSWORD, text)
 
 
-def _ignored_urls(steps: Sequence[PlanStep], safeguards: Safeguards) -> Iterator[Notice]:
+def _ignored_urls_warning(steps: Sequence[PlanStep], safeguards: Safeguards) -> Iterator[Notice]:
     if safeguards.url_checks and only_stops_workloads(steps):
         text = "This request only stops workloads, so a URL that goes down triggers no rollback."
         yield Notice.of("UrlsIgnored", text)
@@ -321,14 +329,14 @@ def _with_limits_of_tests(
     return tuple(with_limits(step) if step.is_test else step for step in steps)
 
 
-def _effective(
+def _effective_risk(
     request: ApprovalRequest, assessed: Risk, reasons: tuple[str, ...]
 ) -> tuple[Risk, tuple[str, ...]]:
     level = effective(assessed, request.spec.risk_level)
     return level, reasons if level is assessed else (*reasons, "the requester has raised it")
 
 
-def _bounded(texts: Iterable[str]) -> tuple[str, ...]:
+def _distinct_and_clipped(texts: Iterable[str]) -> tuple[str, ...]:
     return tuple(clip(each, VALUE_LIMIT) for each in dict.fromkeys(texts) if each)[:MAX_WARNINGS]
 
 
@@ -347,7 +355,7 @@ def _summary(steps: tuple[PlanStep, ...], safeguards: Safeguards, *, is_sequence
     return clip(f"{count} objects: " + "; ".join(step.summary for step in steps))
 
 
-def _with_hold(summary: str, safeguards: Safeguards) -> str:
+def _with_hold_prefix(summary: str, safeguards: Safeguards) -> str:
     if not safeguards.hold_seconds:
         return summary
     duration = format_duration(timedelta(seconds=safeguards.hold_seconds))
@@ -356,7 +364,7 @@ def _with_hold(summary: str, safeguards: Safeguards) -> str:
     return text if len(text) <= VALUE_LIMIT else f"{text[: VALUE_LIMIT - 201]}…{text[-200:]}"
 
 
-def _of_limited_size(plan: Plan) -> Plan:
+def _within_size_limit(plan: Plan) -> Plan:
     """Return the plan, shortened if it is too large. Raises ``RejectedError`` if that fails."""
     shortened = plan.model_copy(update={"steps": tuple(map(_shortened, plan.steps))})
     for version in (plan, shortened):

@@ -42,7 +42,7 @@ class ApiAfterEarlierSteps:
         try:
             return await self._api.create(path, body, dry_run=dry_run)
         except ApiError as error:
-            if freed := self._explain(error, path, body):
+            if freed := self._attribute_to_earlier_step(error, path, body):
                 await self.create(path, _without(freed, body), dry_run=dry_run)
             return body
 
@@ -58,7 +58,7 @@ class ApiAfterEarlierSteps:
             with suppress(ApiError):  # An apply can create the object.
                 live = await self._api.get(path)
                 submitted = patched(live, body, options.get("form", PatchType.STRATEGIC))
-            if freed := self._explain(error, path, submitted):
+            if freed := self._attribute_to_earlier_step(error, path, submitted):
                 if (rest := _without(freed, body)) == body:
                     raise
                 await self.patch(path, rest, **options)
@@ -67,7 +67,9 @@ class ApiAfterEarlierSteps:
     def _may_explain(self, error: ApiError) -> bool:
         return bool(self.earlier) and not is_transient(error)
 
-    def _explain(self, error: ApiError, path: ObjectPath, submitted: JsonObject) -> _Values:
+    def _attribute_to_earlier_step(
+        self, error: ApiError, path: ObjectPath, submitted: JsonObject
+    ) -> _Values:
         """Note the earlier step that removes the cause of an error, or else raise the error.
 
         Returns the values that this step frees. The dry run must pass without them, because their
@@ -75,12 +77,14 @@ class ApiAfterEarlierSteps:
         """
         for operation, draft in self.earlier if self._may_explain(error) else ():
             name = draft.target.described
-            if _is_exceeded(error, path, draft):  # Admission checks quotas after everything else.
+            if _exceeds_changed_quota(
+                error, path, draft
+            ):  # Admission checks quotas after everything else.
                 self.assumed = f"an earlier step changes {name}"
                 return set()
             if is_denial(error):
                 continue
-            if operation.is_deletion and (freed := _conflicts(error, submitted, draft)):
+            if operation.is_deletion and (freed := _conflicting_values(error, submitted, draft)):
                 self.assumed = f"an earlier step deletes {name}"
                 return freed
             if not operation.is_deletion and _depends_on(error, submitted, path, draft):
@@ -90,14 +94,14 @@ class ApiAfterEarlierSteps:
         raise error
 
 
-def _is_exceeded(error: ApiError, path: ObjectPath, changed: Draft) -> bool:
+def _exceeds_changed_quota(error: ApiError, path: ObjectPath, changed: Draft) -> bool:
     """Whether the error is that a quota is full, and the draft changes that quota."""
     target = changed.target
     is_quota = (target.kind, target.namespace) == ("ResourceQuota", path.namespace)
     return is_quota and bool(changed.changes) and f"exceeded quota: {target.name}," in str(error)
 
 
-def _conflicts(error: ApiError, submitted: JsonObject, deleted: Draft) -> _Values:
+def _conflicting_values(error: ApiError, submitted: JsonObject, deleted: Draft) -> _Values:
     """Return the values that an error is about, if a deleted object has them too."""
     if "already" not in str(error) or submitted.get("kind") != deleted.target.kind:
         return set()

@@ -76,9 +76,11 @@ class RollbackPlanner:
             await self._plan_deletion(planned, earlier)
             return planned
         if self.is_wanted and operation.one.group_kind == "ConfigMap":
-            await self._plan_copy(planned, len(earlier), operation)
+            await self._plan_saving_old_values(planned, len(earlier), operation)
         if self.is_wanted and (undo := planned.draft.undo) is not None:
-            self._assess(planned, len(earlier), undo.in_namespace(self.request.metadata.namespace))
+            self._add_rollback_risk(
+                planned, len(earlier), undo.in_namespace(self.request.metadata.namespace)
+            )
         await self._plan_restart(planned, earlier, operation, workload)
         is_rolled_out = planned.draft.undo and changes_template(draft.changes)
         if self.is_wanted and (is_rolled_out or planned.restart_after):
@@ -95,7 +97,7 @@ class RollbackPlanner:
             await api.check_account()
             await _check_may_delete(api, ObjectPath("v1", "pods", namespace, pod))
         except ApiError as error:
-            _final(error)
+            _message_unless_transient(error)
             return False
         return self.is_verified
 
@@ -107,7 +109,7 @@ class RollbackPlanner:
         try:
             await _check_may_delete(self._api, saved.path)
         except ApiError as error:
-            _final(error)
+            _message_unless_transient(error)
             return None
         return seconds
 
@@ -134,7 +136,9 @@ class RollbackPlanner:
                     planned, number, with_data_loss(draft.undo, _opposite(draft))
                 )
 
-    async def _plan_copy(self, planned: StepRollback, index: int, operation: Operation) -> None:
+    async def _plan_saving_old_values(
+        self, planned: StepRollback, index: int, operation: Operation
+    ) -> None:
         draft, metadata = planned.draft, self.request.metadata
         if not (draft.live and draft.after) or "deletionTimestamp" in draft.live["metadata"]:
             return
@@ -146,7 +150,7 @@ class RollbackPlanner:
             try:
                 await saved.check_can_save(self._api, draft.live, metadata.name, metadata.uid)
             except ApiError as error:
-                why = _final(error)
+                why = _message_unless_transient(error)
             else:
                 planned.draft = replace(draft, undo=undo)
                 return
@@ -155,7 +159,7 @@ class RollbackPlanner:
                 "IncompleteRollback", f"The old values of step {index + 1} cannot be saved: {why}."
             )
 
-    def _assess(self, planned: StepRollback, index: int, undo: Operation) -> None:
+    def _add_rollback_risk(self, planned: StepRollback, index: int, undo: Operation) -> None:
         reversal = with_data_loss(undo, _opposite(planned.draft))
         planned.assessed.append((undo, reversal))
         self._warn_of_data_loss(planned, index + 1, reversal)
@@ -191,7 +195,7 @@ class RollbackPlanner:
                     "IncompleteRollback",
                     f"After a rollback, {restart.one.described} keeps the new values of "
                     f"{earlier[changed[0]][1].target.described} until you restart it: "
-                    f"{_final(error).rstrip('.')}.",
+                    f"{_message_unless_transient(error).rstrip('.')}.",
                 )
             return
         planned.restart_after = changed
@@ -254,7 +258,7 @@ async def _check_may_delete(api: Api, path: ObjectPath) -> None:
             raise
 
 
-def _final(error: ApiError | RejectedError) -> str:
+def _message_unless_transient(error: ApiError | RejectedError) -> str:
     """The message of an error. Raises it again if a retry may help."""
     if is_transient(error):
         raise error

@@ -26,7 +26,7 @@ async def look_up(request: ApprovalRequest, operation: Operation, api: Api) -> O
         return operation
     target = operation.one
     try:
-        found = await (_pod_of(target, api) if target.kind else _workload(operation, api))
+        found = await (_pod_of(target, api) if target.kind else _find_workload(operation, api))
     except ApiError as error:
         if is_transient(error):
             raise
@@ -36,7 +36,7 @@ async def look_up(request: ApprovalRequest, operation: Operation, api: Api) -> O
     return operation.on(found)
 
 
-async def _workload(operation: Operation, api: Api) -> Target:
+async def _find_workload(operation: Operation, api: Api) -> Target:
     """The only workload with the target's name. A kind that cannot be read is an error."""
     target = operation.one
     candidates = map(target.of_kind, kinds_to_search(type(operation)))

@@ -55,7 +55,7 @@ class WaitPlanner:
         self._api, self._builder, self._verification = api, builder, verification
         self._waits: dict[int, list[Wait]] = defaultdict(list)
         self._named_timeouts: list[tuple[int, Wait]] = []
-        self._covered = 0
+        self._uncounted_seconds = 0
         """The seconds of the waits that only confirm a verification. They count toward no limit."""
         self.own_timeouts: dict[int, int] = {}
         """The seconds that the command of a step allows it, by the index of the step."""
@@ -65,12 +65,14 @@ class WaitPlanner:
     async def add(self, wait: Wait, action: Action) -> None:
         """Add a wait after the last step so far. Raises ``RejectedError``, ``ApiError``."""
         index = len(self._builder.drafts) - 1
-        targets = tuple(filter(None, [await self._readable(t, action) for t in wait.targets]))
+        targets = tuple(
+            filter(None, [await self._readable_target(t, action) for t in wait.targets])
+        )
         if wait.targets and not targets:
             return
         wait, row = wait.model_copy(update={"targets": targets}), self._waits[index]
-        self.warnings += _missing_conditions(wait)
-        self.warnings += self._deleted_objects(wait)
+        self.warnings += _missing_condition_warnings(wait)
+        self.warnings += self._deleted_object_warnings(wait)
         if action.names_timeout:
             self._named_timeouts.append((index, wait))
         if row and all(check.exists and not check.seconds for check in (row[-1], wait)):
@@ -82,10 +84,10 @@ class WaitPlanner:
     def added_to(self, steps: Sequence[PlanStep]) -> tuple[PlanStep, ...]:
         """The steps with their waits. Raises ``RejectedError`` if those can take too long."""
         before = tuple(self._waits[_BEFORE])
-        after = [tuple(self._needed(steps[: index + 1])) for index in range(len(steps))]
+        after = [tuple(self._needed_waits(steps[: index + 1])) for index in range(len(steps))]
         _check_limits([before], MAX_WAIT_SECONDS_BEFORE)
-        _check_limits(after, MAX_WAIT_SECONDS, self._covered)
-        self.warnings += self._failing_rollouts(before)
+        _check_limits(after, MAX_WAIT_SECONDS, self._uncounted_seconds)
+        self.warnings += self._failing_rollout_warnings(before)
         return tuple(
             step.model_copy(
                 update={
@@ -114,7 +116,7 @@ class WaitPlanner:
         is_verified = verification.enabled and step.operation.repeatable
         return max(named, default=None) if is_verified else None
 
-    def _needed(self, so_far: Sequence[PlanStep]) -> Iterator[Wait]:
+    def _needed_waits(self, so_far: Sequence[PlanStep]) -> Iterator[Wait]:
         """The waits after the last of these steps, except for final rollouts that were verified.
 
         Before another step, such a wait is kept, so that it can be repeated after a suspension.
@@ -122,7 +124,7 @@ class WaitPlanner:
         for wait in self._waits[len(so_far) - 1]:
             verifier = step_that_verifies(wait, so_far) if self._verification.enabled else None
             if verifier is None or len(so_far) < len(self._builder.drafts):
-                self._covered += 0 if verifier is None else wait.seconds
+                self._uncounted_seconds += 0 if verifier is None else wait.seconds
                 yield wait
             else:
                 self.notes.append(
@@ -130,7 +132,7 @@ class WaitPlanner:
                     "anyway."
                 )
 
-    async def _readable(self, target: Target, action: Action) -> Target | None:
+    async def _readable_target(self, target: Target, action: Action) -> Target | None:
         """Return the target with the kind that the API server has; None if it is left out."""
         resource = await self._api.resource(target.kind, target.api_version)
         target = as_named(target, resource)
@@ -155,7 +157,7 @@ class WaitPlanner:
             ) from error
         return target
 
-    def _deleted_objects(self, wait: Wait) -> Iterator[str]:
+    def _deleted_object_warnings(self, wait: Wait) -> Iterator[str]:
         """Warn of a wait for an object that the request deletes, and nothing keeps or replaces."""
         is_gone = {
             draft.target.described: operation.is_deletion
@@ -169,7 +171,7 @@ class WaitPlanner:
                     "exists by the end of its check."
                 )
 
-    def _failing_rollouts(self, before: Sequence[Wait]) -> Iterator[str]:
+    def _failing_rollout_warnings(self, before: Sequence[Wait]) -> Iterator[str]:
         """Warn if a repair starts by waiting for the workload that it is meant to repair."""
         names = {t.described for wait in before if wait.until == "rolledOut" for t in wait.targets}
         for name in sorted(names & unavailable_workloads(self._builder.drafts)):
@@ -179,7 +181,7 @@ class WaitPlanner:
             )
 
 
-def _missing_conditions(wait: Wait) -> Iterator[str]:
+def _missing_condition_warnings(wait: Wait) -> Iterator[str]:
     name = (wait.condition or "").partition("=")[0]
     for kind in dict.fromkeys(target.group_kind for target in wait.targets):
         if kind in _CONDITIONS and name.lower() in _FAMILIAR_CONDITIONS - {*_CONDITIONS[kind]}:
