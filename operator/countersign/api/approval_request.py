@@ -1,4 +1,4 @@
-"""The custom resource ApprovalRequest."""
+"""The custom resource ApprovalRequest, with the facts that follow from its spec and status."""
 
 from __future__ import annotations
 
@@ -32,6 +32,7 @@ from countersign.schema.resources import permission_to_approve
 
 
 def _add_rules(json_schema: dict[str, Any]) -> None:
+    """Add the CRD's validation rules that make a decision on a request final."""
     had_phase = "has(oldSelf.status) && has(oldSelf.status.phase)"
     phase = f"({had_phase} ? oldSelf.status.phase : 'Pending')"
     moving = ", ".join(f"'{each}'" for each in OPEN)
@@ -65,22 +66,26 @@ class ApprovalRequest(Model):
 
     @property
     def key(self) -> str:
-        """``namespace/name``."""
+        """The request's ``namespace/name``."""
         return f"{self.metadata.namespace}/{self.metadata.name}"
 
     @property
     def blocks(self) -> tuple[Block, ...]:
-        """The recorded blocks while the plan waits. An older operator does not clear them."""
+        """The emergency stops and freeze windows that hold up the pending request.
+
+        The result is empty unless the request waits with a current plan, because an older operator
+        does not clear ``status.blocks``.
+        """
         is_waiting = self.phase is Phase.PENDING and self.current_plan is not None
         return self.status.blocks if is_waiting else ()
 
     @property
     def is_restored(self) -> bool:
-        """Whether this is a copy of an earlier request, for example from a backup.
+        """Whether the request is a copy of an earlier one, for example from a backup.
 
-        Admission rejects another request's status, and an approval that names a plan before there
-        is one, so these were stored without it. Metadata counts only until the request is planned,
-        because users can edit it.
+        Admission rejects the status of another request, and an approval that names a plan before
+        there is one. So a request with either was stored without admission. Annotations and labels
+        count only until the request is planned, because users can edit them.
         """
         if self.status.uid not in (None, self.metadata.uid):
             return True
@@ -95,29 +100,32 @@ class ApprovalRequest(Model):
 
     @property
     def denied_by_policy(self) -> bool:
-        """Whether a policy has denied it, and not an approver."""
+        """Whether the request was denied by a policy, and not by an approver."""
         last = [(each.type, each.actor_role) for each in self.status.timeline[-1:]]
         return self.phase is Phase.DENIED and last == [("decide", "policy")]
 
     @property
     def is_listed_command(self) -> bool:
-        """Whether it was approved because policies list its commands."""
+        """Whether the request was approved because ``approvedCommands`` lists its commands."""
         return bool(self.status.approval and self.status.approval.listed_command)
 
     @property
     def output(self) -> str:
-        """The end of what its commands and Jobs have printed so far."""
+        """The end of what the request's commands and Jobs have printed so far."""
         record = self.status.result or self.status.progress
         return (record and record.output) or ""
 
     @property
     def command_output(self) -> CommandOutput | None:
-        """The output of its last command in a container; None until one has ended."""
+        """The output and exit code of the request's last command; None until one has ended."""
         record = self.status.result or self.status.progress
         return record.command if record is not None else None
 
     def why_ignored(self, entry: Signature) -> str | None:
-        """Why an entry does not count for the current plan; None if it does or there is none."""
+        """Return why a signature does not count for the current plan.
+
+        Returns None if the signature counts, or if the request has no current plan.
+        """
         if (plan := self.current_plan) is None:
             return None
         ignored = self.status.ignored_signatures if self.phase is Phase.PENDING else ()
@@ -138,7 +146,11 @@ class ApprovalRequest(Model):
         )
 
     def account_for(self, step: PlanStep, reverse: Operation | None = None) -> ServiceAccount:
-        """The service account, with the operation of a step or with one of its rollback."""
+        """Return the executor service account, set up to run a step or else its ``reverse``.
+
+        The account carries the type of the operation, which is checked against those that it
+        allows.
+        """
         operation = step.operation.type
         undone = step.undone_operation or self.status.undone_operation
         if reverse is not None:
@@ -155,7 +167,11 @@ class ApprovalRequest(Model):
 
     @property
     def may_hold(self) -> bool:
-        """Whether objects can have its marks. ``status.hold`` is written after the execution."""
+        """Whether the request's hold may currently be in effect on any object.
+
+        ``status.hold`` is written only after the execution. Until then, any started request with a
+        hold counts.
+        """
         if self.status.hold is not None:
             return self.status.hold.state == "Held"
         return self.hold_until is not None and self.status.progress is not None
@@ -172,13 +188,13 @@ class ApprovalRequest(Model):
 
     @property
     def hold_error(self) -> str | None:
-        """Why the operator has failed to read or to end the hold, if it is still trying."""
+        """The error of the hold's follow-up task, while the operator retries it; else None."""
         return self.status.tasks[HOLD].message if HOLD in pending(self.status.tasks) else None
 
     def rolls_back_if_canceled_by(self, user: str | None) -> bool:
-        """Whether a policy makes this user's cancellation run the rollback.
+        """Whether a policy would make this user's cancellation run the rollback.
 
-        A cancellation without a name can be the requester's.
+        A cancellation without a user name is treated as the requester's.
         """
         if (plan := self.status.plan) is None or not plan.has_rollback:
             return False
@@ -188,13 +204,13 @@ class ApprovalRequest(Model):
 
     @property
     def can_roll_back(self) -> bool:
-        """Whether it runs, and a cancellation can still start its rollback."""
+        """Whether the request is running, and a cancellation can still start its rollback."""
         is_running = self.phase in MOVING and not self.spec.cancelled
         return is_running and not self.is_rolling_back and self.has_rollback_left
 
     @property
     def has_rollback_left(self) -> bool:
-        """Whether its plan has a rollback for more than Jobs that have ended."""
+        """Whether the plan has a rollback for any step other than Jobs that have ended."""
         plan, ended = self.status.plan, self.progress.ended_jobs if self.progress else ()
         if plan is None or not plan.has_rollback:
             return False
@@ -202,24 +218,27 @@ class ApprovalRequest(Model):
 
     @property
     def is_observed(self) -> bool:
-        """Whether all its steps have succeeded, and it is waiting to see whether that lasts."""
+        """Whether all steps have succeeded, and the request is in its observation period."""
         progress = self.progress if self.phase in MOVING else None
         return bool(progress and progress.observed_since and progress.failure is None)
 
     @property
     def kept_by(self) -> str | None:
-        """The approver who ended its observation as a success, if any."""
+        """The approver who finished the request early with ``--keep``; None if no one did."""
         return self.status.progress.kept_by if self.status.progress else None
 
     @property
     def cancellation(self) -> str:
-        """Who canceled or kept it, and why, as in ``Kept by alice (Looks good.)``; or empty."""
+        """Who canceled the request or finished it early, and why; empty if no one did.
+
+        An example is ``Kept by alice (Looks good.)``.
+        """
         text = self.spec.cancellation if self.spec.cancelled else ""
         return text.replace("Cancelled", "Kept", 1) if self.kept_by else text
 
     @property
     def is_rolling_back(self) -> bool:
-        """Whether it has failed, and its rollback is about to start or is running."""
+        """Whether the request has failed, and its rollback is about to start or is running."""
         progress = self.progress
         if self.phase.terminal or progress is None or progress.failure is None:
             return False
@@ -227,7 +246,7 @@ class ApprovalRequest(Model):
 
     @property
     def _awaits_choice_of_spared_steps(self) -> bool:
-        """Whether it has failed, and it is still open whether its change stays."""
+        """Whether a rollback is due, but the steps that it spares have not been chosen yet."""
         plan, progress = self.status.plan, self.progress
         if plan is None or progress is None or progress.failure is None:
             return False
@@ -235,7 +254,7 @@ class ApprovalRequest(Model):
 
     @property
     def skips_required_rollback(self) -> bool:
-        """Whether a change stays because it has helped, although a policy requires its rollback."""
+        """Whether steps were spared for having helped, although a policy requires a rollback."""
         plan, progress = self.status.plan, self.progress
         return bool(
             plan and plan.safeguards.rollback_required and progress and progress.spared_steps
@@ -243,7 +262,7 @@ class ApprovalRequest(Model):
 
     @property
     def trouble(self) -> str | None:
-        """The first sign that a running request may fail; None if there is none."""
+        """A message on the first sign that the running request may fail; None without one."""
         if self.phase not in MOVING:
             return None
         if self.progress is not None and self.progress.failure is not None:
@@ -252,7 +271,7 @@ class ApprovalRequest(Model):
 
     @property
     def cancel_rolls_back(self) -> bool:
-        """Whether it is canceled in a way that runs its rollback."""
+        """Whether the request is canceled, and that cancellation calls for its rollback."""
         spec = self.spec
         return spec.cancelled and (
             bool(spec.roll_back) or self.rolls_back_if_canceled_by(spec.cancelled_by)
@@ -260,17 +279,20 @@ class ApprovalRequest(Model):
 
     @property
     def is_single_action(self) -> bool:
-        """Whether it has neither ``spec.steps`` nor safeguards. It can have several objects."""
+        """Whether the request has no plan, or a plain one that does not store its progress.
+
+        Such a request has neither ``spec.steps`` nor safeguards, but can change several objects.
+        """
         return self.status.plan is None or not self.status.plan.is_sequence
 
     @property
     def progress(self) -> ExecutionProgress | None:
-        """The record of its execution; None until that has started."""
+        """The record of the request's execution; None until that has started."""
         return progress_of(self.status)
 
     @property
     def verification(self) -> Verify:
-        """``spec.verify``, unless a policy requires the verification that it turns off."""
+        """The settings of ``spec.verify``, with verification turned on if a policy requires it."""
         plan = self.status.plan
         return self.spec.verify if plan is None else self.spec.verify.under(plan.safeguards)
 
@@ -281,17 +303,17 @@ class ApprovalRequest(Model):
 
     @property
     def suspension(self) -> str | None:
-        """The policy for which it waits between two steps, in a sentence; None if it does not."""
+        """The message on why the running request is paused between steps; None if it is not."""
         return suspension_of(self.status)
 
     @property
     def rollback_outcome(self) -> RollbackOutcome | None:
-        """How its rollback has ended; None if there was none."""
+        """Whether the request's rollback was complete, partial or failed; None without one."""
         return self.status.progress.rollback_outcome if self.status.progress else None
 
     @property
     def changed_steps(self) -> tuple[Step, ...]:
-        """The steps whose changes it has left behind; none before it has ended."""
+        """The steps that made a change and were not rolled back; empty until the request ends."""
         if not self.phase.terminal or (progress := self.progress) is None:
             return ()
         in_effect = progress.in_effect
@@ -299,13 +321,17 @@ class ApprovalRequest(Model):
 
     @property
     def undoable_steps(self) -> tuple[Step, ...]:
-        """The changed steps that can be undone, even if they have been; last step first."""
+        """The changed steps that can be undone, last first, including those already undone."""
         changed = {step.index: step for step in self.changed_steps}
         plan = self.status.plan
         return tuple(changed[index] for index in reversible(plan, changed)) if plan else ()
 
     def undo_of(self, steps: Sequence[Step]) -> list[tuple[Step, Operation]]:
-        """The operations that undo some of ``undoable_steps``, in order, each with its step."""
+        """Return the operations that undo these steps, in order, each with its step.
+
+        ``steps`` are some of ``undoable_steps``. The result ends with the restarts of workloads
+        whose pods have read a restored ConfigMap.
+        """
         undoing: list[tuple[Step, Operation]] = []
         for step in steps:
             undo = step.planned.undo
@@ -319,12 +345,12 @@ class ApprovalRequest(Model):
 
     @property
     def left_to_undo(self) -> tuple[Step, ...]:
-        """The ``undoable_steps`` that no request has undone."""
+        """The steps that can be undone, and that no request has undone yet."""
         return tuple(step for step in self.undoable_steps if step.state != "Undone")
 
     @property
     def has_expired_undo(self) -> bool:
-        """Whether its undo needs saved values that have expired."""
+        """Whether the request's undo needs saved ConfigMap values that have expired."""
         saved = self.status.old_values
         if saved is None or (saved.state == "Kept" and not saved.error):
             return False
@@ -338,18 +364,21 @@ class ApprovalRequest(Model):
 
     @property
     def successful(self) -> bool:
-        """Whether its phase is Succeeded, and no later check or user has withdrawn that."""
+        """Whether the request succeeded, and was not later found reverted or unhelpful."""
         reverted = self.status.condition(ConditionType.REVERTED)
         return self.phase is Phase.SUCCEEDED and reverted is None and self.why_no_help is None
 
     @property
     def ended_failing(self) -> bool:
-        """Whether its health was Failing when it ended."""
+        """Whether the request's health was Failing when the request ended."""
         return self.status.result is not None and self.status.result.health == Health.FAILING
 
     @property
     def later_request(self) -> str | None:
-        """The approved request that has replaced its changes, if nothing else went wrong."""
+        """The name of a later approved request that has replaced this request's changes.
+
+        None if there is no such request, or if this request also went wrong in another way.
+        """
         failure = self.progress.failure if self.progress else None
         if failure is not None and (failure.cause != Cause.LATER_REQUEST or failure.roll_back):
             return None
@@ -360,34 +389,44 @@ class ApprovalRequest(Model):
 
     @property
     def counts_as_success(self) -> bool:
-        """Whether it resolves its incident, can become a playbook, and is stored as a success."""
+        """Whether the request counts as a success for incidents, playbooks and knowledge.
+
+        It must be successful, must not have ended failing, and must not have been replaced by a
+        later request.
+        """
         return self.successful and not self.ended_failing and self.later_request is None
 
     @property
     def needs_alarm(self) -> bool:
-        """Whether its execution has ended in a way that users have to be notified of."""
+        """Whether the request has ended badly enough that users have to be notified.
+
+        Either its health was Failing, or it failed for a reason other than a later request.
+        """
         return self.ended_failing or (self.phase is Phase.FAILED and self.later_request is None)
 
     @property
     def has_lost_hold(self) -> bool:
-        """Whether a hold has ended although Git does not have the change, and no user asked."""
+        """Whether the request succeeded, but its hold was lost before Git had the change.
+
+        A hold that a user or an undo has ended does not count as lost.
+        """
         hold = self.status.hold
         return hold is not None and hold.losses > 0 and self.successful
 
     @property
     def why_no_help(self) -> str | None:
-        """The evidence that it did not help; None if there is none."""
+        """The message on why the request did not help; None unless that was determined."""
         helped = self.status.helped
         return helped.message if helped is not None and helped.answer == "No" else None
 
     @property
     def awaits_check(self) -> bool:
-        """Whether the check whether it helped is still to come."""
+        """Whether the follow-up task that checks if the request helped is still pending."""
         return REVERT_CHECK in pending(self.status.tasks)
 
     @property
     def is_inconclusive(self) -> bool:
-        """Whether it earns no trust and costs none, at least so far."""
+        """Whether the request counts as neither a success nor a failure for trust, so far."""
         if self.rollback_outcome is not None:
             return False  # A request that was rolled back has failed, whatever the cause.
         if self.kept_by:
@@ -411,5 +450,5 @@ class ApprovalRequest(Model):
         return permission_to_approve(risk, about.namespace, verb) | {"name": about.name}
 
     def with_status(self, status: ApprovalRequestStatus) -> ApprovalRequest:
-        """The request with another status."""
+        """Return a copy of the request with another status."""
         return self.model_copy(update={"status": status})

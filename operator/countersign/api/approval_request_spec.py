@@ -119,7 +119,7 @@ class Verify(Model):
         return max(self.timeout, timedelta(seconds=step.timeout_seconds or 0))
 
     def under(self, safeguards: Safeguards) -> Verify:
-        """These settings, with verification enabled if the safeguards of a policy require it."""
+        """Return these settings, with verification enabled if the safeguards require it."""
         return self.model_copy(update={"enabled": True}) if safeguards.verify else self
 
 
@@ -199,9 +199,9 @@ _NEED_STEPS = ("rollbackOnFailure", "hold")
 
 
 def _add_rules(json_schema: dict[str, Any]) -> None:
-    """Add the rules that make fields immutable.
+    """Add the CRD's validation rules for the spec: immutable fields and valid combinations.
 
-    Where possible, each field has its own rule. A rule of the whole spec takes the API server much
+    Where possible, each field has its own rule. A rule on the whole spec takes the API server much
     longer, because it reads all fields. But only such a rule notices that a field is added or
     removed.
     """
@@ -246,7 +246,7 @@ def _add_rules(json_schema: dict[str, Any]) -> None:
 
 
 def cancelled(user: str | None, comment: str | None) -> str:
-    """Who cancelled a request and why: ``cancelled by alice (Not needed any more.)``."""
+    """Describe a cancellation, as in ``cancelled by alice (Not needed any more.)``."""
     by = f" by {user}" if user else ""
     return f"cancelled{by}" + (f" ({comment})" if comment else "")
 
@@ -490,13 +490,13 @@ class ApprovalRequestSpec(Model):
 
     @property
     def cancellation(self) -> str:
-        """Who cancelled it and why: ``Cancelled by alice (Not needed any more.)``."""
+        """Who canceled the request and why, as in ``Cancelled by alice (Not needed.)``."""
         text = cancelled(self.cancelled_by, self.cancel_comment)
         return text[0].upper() + text[1:]
 
     @property
     def all_steps(self) -> tuple[RequestStep, ...]:
-        """The steps; ``action`` or ``operation`` counts as one."""
+        """The request's steps. A lone ``action`` or ``operation`` is returned as one step."""
         return self.steps or (RequestStep(action=self.action, operation=self.operation),)
 
     @property

@@ -46,7 +46,7 @@ _COMPLETE = rule(
 
 
 def _phase_rules() -> list[dict[str, str]]:
-    """Return the rule of ``may_follow`` in CEL."""
+    """Return the CRD's validation rule that allows only the phase changes in ``TRANSITIONS``."""
     allowed = " || ".join(
         f"(oldSelf == '{old}' && self in [{', '.join(repr(str(n)) for n in news)}])"
         for old, news in TRANSITIONS.items()

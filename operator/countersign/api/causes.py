@@ -1,6 +1,7 @@
-"""Why a request fails, and whether that rolls it back. Other code only reports the cause.
+"""The causes for which a request fails, and whether each of them leads to a rollback.
 
-docs/reference/rollback.md has the same table.
+Other code only reports the cause, and ``response_to`` decides. docs/reference/rollback.md has the
+same table.
 """
 
 from __future__ import annotations
@@ -100,7 +101,11 @@ _RESPONSES: dict[Cause, tuple[Response, Response]] = {
 
 
 def response_to(cause: Cause, safeguards: Safeguards) -> Response:
-    """Return what follows a failure under the safeguards that were approved."""
+    """Decide whether a failure rolls back, is observed first, or leaves its changes in place.
+
+    The answer depends on the cause, and on whether the approved plan has an optional or a required
+    rollback.
+    """
     if not safeguards.rollback:
         return "leave"
     optional, required = _RESPONSES.get(cause, ("roll back", "roll back"))
@@ -108,7 +113,7 @@ def response_to(cause: Cause, safeguards: Safeguards) -> Response:
 
 
 def cause_of_error(reason: str) -> Cause:
-    """Return why a step has failed that an error with this reason has ended."""
+    """Return the ``Cause`` for a step that ended with an error of this reason."""
     causes = (Cause.STALE, Cause.STOPPED, Cause.COMMAND_UNKNOWN)
     return next((cause for cause in causes if _REASON_OF[cause] == reason), Cause.ACTION_FAILED)
 
@@ -166,7 +171,7 @@ class Failure(Model):
     )
 
     def may_be(self, *causes: Cause) -> bool:
-        """Whether it has one of these causes.
+        """Whether the failure has, or may have, one of these causes.
 
         Releases up to 0.7.0 stored only the reason. For their failures, the answer is yes if one of
         the causes has that reason.
@@ -176,13 +181,13 @@ class Failure(Model):
 
     @property
     def explanation(self) -> str:
-        """The message without the advice that releases up to 0.5.0 appended to it."""
+        """The failure's message, without the advice that releases up to 0.5.0 appended to it."""
         return self.diagnosis.cause if self.diagnosis else self.message
 
 
 @dataclass(frozen=True)
 class Problem:
-    """The report of a failure, with the fields of ``Failure``."""
+    """A failure as the code that notices it reports it. The status stores it as ``Failure``."""
 
     cause: Cause
     message: str
@@ -194,12 +199,15 @@ class Problem:
 
     @property
     def is_harm(self) -> bool:
-        """Whether it decides the outcome, so that nothing else has to be awaited."""
+        """Whether the cause shows that the change went wrong, so no more evidence is needed.
+
+        Unknown results, later changes, internal errors and cancellations are not harm.
+        """
         return self.cause not in _RESPONSES
 
     @property
     def failure(self) -> Failure:
-        """Its record for the status, before the decision on the rollback."""
+        """The problem as the status stores it, before the decision on the rollback."""
         message = clip(self.message, VALUE_LIMIT)
         return Failure(
             reason=self.error_reason or _REASON_OF[self.cause],

@@ -36,7 +36,7 @@ class ChatLinkStatus(Model):
 
     @property
     def described(self) -> str:
-        """The ID comes first, because anyone can choose a name."""
+        """The chat account's ID and name. The ID comes first, as anyone can choose a name."""
         return f"{self.account}" + (f", named {self.account_name}" if self.account_name else "")
 
 
@@ -49,17 +49,22 @@ class ChatLink(Model):
 
     @property
     def expires_at(self) -> datetime:
-        """The end of the link, or of its code while that is unused."""
+        """When the link expires, or when its code does if no chat account has sent it yet."""
         lifetime = LINK_LIFETIME if self.status.account else CODE_LIFETIME
         return self.metadata.creation_timestamp + lifetime
 
     def has_ended(self, now: datetime) -> bool:
+        """Whether the link has expired or is being deleted."""
         return self.metadata.deletion_timestamp is not None or now >= self.expires_at
 
     def is_active(self, now: datetime) -> bool:
+        """Whether a chat account has confirmed the link, and the link has not ended."""
         return self.status.account is not None and not self.has_ended(now)
 
 
 def hash_of(code: str, user: str) -> str:
-    """The name is part of it, so that a hash is useless in the link of another user."""
+    """Return the SHA-256 hash of a link's code and its user's name.
+
+    The name is included so that the hash is useless in the link of another user.
+    """
     return hashlib.sha256(f"{code}:{user}".encode()).hexdigest()

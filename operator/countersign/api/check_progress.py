@@ -46,13 +46,17 @@ class CheckProgress(Model):
 
     @property
     def taken(self) -> int:
-        """How many measurements are behind it; also the index of the next one."""
+        """How many measurements passed or had no data, which is also the next one's index."""
         return (self.passed or 0) + (self.missing or 0)
 
     def with_values(
         self, check: PlannedCheck, time: datetime, values: Sequence[float]
     ) -> CheckProgress:
-        """After the next measurement has returned a value for each series."""
+        """Return the progress after a measurement that gave one value for each series.
+
+        A value outside the threshold fails the check. Values that are not usable count as missing
+        data.
+        """
         # An infinite value, such as that of 1/0, can fail a check, but cannot make it pass.
         numbers = [v for v in values if isfinite(v) or not (isnan(v) or check.allows(v))]
         problem = "the query returned an infinite value" if values else "the query returned no data"
@@ -76,17 +80,20 @@ class CheckProgress(Model):
         return _concluded(check, _updated(measured, passed=(self.passed or 0) + 1))
 
     def without_data(self, check: PlannedCheck, problem: str) -> CheckProgress:
-        """After a measurement that shows nothing. Later ones can still fail the check."""
+        """Return the progress after a measurement without usable data.
+
+        Later measurements can still fail the check.
+        """
         return _concluded(
             check, _updated(self.with_problem(problem), missing=(self.missing or 0) + 1)
         )
 
     def with_problem(self, problem: str) -> CheckProgress:
-        """While the next measurement is retried."""
+        """Return the progress with a note on why a measurement gave no data. Nothing is counted."""
         return _updated(self, problem=clip(problem, _PROBLEM_LIMIT))
 
     def given_up(self, problem: str) -> CheckProgress:
-        """If no more measurements can be taken."""
+        """Return the progress in state Unknown, because no more measurements can be taken."""
         return _updated(self.with_problem(problem), state="Unknown")
 
 
@@ -99,23 +106,25 @@ class CheckReport(PlannedCheck):
 
 
 def _updated(progress: CheckProgress, **fields: Any) -> CheckProgress:
+    """Return a copy of a check's progress with these fields replaced."""
     return progress.model_copy(update=fields)
 
 
 def _concluded(check: PlannedCheck, progress: CheckProgress) -> CheckProgress:
+    """Set a check's state to Passed, or Unknown if data was missing, once all is measured."""
     if progress.taken < check.measurements:
         return progress
     return _updated(progress, state="Unknown" if progress.missing else "Passed")
 
 
 def _margin(check: PlannedCheck, value: float) -> float:
-    """The distance to the nearest limit; negative outside the threshold."""
+    """Return a value's distance to the check's nearest limit; negative outside the threshold."""
     above = inf if check.at_least is None else value - check.at_least
     below = inf if check.at_most is None else check.at_most - value
     return min(above, below)
 
 
 def _format_value(check: PlannedCheck, value: float) -> str:
-    """Six digits, or all if rounding would move the value across the threshold."""
+    """Format a value with six digits, or in full if rounding would cross the threshold."""
     short = f"{value:.6g}"
     return short if check.allows(float(short)) == check.allows(value) else repr(value)

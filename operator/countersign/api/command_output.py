@@ -29,6 +29,7 @@ class CommandOutput(LeanModel):
 
     @classmethod
     def of(cls, printed: Printed) -> CommandOutput:
+        """Convert a command's raw output to the stored form, which is sanitized and shortened."""
         stdout, stderr = printable(printed.stdout), printable(printed.stderr)
         is_binary = "\N{REPLACEMENT CHARACTER}" in stdout + stderr
         return cls(

@@ -68,7 +68,7 @@ def with_condition(
 ) -> tuple[Condition, ...]:
     """Return the conditions with one added or replaced.
 
-    Its transition time only changes if its status does.
+    The transition time of that condition changes only if its status does.
     """
     previous = condition(conditions, kind)
     since = previous.last_transition_time if previous and previous.status == status else now
@@ -122,6 +122,7 @@ def phase_of(conditions: Sequence[Condition]) -> Phase:
 
 
 def _phase_after_approval(conditions: Sequence[Condition]) -> Phase:
+    """Return the phase of an approved request, from its conditions Executed and Verified."""
     executed = condition(conditions, ConditionType.EXECUTED)
     if executed is None:
         return Phase.APPROVED

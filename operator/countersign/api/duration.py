@@ -15,7 +15,7 @@ _LONGEST = timedelta(days=366)
 
 
 def parse_duration(text: object) -> timedelta:
-    """Parse a duration. Raises ``ValueError``."""
+    """Parse a duration such as ``1h30m``. Raises ``ValueError`` if invalid or over a year."""
     if isinstance(text, timedelta):
         return text
     if not isinstance(text, str) or not re.fullmatch(PATTERN, text):
@@ -27,7 +27,7 @@ def parse_duration(text: object) -> timedelta:
 
 
 def format_duration(duration: timedelta) -> str:
-    """Return a duration in its shortest form."""
+    """Format a duration in its shortest form, such as ``1h30m``."""
     milliseconds = round(duration.total_seconds() * 1000)
     parts = []
     for unit, size in (("h", 3_600_000), ("m", 60_000), ("s", 1000), ("ms", 1)):

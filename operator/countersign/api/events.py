@@ -33,14 +33,14 @@ class EventDraft:
 
 
 class Noted(Protocol):
-    """A request, of which perhaps only the metadata could be read."""
+    """Anything with a request's metadata, which is all that an Event about the request needs."""
 
     @property
     def metadata(self) -> Metadata: ...
 
 
 def event_name(request: Noted, event_draft: EventDraft) -> str:
-    """Return ``<request>-<first 8 characters of its UID>[-<time>]-<step>``.
+    """Return an Event's name: ``<request>-<first 8 characters of its UID>[-<time>]-<step>``.
 
     ``kubectl describe`` sorts by ``lastTimestamp``, which this API does not allow, and so lists
     Events by name. The time is in hexadecimal microseconds, which sort before the step ``end``.
@@ -53,6 +53,7 @@ def event_name(request: Noted, event_draft: EventDraft) -> str:
 def event_object(
     request: Noted, event_draft: EventDraft, *, now: datetime, instance: str
 ) -> dict[str, Any]:
+    """Build the Kubernetes Event about a request. ``instance`` names the operator's replica."""
     regarding = {
         "apiVersion": API_VERSION,
         "kind": KIND,

@@ -38,4 +38,5 @@ class Helped(Model):
 
     @property
     def is_proven(self) -> bool:
+        """Whether pods, alerts, metrics or a URL check have shown an improvement."""
         return bool(self.proof or self.url_proof)

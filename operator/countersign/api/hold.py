@@ -1,4 +1,4 @@
-"""``status.hold``: whether the changes of a request are still kept against Git."""
+"""``status.hold``: whether a request's changes are still protected from GitOps syncs."""
 
 from __future__ import annotations
 
@@ -57,7 +57,10 @@ class HeldObject(Model):
 
     @property
     def is_lost(self) -> bool:
-        """Whether a field has lost its hold before Git had the change, and no user asked."""
+        """Whether a field of the object lost its hold before Git had the change.
+
+        A hold that a user or an undo has ended does not count as lost.
+        """
         if self.state in ("Held", "Ended"):
             return self.reason not in (None, HoldCause.RELEASED, HoldCause.UNDONE)
         return self.state in _LOST

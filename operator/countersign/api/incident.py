@@ -187,6 +187,10 @@ class IncidentStatus(Model):
 
 
 def _add_rule(json_schema: dict[str, Any]) -> None:
+    """Add the CRD's validation rule that limits when an incident's phase can change again.
+
+    A closed incident stays closed, and a resolved one reopens only if its repair failed.
+    """
     over = "has(oldSelf.status) && has(oldSelf.status.phase) && oldSelf.status.phase != 'Open'"
     stays = (
         "has(self.status) && has(self.status.phase) && self.status.phase == oldSelf.status.phase"

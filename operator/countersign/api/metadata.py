@@ -17,6 +17,10 @@ OBJECT_NAME = r"^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
 
 
 def _client_side_appliers(managed_fields: list[dict[str, Any]] | None) -> tuple[int, ...]:
+    """Return the indexes of the ``managedFields`` entries that come from client-side apply.
+
+    Those are the updates that own kubectl's last-applied annotation.
+    """
     return tuple(
         index
         for index, entry in enumerate(managed_fields or ())

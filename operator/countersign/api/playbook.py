@@ -27,6 +27,7 @@ class PlaybookState(StrEnum):
 
 
 def _add_step_rule(json_schema: dict[str, Any]) -> None:
+    """Add the CRD's validation rule that a step has exactly one of operation and ssh."""
     text = "Set exactly one of operation and ssh."
     json_schema.update(schema(validations=[rule("has(self.operation) != has(self.ssh)", text)]))
 
@@ -136,6 +137,7 @@ class PlaybookStatus(Model):
 
 
 def _add_rule(json_schema: dict[str, Any]) -> None:
+    """Add the CRD's validation rule that makes the steps of a playbook immutable."""
     text = "The steps of a playbook cannot be changed; create a new one."
     same = rule("self.spec.steps == oldSelf.spec.steps", text)
     json_schema.update(schema(validations=[same]))

@@ -121,6 +121,7 @@ class StepProgress(Model):
 
     @property
     def has_ended(self) -> bool:
+        """Whether the step has succeeded or failed."""
         return self.state in ("Succeeded", "Failed")
 
     @property
@@ -130,6 +131,7 @@ class StepProgress(Model):
 
     @property
     def may_have_changed(self) -> bool:
+        """Whether the step changed something, or it is unknown whether it did."""
         return self.changed is not False
 
 
@@ -261,50 +263,53 @@ class ExecutionProgress(Model):
     )
 
     def of_step(self, index: int) -> StepProgress | None:
-        """The state of a step; None if it has not started."""
+        """Return the record of the step at an index; None if that step has not started."""
         return next((each for each in self.steps if each.step == index), None)
 
     def of_rollback(self, index: int) -> StepProgress | None:
-        """The state of a step's rollback; None if it has not started."""
+        """Return the record of a step's rollback; None if that rollback has not started."""
         return next((each for each in self.rollback if each.step == index), None)
 
     @property
     def rollback_entries(self) -> tuple[StepProgress, ...]:
-        """All that the rollback has started."""
+        """The records of everything that the rollback has started: reverted steps and restarts."""
         return (*self.rollback, *(self.restarts or ()))
 
     @property
     def possibly_applied(self) -> tuple[int, ...]:
-        """The steps that made a change or may have, whether or not they were rolled back."""
+        """The indexes of the steps that made a change or may have, even if rolled back since."""
         return tuple(
             entry.step for entry in self.steps if entry.may_have_changed and not entry.removed
         )
 
     @property
     def rolled_back(self) -> tuple[int, ...]:
-        """The steps whose old values are back, whether or not the target is healthy with them."""
+        """The indexes of the steps whose old values are back, even if the target is unhealthy."""
         restored = (each for each in self.rollback if each.changed or each.state == "Succeeded")
         return tuple(sorted(each.step for each in restored))
 
     @property
     def in_effect(self) -> tuple[int, ...]:
-        """The steps that made a change and were not rolled back."""
+        """The indexes of the steps that made a change and were not rolled back."""
         changed = (each.step for each in self.steps if each.changed and not each.removed)
         return tuple(each for each in changed if each not in self.rolled_back)
 
     @property
     def spared_steps(self) -> tuple[int, ...]:
-        """The steps that the rollback spares, because they have helped."""
+        """The indexes of the steps that the rollback spares, because they have helped."""
         return tuple(sorted({i for workload in self.improved or () for i in workload.kept_steps}))
 
     @property
     def ended_jobs(self) -> set[int]:
-        """The steps whose Job has ended. Deleting it would reverse nothing, and lose its log."""
+        """The indexes of the steps whose Job has ended.
+
+        A rollback does not delete such a Job, because that would reverse nothing, and lose its log.
+        """
         return {entry.step for entry in self.steps if entry.job_ended}
 
     @property
     def left_to_later_requests(self) -> set[int]:
-        """The steps that a rollback skips, because later requests have replaced their values."""
+        """The indexes of the steps that a rollback skips, as later requests replaced them."""
         return {entry.step for entry in self.steps if entry.left_to_later_request}
 
     @property
@@ -319,27 +324,35 @@ class ExecutionProgress(Model):
 
     @property
     def was_canceled_while_observed(self) -> bool:
-        """Whether a user has ended the observation without a rollback, to keep the change."""
+        """Whether a user canceled the request during its observation, leaving its changes.
+
+        This is a cancellation without a rollback, and not an early finish with ``--keep``. It is
+        False if another writer has overwritten a step.
+        """
         failure = self.failure
         is_stopped = failure is not None and failure.may_be(Cause.STOPPED) and not failure.roll_back
         return is_stopped and self.observed_since is not None and not self.overwritten
 
     @property
     def changes_stay_on_purpose(self) -> bool:
-        """Whether changes stay on purpose, although the request has not succeeded."""
+        """Whether the changes of a failed request were left in place deliberately.
+
+        Either the rollback has spared steps that helped, or a user canceled during the observation.
+        """
         return bool(self.spared_steps) or self.was_canceled_while_observed
 
     @property
     def created(self) -> dict[int, str]:
-        """The UIDs of the objects that steps have created, by step."""
+        """The UIDs of the objects that steps have created, by the index of the step."""
         return {entry.step: entry.uid for entry in self.steps if entry.uid}
 
     @property
     def overwritten(self) -> tuple[int, ...]:
+        """The indexes of the steps whose target or values another writer has since replaced."""
         return tuple(entry.step for entry in self.steps if entry.overwritten)
 
     def not_restored(self, after: int) -> list[int]:
-        """The later steps that made a change, and whose rollback has not written anything."""
+        """Return the indexes above ``after`` of changed steps that no rollback has written to."""
         restored = {entry.step for entry in self.rollback if entry.changed}
         changed = (entry.step for entry in self.steps if entry.changed)
         return [index for index in changed if index > after and index not in restored]
@@ -361,10 +374,11 @@ class ExecutionProgress(Model):
 
     @property
     def rollback_outcome(self) -> RollbackOutcome | None:
-        """How the rollback of a request that has ended went; None if none was started.
+        """Whether the rollback of an ended request was complete, partial or failed.
 
-        It is complete only if no step is still applied, or may be, and no rollback failed.
-        A workload that is worse than before the request counts as such a failure.
+        None if no rollback was started. A rollback is complete only if no step is still applied, or
+        may be, and no part of it failed. A workload that is worse than before the request counts as
+        such a failure.
         """
         if not self.rollback:
             return None

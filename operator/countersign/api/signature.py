@@ -69,13 +69,17 @@ class Signature(Model):
 
     @property
     def is_from_git(self) -> bool:
-        """Whether an account with the sign-as verb has recorded it, such as a GitOps controller."""
+        """Whether an account such as a GitOps controller recorded the entry for the approver.
+
+        Such an account has the sign-as verb. Entries from the chat relay do not count.
+        """
         return self.recorded_by is not None and self.chat_link is None
 
     def why_not_for(self, plan: Plan) -> str | None:
-        """Why the signature is not for this plan; None if it is.
+        """Return why the signature does not apply to this plan; None if it does.
 
-        One without a digest counts for the first plan: approvals in Git precede the plan.
+        A signature without a digest counts only for the first plan, because approvals in Git are
+        written before there is a plan.
         """
         if self.plan is None:
             is_first = plan.revision == 1

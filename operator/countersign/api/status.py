@@ -68,7 +68,7 @@ class MissingSignatures(LeanModel):
         return f"{self.count} for {self.what} ({' or '.join(filter(None, who))})"
 
     def accepts(self, user: str, groups: Collection[str]) -> bool:
-        """Whether a signature of this user would be one of them."""
+        """Whether an approval by this user, with these groups, would be one of those missing."""
         if self.policy is None:
             return True
         return user in self.users or not set(self.groups).isdisjoint(groups)
@@ -119,7 +119,7 @@ class Approvers(LeanModel):
         )
 
     def missing_right(self, risk: str) -> str | None:
-        """What to do if required approvers lack the permission; None if they have it."""
+        """Return advice on required approvers who lack the permission; None if there are none."""
         if not self.without_right:
             return None
         who = " and ".join(self.without_right)

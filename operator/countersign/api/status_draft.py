@@ -31,6 +31,7 @@ class StatusDraft:
     fields: dict[str, Any] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
+        """Start from the request's present conditions and timeline."""
         self.conditions = self.request.status.conditions
         self.fields["timeline"] = self.request.status.timeline
 
@@ -51,13 +52,14 @@ class StatusDraft:
         self.conditions = tuple(each for each in self.conditions if each.type is not kind)
 
     def add_event(self, *args: Any, **kwargs: Any) -> None:
-        """Add an event to the timeline; see ``happened``."""
+        """Add an event to the timeline. The arguments are those of ``timeline.happened``."""
         self.fields["timeline"] = happened(self.fields["timeline"], *args, now=self.now, **kwargs)
 
     def done(self, message: str) -> ApprovalRequestStatus:
-        """Return the status. Its phase and ``completed_on`` follow from the other fields.
+        """Return the finished status with this message, and derive its phase and completion day.
 
-        Blocks are cleared unless the plan is still waiting.
+        A final phase also sets the condition Finished. ``status.blocks`` is cleared unless the
+        request is still pending with a current plan.
         """
         phase = phase_of(self.conditions)
         if phase.terminal and condition(self.conditions, ConditionType.FINISHED) is None:

@@ -1,4 +1,4 @@
-"""Functions to update the status of objects that the operator has read."""
+"""Builds the patches that update an object's status, and parses the API server's responses."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def precondition(metadata: Metadata) -> JsonObject:
 
 
 def changed_fields(old: Model, new: Model) -> JsonObject:
-    """Return a merge patch from one model to the other."""
+    """Return the JSON merge patch that turns the ``old`` model into the ``new`` one."""
     # ``model_copy`` keeps unchanged values. Only the others are converted to JSON and compared.
     fields = {
         name for name in type(new).model_fields if getattr(old, name) is not getattr(new, name)
@@ -66,5 +66,8 @@ def _merge_patch(before: JsonObject, after: JsonObject) -> JsonObject:
 
 
 def original_mark(metadata: Metadata) -> JsonObject:
-    """A merge patch that writes an object's UID into ``ORIGINAL``, if it has not changed."""
+    """Return a merge patch that writes an object's own UID into its annotation ``ORIGINAL``.
+
+    The patch fails if the object has changed since it was read.
+    """
     return {"metadata": {**precondition(metadata), "annotations": {ORIGINAL: metadata.uid}}}

@@ -48,7 +48,10 @@ _OUTCOMES: dict[str, Literal["Succeeded", "Failed", "NotRun"]] = {
 
 @dataclass(frozen=True)
 class Step:
-    """A step of a request. ``forward`` and ``rollback`` are its entries in the record."""
+    """A planned step with its current state.
+
+    ``forward`` is the record of its execution, and ``rollback`` the record of its rollback.
+    """
 
     index: int
     planned: PlanStep
@@ -63,12 +66,12 @@ class Step:
 
     @property
     def saves_old_values(self) -> bool:
-        """Whether it copies the old values of a ConfigMap before it runs."""
+        """Whether the step copies the old values of a ConfigMap before it runs."""
         return self.planned.undo is not None and self.planned.undo.values_from is not None
 
     @property
     def is_restored_by_others(self) -> bool:
-        """Whether its rollback had nothing to do, because another writer had reverted the step."""
+        """Whether the step's rollback had nothing to do, as another writer had reverted it."""
         is_reverted = self.forward is not None and bool(self.forward.overwritten)
         has_written = self.rollback is not None and bool(self.rollback.changed)
         return self.state == "RolledBack" and is_reverted and not has_written
@@ -80,7 +83,7 @@ class Step:
 
     @property
     def errors(self) -> tuple[str, ...]:
-        """Why the step or its rollback failed."""
+        """The error messages of the step and of its rollback, for whichever has failed."""
         entries = filter(None, (self.forward, self.rollback))
         return tuple(
             entry.message for entry in entries if entry.state == "Failed" and entry.message
@@ -90,11 +93,15 @@ class Step:
 def _once_per_status(
     derive: Callable[[ApprovalRequestStatus], T],
 ) -> Callable[[ApprovalRequestStatus], T]:
-    """Keep the value for the latest status, which cannot change. One result asks for it often."""
+    """Decorate a function of a status so that it caches its result for the latest status.
+
+    A status cannot change, and building one result message asks for the same value often.
+    """
     latest: list[tuple[ApprovalRequestStatus, T]] = []
 
     @wraps(derive)
     def derived(status: ApprovalRequestStatus) -> T:
+        """Return the cached value if this is the latest status, and otherwise compute it."""
         for known, value in latest:
             if known is status:
                 return value
@@ -119,6 +126,7 @@ def steps_of(status: ApprovalRequestStatus) -> tuple[Step, ...]:
 def _step_with_state(
     status: ApprovalRequestStatus, progress: ExecutionProgress, index: int, planned: PlanStep
 ) -> Step:
+    """Combine a planned step with the records of its execution, rollback and undo."""
     forward, rollback = progress.of_step(index), progress.of_rollback(index)
     if forward is not None and forward.copy_uid and planned.undo is not None:
         planned = planned.model_copy(update={"undo": planned.undo.with_copy(forward.copy_uid)})
@@ -147,6 +155,7 @@ def _step_with_state(
 
 
 def _forward_state(entry: StepProgress, *, has_stopped: bool, is_suspended: bool) -> StepState:
+    """Return the state that users see for a started step, ignoring any rollback or undo."""
     if entry.state == "Started":
         return "Failed" if has_stopped else "Waiting" if is_suspended else "Running"
     if entry.state == "Applied" or entry.waiting_since is not None:
@@ -155,7 +164,7 @@ def _forward_state(entry: StepProgress, *, has_stopped: bool, is_suspended: bool
 
 
 def suspension_of(status: ApprovalRequestStatus) -> str | None:
-    """Why a request that has begun waits before its next step; None if it does not."""
+    """Return the message on why a running request is paused between steps; else None."""
     executed = status.condition(ConditionType.EXECUTED)
     return executed.message if executed is not None and executed.reason == SUSPENDED else None
 
@@ -165,7 +174,10 @@ def suspension_of(status: ApprovalRequestStatus) -> str | None:
 
 @_once_per_status
 def progress_of(status: ApprovalRequestStatus) -> ExecutionProgress | None:
-    """The record of the execution; None until that has started."""
+    """Return the record of a request's execution; None until that has started.
+
+    A single action stores no such record, so it is derived from the result or the conditions.
+    """
     plan, executed = status.plan, status.condition(ConditionType.EXECUTED)
     if status.progress is not None or plan is None or plan.is_sequence:
         return status.progress
@@ -177,7 +189,11 @@ def progress_of(status: ApprovalRequestStatus) -> ExecutionProgress | None:
 def _from_conditions(
     status: ApprovalRequestStatus, plan: Plan, executed: Condition
 ) -> ExecutionProgress:
-    """The steps up to the last one that is known to be applied. Their verification is not kept."""
+    """Derive the execution record of a running single action from its conditions.
+
+    The record has the steps up to the last one that is known to be applied, and any step in
+    progress. Whether they were verified is not stored.
+    """
     applied, since = status.applied_steps, executed.last_transition_time
     if len(plan.steps) == 1 and executed.status == "True" and plan.repeatable:
         applied = (0,) if plan.changes_anything else ()
@@ -205,6 +221,7 @@ def _from_conditions(
 
 
 def _from_result(status: ApprovalRequestStatus, plan: Plan, result: Result) -> ExecutionProgress:
+    """Derive the execution record of a finished single action from ``status.result``."""
     stages = (status.condition(kind) for kind in (ConditionType.EXECUTED, ConditionType.VERIFIED))
     conditions = [stage for stage in stages if stage is not None]
     reason = next((stage.reason for stage in conditions if stage.status == "False"), "")
@@ -245,6 +262,7 @@ def _from_result(status: ApprovalRequestStatus, plan: Plan, result: Result) -> E
 def _progress_entry(
     index: int, step: StepResult, since: datetime, *, verified: bool
 ) -> StepProgress | None:
+    """Convert a step's stored result to its execution record; None if the step never ran."""
     if step.outcome == "NotRun" and not (step.changed or step.unknown):
         return None
     return StepProgress(
@@ -259,13 +277,17 @@ def _progress_entry(
 
 
 def step_results(plan: Plan, progress: ExecutionProgress) -> tuple[StepResult, ...]:
-    """``status.result.steps`` of a single action. ``progress_of`` reads it back."""
+    """Convert the execution record of a single action to ``status.result.steps``.
+
+    ``progress_of`` converts it back.
+    """
     return tuple(
         _step_result(step, progress.of_step(index)) for index, step in enumerate(plan.steps)
     )
 
 
 def _step_result(step: PlanStep, entry: StepProgress | None) -> StepResult:
+    """Convert a step's execution record to its stored result. Without one, it is NotRun."""
     target = step.operation.one.short
     if entry is None:
         return StepResult(target=target, outcome="NotRun")

@@ -78,5 +78,5 @@ class TaskResult:
 
 
 def pending(tasks: Mapping[str, TaskStatus]) -> tuple[str, ...]:
-    """The names of the tasks that are pending."""
+    """Return the names of the follow-up tasks that are pending."""
     return tuple(name for name, each in tasks.items() if not each.state.settled)

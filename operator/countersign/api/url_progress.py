@@ -60,20 +60,25 @@ class UrlProgress(Model):
 
     @property
     def baseline(self) -> int:
-        """How many requests failed before the first step."""
+        """How many HTTP requests to the URL failed in the round before the first step."""
         return self.rounds[0].failures
 
     @property
     def latest(self) -> int:
-        """How many requests failed in the latest round."""
+        """How many HTTP requests to the URL failed in the latest round."""
         return self.rounds[-1].failures
 
     @property
     def was_requested_again(self) -> bool:
+        """Whether any round of HTTP requests was recorded after the baseline."""
         return len(self.rounds) > 1
 
     def with_round(self, new: Round) -> UrlProgress:
-        """Add a round. If the record is full, it loses the smallest change."""
+        """Return a copy with one more round of HTTP requests.
+
+        If the record is full, the round that differs least from the one before it is dropped. The
+        first two rounds and the new one always stay.
+        """
         rounds = [*self.rounds, new]
         if len(rounds) > _MAX_ROUNDS:
             changes = {
@@ -84,7 +89,10 @@ class UrlProgress(Model):
         return self.model_copy(update={"rounds": tuple(rounds)})
 
     def with_error(self, error: str | None, *, may_be_wrong: bool = False) -> UrlProgress:
-        """Record the commonest error of the latest round."""
+        """Return a copy with the most common error of the latest round.
+
+        ``may_be_wrong`` marks an error that a wrong URL would cause.
+        """
         fields = {
             "error": error and clip(error, _ERROR_LIMIT),
             "may_be_wrong": may_be_wrong or None,

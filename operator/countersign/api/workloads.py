@@ -73,6 +73,7 @@ class Baseline(Model):
 
     @property
     def was_stopped(self) -> bool:
+        """Whether the workload was scaled to zero, and had no failing pods."""
         return not (self.desired or self.fault)
 
     @property
@@ -82,6 +83,7 @@ class Baseline(Model):
 
     @property
     def is_unhealthy(self) -> bool:
+        """Whether the workload had failing pods, or too few that were ready or starting."""
         return self.fault is not None or self.lacks_pods
 
 
@@ -113,6 +115,7 @@ class MissingPods(Model):
     fewest_ready: int = Field(description="The fewest ready pods.", ge=0)
 
     def seconds_until(self, now: datetime) -> int:
+        """Return for how many seconds in total the workload has lacked pods, up to ``now``."""
         return self.seconds + max(0, round((now - (self.since or now)).total_seconds()))
 
 
@@ -142,6 +145,7 @@ class PodCounts(WorkloadState):
 
     @property
     def counts(self) -> str:
+        """The pod counts as text, such as ``2 of 3 pods ready``, with recent crashes and faults."""
         if not self.crashed_recently:
             return super().counts
         counts = f"{self.ready_pods} of {self.desired} pods ready"
@@ -217,16 +221,17 @@ class WorkloadRecord(PodCounts):
 
     @property
     def lacked_pods(self) -> bool:
+        """Whether the workload had too few ready or starting pods before the request."""
         return self.baseline is not None and self.baseline.lacks_pods
 
     def short_for(self, now: datetime) -> timedelta:
-        """Return for how long it has lacked pods in total; zero if it lacks none now."""
+        """Return how long the workload has lacked pods in total; zero if it lacks none now."""
         earlier = timedelta(seconds=self.short_seconds or 0)
         return timedelta() if self.short_since is None else earlier + (now - self.short_since)
 
     @property
     def compared(self) -> str:
-        """Its ready pods now and before the request, in a sentence without a full stop."""
+        """A sentence, without a period, on the workload's ready pods now and before the request."""
         state = self if self.ready < self.desired else self.model_copy(update={"fault": None})
         baseline = self.baseline
         before = f", and had {baseline.ready_pods} before the request" if baseline else ""

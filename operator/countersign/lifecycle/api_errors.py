@@ -26,9 +26,9 @@ _REJECTIONS = (HTTPStatus.BAD_REQUEST, HTTPStatus.FORBIDDEN, HTTPStatus.UNPROCES
 def explanation(
     request: ApprovalRequest, operation: Operation, error: ApiError | RejectedError
 ) -> tuple[str, str]:
-    """The reason for a condition and a message, for an error of planning or execution.
+    """Return a condition's reason and a message for users, for a failed plan or step.
 
-    How to grant a permission to the default account is left to ``planning.missing_permissions``.
+    ``planning/missing_permissions.py`` adds how to grant a permission to the default account.
     """
     account = request.service_account
     if isinstance(error, RejectedError):
@@ -46,6 +46,7 @@ def explanation(
 
 
 def _quote_api_server(request: ApprovalRequest, error: ApiError) -> tuple[str, str]:
+    """Return a reason and a message that quote an error which has no better explanation."""
     if error.code in _REJECTIONS:
         reason = "DryRunBlocked" if request.phase is Phase.PENDING else "Blocked"
         return reason, f"The API server rejected the change: {error}"
@@ -64,13 +65,14 @@ def _explain_unknown(operation: Operation, error: ApiError) -> str:
 
 
 def _is_missing_permission(error: ApiError, account: ServiceAccount) -> bool:
-    """Whether RBAC forbids it, not an admission policy or a webhook."""
+    """Whether an error comes from RBAC, and not from an admission policy or a webhook."""
     phrases = (f'User "{account.user}" cannot ', _ESCALATION, *_OPERATOR_FORBIDDEN)
     text = str(error)
     return "denied request:" not in text and any(phrase in text for phrase in phrases)
 
 
 def _explain_account(request: ApprovalRequest, error: ApiError) -> str:
+    """Explain that the service account does not exist, or does not allow the operation."""
     if isinstance(error, NotAllowedError):
         advice = f"Ask an administrator to add it to the account's annotation {ALLOWED_OPERATIONS}."
         return _with_next_step(request, f"{error}.", advice)
@@ -84,6 +86,7 @@ def _explain_account(request: ApprovalRequest, error: ApiError) -> str:
 def _explain_missing_permission(
     request: ApprovalRequest, operation: Operation, error: ApiError
 ) -> str:
+    """Explain which permission the service account or the operator lacks, and what to do."""
     account = request.service_account
     if _ESCALATION in str(error):
         return (
@@ -110,6 +113,12 @@ def _explain_missing_permission(
 
 
 def _with_next_step(request: ApprovalRequest, problem: str, for_other_account: str) -> str:
+    """Append to a problem what the user should do, which depends on the service account.
+
+    An account other than the default gets ``for_other_account``. For the default account, a running
+    request gets the advice to propose it again. A pending one gets nothing here, because planning
+    adds the exact grants.
+    """
     if request.service_account.name != EXECUTOR:
         return f"{problem} {for_other_account}"
     if request.phase is Phase.PENDING:

@@ -27,7 +27,7 @@ class Followups(Protocol):
     async def after_execution(
         self, request: ApprovalRequest, *events: EventDraft
     ) -> ApprovalRequestStatus:
-        """Record a request that has ended, and post Events. Returns its status with its tasks."""
+        """Record an ended request, post its Events, and return its status with its tasks."""
 
 
 class RequestReader(Protocol):
@@ -50,4 +50,4 @@ class TrustSource(Protocol):
     """Knows how often the same change has succeeded before."""
 
     async def look_up(self, request: ApprovalRequest, plan: Plan) -> TrustScore:
-        """Return the trust in a plan. It is unknown if the history cannot be read."""
+        """Return a plan's trust score, which is unknown if the history cannot be read."""

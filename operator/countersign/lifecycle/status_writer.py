@@ -22,6 +22,7 @@ _MAX_COMPLETED = 100
 
 
 def request_path(request: ApprovalRequest) -> ObjectPath:
+    """Return the location of a request in the Kubernetes API."""
     metadata = request.metadata
     return ObjectPath(API_VERSION, PLURAL, metadata.namespace, metadata.name)
 
@@ -38,7 +39,7 @@ class KubernetesStatusWriter:
         """The last requests that we have completed, by resource version."""
 
     async def post(self, request: Noted, event_draft: EventDraft) -> None:
-        """Post an Event, unless it exists: its name is deterministic."""
+        """Post an Event about a request, unless one with the same name already exists."""
         body = event_object(request, event_draft, now=self._clock.now(), instance=self._instance)
         path = ObjectPath("events.k8s.io/v1", "events", request.metadata.namespace, "")
         try:
@@ -65,17 +66,22 @@ class KubernetesStatusWriter:
         return await self._save(request_path(request), body)
 
     async def mark_original(self, request: ApprovalRequest) -> ApprovalRequest:
-        """Write the request's UID into its annotation ``ORIGINAL``, if it has not changed."""
+        """Write the request's own UID into its annotation ``ORIGINAL``, so copies can be detected.
+
+        The write fails if the request has changed since it was read.
+        """
         body = original_mark(request.metadata)
         call = Call("PATCH", request_path(request).url, body, PatchType.MERGE)
         return read_as(ApprovalRequest, "request", await self._connection.request(call))
 
     async def disown_last_applied(self, request: ApprovalRequest) -> ApprovalRequest:
-        """Leave kubectl's annotation without a field manager, if the request has not changed.
+        """Remove kubectl's last-applied annotation from the request's ``managedFields``.
 
         ``kubectl apply --server-side`` gives its own manager all fields of the manager that owns
         the annotation (``migrateToSSAIfNecessary``). An approver would own ``spec.action``, and
         each apply of only an approval would try to remove it.
+
+        The write fails if the request has changed since it was read.
         """
         owned = f"fieldsV1/f:metadata/f:annotations/f:{LAST_APPLIED.replace('/', '~1')}"
         version = request.metadata.resource_version
@@ -90,7 +96,7 @@ class KubernetesStatusWriter:
         return read_as(ApprovalRequest, "request", await self._connection.request(call))
 
     async def completed(self, body: Mapping[str, Any]) -> JsonObject | None:
-        """The complete request after a DELETED event; None if it was really deleted.
+        """Return the completed request behind a DELETED event; None if it was really deleted.
 
         The watch selects incomplete requests, so it also sends DELETED when one becomes complete.
         The event contains the object before the change, but the resource version after it. At that
@@ -110,14 +116,21 @@ class KubernetesStatusWriter:
         return next(iter(answer.get("items") or ()), None)
 
     async def read(self, namespace: str, name: str) -> JsonObject:
+        """Read a request from the API server as raw JSON. Raises ``ApiError``."""
         path = ObjectPath(API_VERSION, PLURAL, namespace, name)
         return await self._connection.request(Call("GET", path.url))
 
     async def write_policy_status(self, name: str, status: JsonObject) -> None:
+        """Merge these fields into the status of an ApprovalPolicy."""
         path = ObjectPath(API_VERSION, POLICY_PLURAL, None, name)
         await self._patch_status(path, {"status": status})
 
     async def _save(self, path: ObjectPath, body: JsonObject) -> ApprovalRequest:
+        """Patch a request's status, and return the saved request.
+
+        A request that has become complete is remembered, so that ``completed`` need not read it
+        again.
+        """
         answer = await self._patch_status(path, body)
         saved = read_as(ApprovalRequest, "request", answer)
         if saved.status.completed_on is not None:
@@ -127,5 +140,6 @@ class KubernetesStatusWriter:
         return saved
 
     async def _patch_status(self, path: ObjectPath, body: JsonObject) -> JsonObject:
+        """Send a merge patch to an object's status subresource, and return the response."""
         call = Call("PATCH", f"{path.url}/status", body, PatchType.MERGE)
         return await self._connection.request(call)

@@ -1,4 +1,9 @@
-"""Evaluates a request under its policies, for decisions and explanations."""
+"""Evaluates a request under the policies that match it.
+
+An ``Assessment`` reports which approvals are missing, what blocks or delays the request, and
+whether it can be approved automatically. ``decide.py`` turns that into a decision, and
+``explain.py`` into an explanation for users.
+"""
 
 from __future__ import annotations
 
@@ -45,11 +50,11 @@ _MAX_MISSING = 16
 
 @dataclass(frozen=True)
 class PolicyContext:
-    """What a decision depends on besides the request and the time.
+    """Everything that a decision depends on besides the request and the time.
 
-    ``past`` are earlier approvals. ``trust`` is None until a decision needs it. ``undone`` is the
-    request that it undoes, if a policy needs it. ``first_version`` is the resource version with
-    which the request was created; 0 if it is not known.
+    ``past`` holds the approvals of earlier requests. ``trust`` is None until a decision needs it.
+    ``undone`` is the request named in ``spec.undoes``, if a policy needs it. ``first_version`` is
+    the resource version with which the request was created, or 0 if that is not known.
     """
 
     policies: tuple[ParsedPolicy, ...]
@@ -62,7 +67,10 @@ class PolicyContext:
     """By signer, why the operator ignores an entry from chat. None outside of the operator."""
 
     def matching(self, facts: RequestFacts) -> tuple[ParsedPolicy, ...]:
-        """The policies that match a request."""
+        """Return the policies that match a request.
+
+        A policy that matches only some of the request's objects is marked as ``partial``.
+        """
         namespaces = replace(self.namespaces, live=facts.namespace)
         return tuple(
             each if each.covers(facts, namespaces) else replace(each, partial=True)
@@ -71,7 +79,7 @@ class PolicyContext:
         )
 
     def unknown_namespaces(self, facts: RequestFacts) -> list[str]:
-        """The request's namespaces whose labels are needed to match policies, but not known."""
+        """Return the request's namespaces whose labels policies need, but are not known yet."""
         if not any(each.selects_namespaces for each in self.policies):
             return []
         namespaces = replace(self.namespaces, live=facts.namespace)
@@ -80,7 +88,7 @@ class PolicyContext:
 
 @dataclass(frozen=True)
 class Assessment:
-    """A request, its plan and the policies that match it, at one time."""
+    """What the matching policies require of a request and its plan, as of ``now``."""
 
     request: ApprovalRequest
     plan: Plan
@@ -91,17 +99,22 @@ class Assessment:
 
     @cached_property
     def built_in(self) -> ParsedPolicy | None:
-        """The built-in policy; None if the other policies replace all of it."""
+        """The built-in default policy for the risk; None if other policies replace all of it."""
         return built_in_policy(self.facts.risk, self.policies)
 
     @property
     def references(self) -> tuple[PolicyReference, ...]:
-        """The policies, for the request's status."""
+        """The name and digest of each policy that applies, for ``status.policies``."""
         default = (self.built_in.reference,) if self.built_in is not None else ()
         return (*default, *(each.reference for each in self.policies))[:_MAX_REFERENCES]
 
     @cached_property
     def quorum(self) -> Quorum:
+        """The approvals and denials that count, compared with the approvals that are required.
+
+        The requirements come from the request itself, the built-in policy and the matching
+        policies.
+        """
         own = RequiredSignatures(signatures=self.request.spec.required_signatures)
         default = (self.built_in,) if self.built_in is not None else ()
         required = [(each.name, each.require) for each in (*default, *self.policies)]
@@ -111,11 +124,11 @@ class Assessment:
 
     @cached_property
     def barred_from_chat(self) -> str | None:
-        """An operation of the plan that cannot be approved in chat."""
+        """The name of a planned operation that cannot be approved in chat; None if all can."""
         return barred_operation(self.plan, [(each.require, each.partial) for each in self.policies])
 
     def _why_chat_entry_is_ignored(self, relayed: Signature) -> str | None:
-        """Why an entry from chat does not count; None if it does."""
+        """Return why an approval or denial that was given in chat does not count; else None."""
         if self.context.relayed is None:
             approval = self.request.status.approval
             return None if approval and relayed.signer in approval.signers else UNCHECKED
@@ -129,7 +142,7 @@ class Assessment:
 
     @cached_property
     def safeguards(self) -> Safeguards:
-        """What the plan includes, and what the policies require it to."""
+        """The safeguards that the plan needs: those it has, plus those that policies require."""
         if self.is_listed_command:
             return self.plan.safeguards
         namespaces = replace(self.context.namespaces, live=self.facts.namespace)
@@ -145,8 +158,8 @@ class Assessment:
     def needs_new_plan(self) -> bool:
         """Whether a policy requires a safeguard that the plan lacks.
 
-        A plan that has the rollback keeps its approvals, even if it does not record who requires
-        it.
+        A plan that already has the rollback is not replaced merely to record that a policy requires
+        it, so its approvals stay valid.
         """
         planned = self.plan.safeguards
         as_planned = {"rollback_required": planned.rollback_required}
@@ -154,7 +167,11 @@ class Assessment:
 
     @cached_property
     def blockers(self) -> tuple[Blocker, ...]:
-        """Why the request cannot be approved now, even with all signatures. Denials come first."""
+        """The reasons why the request cannot be approved now, even with all its approvals.
+
+        An invalid policy and unknown namespace labels come first. Among the requirements of
+        policies, denials come before the others.
+        """
         found: list[Blocker] = []
         if broken := [f"{each.name} ({each.problem})" for each in self.policies if each.problem]:
             message = "Approval is blocked by an invalid policy: "
@@ -173,7 +190,10 @@ class Assessment:
 
     @cached_property
     def delays(self) -> tuple[Delay, ...]:
-        """Why an approved request has to wait."""
+        """The reasons why the request would have to wait even if approved, with their ends.
+
+        Examples are ``spec.notBefore``, freeze windows, cooldowns and rate limits.
+        """
         found = [
             delay
             for each in self._delaying_policies
@@ -187,7 +207,11 @@ class Assessment:
 
     @property
     def _delaying_policies(self) -> list[ParsedPolicy]:
-        """The policies whose freeze windows and limits apply."""
+        """The policies whose freeze windows, cooldowns and rate limits apply to the request.
+
+        A command that is listed in ``approvedCommands`` is delayed only by policies that select
+        operations by name.
+        """
         return [
             policy
             for policy in self.policies
@@ -196,7 +220,7 @@ class Assessment:
 
     @cached_property
     def freezes(self) -> list[Delay]:
-        """The freeze windows that the request has to wait for, the last one first.
+        """The freeze windows that the request has to wait for, starting with the last to end.
 
         These include a window that will have begun by ``spec.notBefore``, or by the end of another.
         """
@@ -213,12 +237,13 @@ class Assessment:
 
     @cached_property
     def _overridden_freezes(self) -> list[Block]:
-        """The active freeze windows that an approval has lifted. Later approvers need to know."""
+        """The active freeze windows that an approval has lifted, so later approvers see them."""
         binding = self._freezes_at(self.now, self.quorum.approvals)
         lifted = (freeze for freeze in self._freezes_at(self.now, ()) if freeze not in binding)
         return [f.block.model_copy(update={"overridden": True}) for f in lifted if f.block]
 
     def _freezes_at(self, moment: datetime, approvals: tuple[Signature, ...]) -> list[Delay]:
+        """Return the freeze windows that are active at a moment and not lifted by approvals."""
         return [
             delay
             for policy in self._delaying_policies
@@ -231,7 +256,7 @@ class Assessment:
 
     @property
     def blocks(self) -> tuple[Block, ...]:
-        """The emergency stops and freeze windows, for the request's status.
+        """The emergency stops and freeze windows that concern the request, for its status.
 
         Cooldowns and rate limits are left out. They change with the approvals of other requests,
         which would then cause a write to every waiting request.
@@ -248,19 +273,23 @@ class Assessment:
 
     @property
     def blocks_change_at(self) -> datetime | None:
-        """When a freeze window next begins or ends."""
+        """When a freeze window next begins or ends; None if no such time is known."""
         starts = (policy.require.next_start(self.now) for policy in self.policies)
         return earliest((*starts, *(block.until for block in self.blocks)))
 
     @cached_property
     def _policies_listing_commands(self) -> list[ParsedPolicy]:
-        """The policies that list commands, if the request only runs commands."""
+        """The policies with ``approvedCommands``; empty unless the request only runs commands."""
         policies = self.policies if self.facts.commands else ()
         return [policy for policy in policies if policy.require.approved_commands]
 
     @cached_property
     def against_commands(self) -> tuple[Objection, ...]:
-        """Why the ``approvedCommands`` of policies do not apply; empty if they do, or are unset."""
+        """The reasons why the ``approvedCommands`` of policies do not approve the request.
+
+        The result is empty if they do approve it, if no policy lists commands, or if the request
+        does more than run commands.
+        """
         if not self._policies_listing_commands:
             return ()
         if objection := self._against_exemption(self._policies_listing_commands):
@@ -276,11 +305,15 @@ class Assessment:
 
     @cached_property
     def is_listed_command(self) -> bool:
-        """Whether policies approve the request because they list its commands."""
+        """Whether the request needs no approver, as ``approvedCommands`` lists its commands."""
         return bool(self._policies_listing_commands) and not self.against_commands
 
     def _against_exemption(self, exempting: Collection[ParsedPolicy]) -> Objection | None:
-        """Why these policies cannot approve the request, whatever their conditions are."""
+        """Return why these policies cannot approve the request automatically; else None.
+
+        Only reasons that hold whatever the policies' conditions are count here: no policy matches
+        all of the request's objects, or the request itself calls for an approver.
+        """
         if all(each.partial for each in exempting):
             which = " that matches all of its objects" if exempting else ""
             return Objection(f"No policy{which} approves this automatically.")
@@ -292,7 +325,7 @@ class Assessment:
 
     @cached_property
     def objections(self) -> tuple[Objection, ...]:
-        """Why the request is not approved automatically; empty if it can be."""
+        """The reasons why the request is not approved automatically; empty if it can be."""
         if self.is_listed_command:
             return ()
         deciding = [
@@ -322,18 +355,25 @@ class Assessment:
         return (repeated,) if repeated is not None else ()
 
     def exempts(self, policy: ParsedPolicy) -> bool:
-        """Whether a policy can approve the request without signatures."""
+        """Whether a policy offers automatic approval for this kind of request.
+
+        That is ``autoApprove``, or ``undoAlone`` for an undo. Their conditions are not checked
+        here.
+        """
         undoes = self.request.spec.undoes is not None
         return bool(policy.require.auto_approve or (undoes and policy.require.undo_alone))
 
     @property
     def may_be_automatic(self) -> bool:
-        """Whether every objection to automatic approval ends at a known time."""
+        """Whether waiting can lead to automatic approval: each objection ends at a known time."""
         return all(each.until is not None for each in self.objections)
 
     @cached_property
     def break_glass_policies(self) -> tuple[ParsedPolicy, ...]:
-        """The policies that have to allow breaking the glass; empty if it is not possible."""
+        """The policies that all have to allow a break-glass approval for it to count.
+
+        The result is empty, and break-glass impossible, if none of them matches all objects.
+        """
         deciding = [
             each
             for each in self.policies
@@ -343,13 +383,13 @@ class Assessment:
 
     @cached_property
     def emergency(self) -> Signature | None:
-        """The signature that breaks the glass, if there is one."""
+        """The first signature that is a valid break-glass approval; None if there is none."""
         approvals = self.quorum.approvals
         return next((each for each in approvals if not self._against_break_glass(each)), None)
 
     @property
     def ineffective_break_glass(self) -> str:
-        """Why signatures that are meant to break the glass do not, in sentences."""
+        """Sentences on why the request's attempted break-glass approvals do not apply."""
         return " ".join(
             f"{each.signer}'s break-glass does not apply: {self._against_break_glass(each)}."
             for each in self.quorum.approvals
@@ -357,7 +397,7 @@ class Assessment:
         )
 
     def _against_break_glass(self, signature: Signature) -> str:
-        """Why a signature does not break the glass; empty if it does."""
+        """Return why a signature is not a valid break-glass approval; empty if it is one."""
         if not is_emergency(signature, self.plan):
             return "it must be added by the approver, with a comment and the plan digest"
         if not self.break_glass_policies:
@@ -370,7 +410,10 @@ class Assessment:
 
     @cached_property
     def approval(self) -> Approval | None:
-        """How the request can be approved; None while approvals are missing."""
+        """How the request can be approved: by approvers, automatically or by break-glass.
+
+        None while approvals are missing. Blockers and delays are not considered here.
+        """
         signers = tuple(signature.signer for signature in self.quorum.approvals)
         if self.is_listed_command:
             names = ", ".join(policy.name for policy in self._policies_listing_commands)
@@ -391,7 +434,7 @@ class Assessment:
         return None
 
     def _automatic_approval_reason(self) -> str:
-        """The policies that approve the request automatically."""
+        """Name the rules and policies that approve the request, as in ``autoApprove of dev``."""
         undoing = [
             each.name
             for each in self.policies
@@ -407,7 +450,7 @@ class Assessment:
 
     @property
     def missing(self) -> tuple[MissingSignatures, ...]:
-        """The missing approvals; empty if the request can be approved without them."""
+        """The approvals that the request still lacks; empty if it can be approved without them."""
         if self.approval is not None:
             return ()
         comment = any(each.require.comment for each in self.policies) or None
@@ -432,6 +475,7 @@ class Assessment:
         return self.expiry.comes_during((*self.delays, *self.freezes))
 
     def _review(self, policy: ParsedPolicy) -> Review:
+        """Bundle the facts that the requirements of one policy need to judge the request."""
         return Review(
             policy=policy.name,
             request=self.request,
@@ -448,10 +492,12 @@ class Assessment:
 
 
 def _window_key(freeze: Delay) -> tuple[str, str | None] | None:
+    """Return the policy's and the window's name, which identify a freeze window."""
     return (freeze.block.policy, freeze.block.window) if freeze.block else None
 
 
 def _with_confidence(policy: str, automatic: AutoApproveConditions) -> str:
+    """Return a policy's name, followed by its ``confidenceAtLeast`` if it sets one."""
     least = automatic.confidence_at_least
     return policy + (f" (confidenceAtLeast: {least:g})" if least else "")
 
@@ -463,6 +509,9 @@ def assess(
     now: datetime,
     risk: Risk | None = None,
 ) -> Assessment:
-    """Evaluate a request with a plan; ``risk`` replaces the risk in its status."""
+    """Match the policies against a request and its plan, and return the ``Assessment``.
+
+    Pass ``risk`` for a new plan, whose risk is not in the request's status yet.
+    """
     facts = facts_of(request, plan, risk)
     return Assessment(request, plan, facts, context, context.matching(facts), now)

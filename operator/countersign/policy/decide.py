@@ -1,4 +1,8 @@
-"""Decides what happens next to a request."""
+"""Decides what happens next to a request: plan, wait, approve, deny, expire or execute.
+
+These functions are pure. ``lifecycle/approval/stage.py`` carries out the decisions on pending
+requests.
+"""
 
 from __future__ import annotations
 
@@ -39,7 +43,7 @@ _CRD_OUTDATED = (
 
 
 def decide(request: ApprovalRequest, context: PolicyContext, now: datetime) -> PolicyDecision:
-    """Decide what to do next with a request."""
+    """Choose the next transition of a request from its phase, its approvals and the policies."""
     if request.phase.terminal:
         return Record() if request.status.completed_on is None else Done()
     if request.phase is not Phase.PENDING:
@@ -54,7 +58,7 @@ def reconsider(
 ) -> Wait | Deny | None:
     """Decide again on an approved request, because policies may have become stricter.
 
-    Returns None if it may begin.
+    Returns None if the execution may begin, and otherwise the decision to wait or to deny.
     """
     plan = request.current_plan
     if plan is None:
@@ -83,6 +87,7 @@ def suspension(request: ApprovalRequest, context: PolicyContext, now: datetime) 
 def _decide_pending(
     request: ApprovalRequest, context: PolicyContext, now: datetime
 ) -> PolicyDecision:
+    """Decide on a pending request: cancel it, expire it, plan it, or judge its approvals."""
     if request.spec.cancelled:
         return Cancel()
     plan = request.status.plan
@@ -103,6 +108,11 @@ def _decide_pending(
 def _decide_unplanned(
     request: ApprovalRequest, now: datetime, expires: datetime | None
 ) -> Wait | Reject | MakePlan:
+    """Decide on a request that has no current plan: normally, make the next revision.
+
+    If the condition Planned is True although the plan is missing, the installed CRD is outdated,
+    and the request is rejected.
+    """
     planned = request.status.condition(ConditionType.PLANNED)
     if planned is not None and planned.status == "True":
         return Reject("SchemaOutdated", _CRD_OUTDATED)
@@ -113,6 +123,7 @@ def _decide_unplanned(
 def _plan_when_due(
     request: ApprovalRequest, revision: int, now: datetime, expires: datetime | None
 ) -> Wait | MakePlan:
+    """Return the decision to plan now, or to wait if ``status.nextAttemptAt`` is still ahead."""
     retry_at = request.status.next_attempt_at
     if retry_at is not None and now < retry_at:
         planned = request.status.condition(ConditionType.PLANNED)
@@ -122,6 +133,10 @@ def _plan_when_due(
 
 
 def _decide_planned(assessment: Assessment, expires: datetime | None) -> Wait | Deny | Approve:
+    """Decide whether a request with a current plan is denied, has to wait, or is approved.
+
+    Denials and blockers come first, then missing approvals, then delays such as freeze windows.
+    """
     if assessment.quorum.denials:
         denial = assessment.quorum.denials[0]
         return Deny(denial.signer, denial.comment, assessment=assessment)
@@ -144,9 +159,10 @@ def _decide_planned(assessment: Assessment, expires: datetime | None) -> Wait | 
 
 
 def _wait_for_approvers(assessment: Assessment, expires: datetime | None) -> Wait:
-    """Return the decision to wait for approvers.
+    """Return the decision to wait for approvers, with a message on what is missing.
 
-    If an automatic approval may become possible later, the decision has the time to check again.
+    If an automatic approval may become possible later, the decision includes the time to check
+    again. If it depends on a trust score that has not been looked up, the decision asks for that.
     """
     times = [each.until for each in assessment.objections if each.until is not None]
     retry_at = max(times) if len(times) == len(assessment.objections) else None
@@ -162,7 +178,7 @@ def _wait_for_approvers(assessment: Assessment, expires: datetime | None) -> Wai
 
 
 def objection_notice(objections: Sequence[Objection]) -> str:
-    """Return the sentences on why a request is not approved automatically, if there are reasons."""
+    """Return the sentences on why a request is not approved automatically; empty without any."""
     why = " ".join(objection.message for objection in objections)
     return why and f" Not approved automatically: {why}"
 
@@ -171,6 +187,7 @@ def delay_notice(assessment: Assessment) -> str:
     """Return a sentence that warns approvers if the request would not run right away.
 
     The causes are a freeze or a time window, or a delay that lasts until the request has expired.
+    Without such a cause, the result is empty.
     """
     warning = _expiry_warning(assessment)
     delays = [delay for delay in assessment.delays if warning or delay.block]

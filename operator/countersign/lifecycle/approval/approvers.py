@@ -62,9 +62,10 @@ class ApproverFinder:
         self._paused_until = 0.0
 
     async def find(self, decision: PolicyDecision, seconds: float = _TIMEOUT) -> Approvers | None:
-        """Who can give the approvals that a request waits for; None if unknown.
+        """Return who can give the approvals that a request waits for.
 
-        Never raises: after a timeout, the approvers are unknown.
+        Returns None if no approval is missing, or if the approvers are unknown. They are also
+        unknown after an API error or a timeout of ``seconds``, so this never raises.
         """
         if not isinstance(decision, Wait) or decision.needs_trust or decision.assessment is None:
             return None
@@ -86,6 +87,10 @@ class ApproverFinder:
         return None
 
     async def _find(self, assessment: Assessment) -> Approvers | None:
+        """Check the likely groups, then the likely users, and list those who may approve.
+
+        Returns None if there is nothing to report.
+        """
         signers = self._policy_cache.signers
         of_team = self._team_groups.get(assessment.facts.namespace, ())
         likely = (*of_team, *_candidate_groups(assessment, signers), *self._known_groups)
@@ -105,7 +110,10 @@ class ApproverFinder:
     def _required_without_permission(
         self, assessment: Assessment, able: list[Subject]
     ) -> tuple[str, ...]:
-        """Groups and users whose approval is missing, if none of them has permission to give it."""
+        """Name the groups and users whose approval is required, but whom RBAC does not permit.
+
+        A requirement is skipped if one of the ``able`` subjects can satisfy it.
+        """
         signers = self._policy_cache.signers
         named: list[tuple[str, Subject]] = []
         for each in assessment.missing:
@@ -121,7 +129,10 @@ class ApproverFinder:
     async def _permitted_subjects(
         self, assessment: Assessment, subjects: Iterable[Subject]
     ) -> list[Subject]:
-        """Of the first subjects whose approval is missing, those with permission to give it."""
+        """Return the subjects who could give a missing approval, and whom RBAC permits to.
+
+        Only the first ``MAX_APPROVERS`` candidates are checked.
+        """
         wanted = [
             subject
             for subject in dict.fromkeys(subjects)
@@ -134,6 +145,7 @@ class ApproverFinder:
         return [each for each, allowed in zip(wanted, answers, strict=True) if allowed]
 
     async def _may_approve(self, namespace: str, risk: Risk, subject: Subject) -> bool:
+        """Whether RBAC lets a subject approve this risk in a namespace. The answer is cached."""
         key = (namespace, risk, subject)
         if key not in self._answers:
             user, groups = subject
@@ -147,7 +159,7 @@ class ApproverFinder:
 
 
 def _candidate_groups(assessment: Assessment, signers: dict[str, tuple[str, ...]]) -> Iterator[str]:
-    """Groups that may have the permission, the likeliest first."""
+    """Yield the groups that may be permitted to approve a request, the likeliest first."""
     if assessment.request.status.approvers is not None:
         yield from assessment.request.status.approvers.groups
     yield from _groups_named_in(assessment.policies)
@@ -157,6 +169,7 @@ def _candidate_groups(assessment: Assessment, signers: dict[str, tuple[str, ...]
 
 
 def _groups_named_in(policies: Iterable[ParsedPolicy]) -> Iterator[str]:
+    """Yield the groups that policies name as required approvers, or for break-glass."""
     for each in policies:
         for threshold in each.require.thresholds:
             yield from threshold.groups
@@ -167,7 +180,10 @@ def _groups_named_in(policies: Iterable[ParsedPolicy]) -> Iterator[str]:
 def _candidate_users(
     assessment: Assessment, signers: dict[str, tuple[str, ...]]
 ) -> Iterator[Subject]:
-    """Users who may have the permission, except the requester and those who have approved."""
+    """Return the users who may be permitted to approve a request, each with their groups.
+
+    The requester, the submitter and those who have already approved are left out.
+    """
     spec, known = assessment.request.spec, assessment.request.status.approvers
     done = {
         spec.requested_by,

@@ -1,4 +1,8 @@
-"""Checks what admission cannot check of the entries that the chat relay has recorded."""
+"""Verifies the approvals and denials that the chat relay has recorded for users.
+
+It covers what admission cannot check: that the user's ChatLink is valid, and that the user and the
+relay have permission for the request's present risk.
+"""
 
 from __future__ import annotations
 
@@ -18,15 +22,18 @@ _EVERYONE = "system:authenticated"
 
 
 class RelayedEntries:
-    """Nothing is cached, so a deleted link or binding takes effect at the next decision."""
+    """Checks the entries of ``spec.signatures`` that came from chat.
+
+    Nothing is cached, so a deleted link or role binding takes effect at the next decision.
+    """
 
     def __init__(self, connection: Connection) -> None:
         self._connection = connection
 
     async def check(self, request: ApprovalRequest, now: datetime) -> dict[str, str | None]:
-        """For each signer of a relayed entry, why it does not count, or None if it may.
+        """Map each user who decided in chat to why their entry is ignored, or to None if valid.
 
-        Raises ``ApiError`` if that is unknown at the moment.
+        Raises ``ApiError`` if that cannot be determined at the moment.
         """
         relayed = (each for each in request.spec.signatures if each.chat_link is not None)
         return {each.signer: await self._why_ignored(request, each, now) for each in relayed}
@@ -34,6 +41,7 @@ class RelayedEntries:
     async def _why_ignored(
         self, request: ApprovalRequest, entry: Signature, now: datetime
     ) -> str | None:
+        """Return why an entry from chat does not count; None if its link and permissions hold."""
         if why := against_link(entry, await self._read_link(entry.chat_link or ""), now):
             return why
         if not await self._is_allowed(request, "approve", entry.signer, *entry.groups):
@@ -44,6 +52,7 @@ class RelayedEntries:
         return None
 
     async def _read_link(self, name: str) -> ChatLink | None:
+        """Read a ChatLink; None if it is missing or unreadable. A transient error is raised."""
         call = Call("GET", ObjectPath(API_VERSION, LINK_PLURAL, None, name).url)
         try:
             return ChatLink.model_validate(await self._connection.request(call))
@@ -55,5 +64,6 @@ class RelayedEntries:
     async def _is_allowed(
         self, request: ApprovalRequest, verb: str, user: str, *groups: str
     ) -> bool:
+        """Whether RBAC gives a user a verb, ``approve`` or ``relay``, for this request."""
         subject = {"user": user, "groups": [*groups, _EVERYONE]}
         return await is_allowed(self._connection, request.permission(verb), **subject)

@@ -1,4 +1,4 @@
-"""Decides on requests with the present policies, and with trust if a policy asks for it."""
+"""Loads what a decision depends on, and calls the pure functions of ``policy/decide.py``."""
 
 from __future__ import annotations
 
@@ -42,14 +42,15 @@ class Decider:
         self._relayed = relayed
 
     async def decide(self, request: ApprovalRequest) -> PolicyDecision:
+        """Decide what happens next to a request, under the current policies."""
         return await self._decide(request, decide)
 
     async def reconsider(self, request: ApprovalRequest) -> Wait | Deny | None:
-        """Why an approved request must not begin now; None if it may."""
+        """Decide again on an approved request. Returns None if it may begin, else why not."""
         return await self._decide(request, reconsider)
 
     async def context(self, request: ApprovalRequest) -> PolicyContext:
-        """What a decision depends on, without the trust."""
+        """Load the policies and the other facts for deciding on a request, except its trust."""
         checks = None if request.phase.terminal else self._relayed
         relayed = await checks.check(request, self._clock.now()) if checks else {}
         context = replace(await self.policies.context(request), relayed=relayed)
@@ -64,7 +65,7 @@ class Decider:
         request: ApprovalRequest,
         function: Callable[[ApprovalRequest, PolicyContext, datetime], T],
     ) -> T:
-        """Call ``function``, and once more with the trust if the result depends on that."""
+        """Call a decision function, and again with the trust score if the result asks for it."""
         first = function(request, await self.context(request), self._clock.now())
         plan = request.status.plan
         if not (isinstance(first, Wait) and first.needs_trust and self._trust and plan):

@@ -1,7 +1,7 @@
-"""What decisions depend on: policies, labels of namespaces, and earlier approvals.
+"""Caches what decisions depend on: policies, labels of namespaces, and earlier approvals.
 
-Watches keep it up to date. Decisions wait until everything that the policies need has been read.
-Otherwise a request could be approved because a policy is not known yet.
+Watches keep the cache up to date. Decisions wait until everything that the policies need has been
+read. Otherwise a request could be approved because a policy is not known yet.
 """
 
 from __future__ import annotations
@@ -29,10 +29,11 @@ _MAX_SIGNERS = 64
 
 @dataclass(frozen=True, slots=True)
 class _OpenRequest:
-    """A request that has not begun. ``facts`` is None while it has no plan.
+    """A request that policies can still stop: it is pending, approved or suspended.
 
-    ``pending_since`` is when it was created; None if it is approved. ``first_version`` is the
-    resource version with which it was created; 0 if another process has seen it first.
+    ``facts`` is None while the request has no plan. ``pending_since`` is its creation time, or None
+    once it is approved. ``first_version`` is the resource version with which it was created, or 0
+    if another process has seen it first.
     """
 
     namespace: str
@@ -42,12 +43,16 @@ class _OpenRequest:
 
     @property
     def namespaces(self) -> frozenset[str]:
+        """The request's own namespace, and those of its targets."""
         targets = self.facts.other_namespaces if self.facts is not None else frozenset()
         return targets | {self.namespace}
 
 
 class PolicyCache:
-    """Answers from memory. Methods that change it return the UIDs of affected requests."""
+    """Holds policies, namespace labels and earlier approvals in memory.
+
+    Methods that update the cache return the UIDs of the requests that have to be decided again.
+    """
 
     def __init__(self, clock: Clock) -> None:
         self._clock = clock
@@ -65,7 +70,7 @@ class PolicyCache:
     # --- For decisions ------------------------------------------------------------------------
 
     async def context(self, request: ApprovalRequest) -> PolicyContext:
-        """Wait until everything is known; returns what a decision depends on.
+        """Wait until the cache is loaded, and return the context for deciding on a request.
 
         Decisions on finished requests do not depend on policies, so they need not wait.
         """
@@ -75,17 +80,20 @@ class PolicyCache:
         return replace(self.snapshot(), first_version=known.first_version if known else 0)
 
     async def approvals(self) -> Collection[PastApproval]:
-        """Wait until everything is known; returns earlier approvals."""
+        """Wait until the cache is loaded, and return the approvals of recent requests."""
         await self._synced.wait()
         return self._history.values()
 
     def snapshot(self) -> PolicyContext:
-        """What is known now, even if that is not everything."""
+        """Return the cached policies, labels and approvals, without waiting for them to load."""
         policies = tuple(self._policies[name] for name in sorted(self._policies))
         return PolicyContext(policies, self._namespace_labels, self._history.values())
 
     def approved(self, request: ApprovalRequest, status: ApprovalRequestStatus) -> None:
-        """Count an approval before it is written, so that no other one exceeds a limit."""
+        """Record an approval before it is written, so that the next decision counts it.
+
+        Otherwise, two requests that are decided in quick succession could both pass a rate limit.
+        """
         past = past_approval(request.with_status(status), self._clock.now())
         if past is not None:
             self._history[request.metadata.uid] = past
@@ -97,7 +105,7 @@ class PolicyCache:
 
     @property
     def missing(self) -> str:
-        """What has not been loaded yet, for the readiness probe."""
+        """The names of the data that has not been loaded yet, for the readiness probe."""
         if not self._policies_synced:
             return "policies"  # They determine what else is needed.
         needs_namespaces = self.selects_namespaces and not self._namespaces_synced
@@ -105,6 +113,7 @@ class PolicyCache:
         return ", ".join(name for name, is_missing in missing.items() if is_missing)
 
     def _update_synced(self) -> None:
+        """Let decisions proceed if everything is loaded, and make them wait otherwise."""
         if self.missing:
             self._synced.clear()
         else:
@@ -113,24 +122,25 @@ class PolicyCache:
     # --- For metrics --------------------------------------------------------------------------
 
     def pending(self) -> int:
-        """The number of requests in phase Pending."""
+        """Return the number of requests in phase Pending."""
         return len(self._pending_since())
 
     def oldest_pending(self) -> float:
-        """How old the oldest of them is, in seconds; 0 if there is none."""
+        """Return the age of the oldest pending request in seconds; 0 if there is none."""
         if not (times := self._pending_since()):
             return 0.0  # The time may not be known yet.
         return (self._clock.now() - min(times)).total_seconds()
 
     def suspending(self) -> int:
-        """The number of policies whose kill switch is on."""
+        """Return the number of policies that have ``suspend``, the emergency stop, turned on."""
         return sum(bool(each.require.suspend) for each in self._policies.values())
 
     def invalid(self) -> int:
-        """The number of policies that are not valid."""
+        """Return the number of policies that are not valid."""
         return sum(each.problem is not None for each in self._policies.values())
 
     def _pending_since(self) -> list[datetime]:
+        """Return the creation times of the pending requests."""
         times = (each.pending_since for each in self._open_requests.values())
         return [each for each in times if each is not None]
 
@@ -142,30 +152,35 @@ class PolicyCache:
         return any(each.selects_namespaces for each in self._policies.values())
 
     def replace_policies(self, bodies: Iterable[Mapping[str, Any]]) -> list[str]:
-        """Set all policies, after they were listed."""
+        """Replace all cached policies with a new list. Returns the UIDs of affected requests."""
         before = self._policies
         self._policies = {policy.name: policy for policy in map(parse_policy, bodies)}
         self._policies_synced = True
         return self._affected_by_change(before)
 
     def update_policy(self, body: Mapping[str, Any]) -> list[str]:
-        """Add or replace one policy."""
+        """Add or replace one cached policy. Returns the UIDs of affected requests."""
         before, policy = self._policies, parse_policy(body)
         self._policies = before | {policy.name: policy}
         return self._affected_by_change(before)
 
     def delete_policy(self, name: str) -> list[str]:
+        """Remove a policy from the cache. Returns the UIDs of affected requests."""
         before = self._policies
         self._policies = {key: policy for key, policy in before.items() if key != name}
         return self._affected_by_change(before)
 
     def lose_policies(self) -> None:
-        """Let decisions wait until the policies have been listed again."""
+        """Mark the cached policies as outdated, so decisions wait until they are listed again."""
         self._policies_synced = False
         self._update_synced()
 
     def _affected_by_change(self, before: Mapping[str, ParsedPolicy]) -> list[str]:
-        """Open requests that a changed policy matches, or matched before."""
+        """Return the UIDs of the open requests that a changed policy matches, or used to match.
+
+        This also updates whether the cache counts as loaded, because new policies can need more
+        data.
+        """
         self._update_synced()
         changed = [
             policy
@@ -181,6 +196,7 @@ class PolicyCache:
         ]
 
     def _matches(self, policies: list[ParsedPolicy], request: _OpenRequest) -> bool:
+        """Whether any of the policies matches a request. One without a plan counts as matching."""
         if request.facts is None:
             return True  # Its risk and targets are not known yet.
         labels = replace(self._namespace_labels, live=request.namespace)
@@ -195,7 +211,7 @@ class PolicyCache:
         )
 
     def replace_namespaces(self, labels: Mapping[str, Labels]) -> list[str]:
-        """Set the labels of all namespaces, after they were listed."""
+        """Replace the cached labels of all namespaces. Returns the UIDs of affected requests."""
         before, self._namespaces = self._namespaces, dict(labels)
         self._deleted_namespaces |= {name: before[name] for name in before.keys() - labels.keys()}
         self._namespaces_synced = True
@@ -204,10 +220,14 @@ class PolicyCache:
         return self._requests_in_namespaces({n for n in names if labels.get(n) != before.get(n)})
 
     def labels_of(self, namespace: str) -> Labels | None:
+        """Return the cached labels of a namespace; None if the namespace is not known."""
         return self._namespaces.get(namespace)
 
     def update_namespace(self, name: str, labels: Labels | None) -> list[str]:
-        """Set the labels of a namespace; None if it was deleted."""
+        """Cache the labels of a namespace, and return the UIDs of affected requests.
+
+        ``labels`` is None if the namespace was deleted.
+        """
         if self._namespaces.get(name) == labels:
             return []
         if labels is None:
@@ -217,11 +237,18 @@ class PolicyCache:
         return self._requests_in_namespaces({name})
 
     def lose_namespaces(self) -> None:
-        """Let decisions wait, if a policy needs them, until namespaces have been listed again."""
+        """Mark the cached namespace labels as outdated until they are listed again.
+
+        Decisions wait for that if any policy selects namespaces by their labels.
+        """
         self._namespaces_synced = False
         self._update_synced()
 
     def _requests_in_namespaces(self, names: set[str]) -> list[str]:
+        """Return the UIDs of the open requests that involve any of these namespaces.
+
+        The result is empty if no policy selects namespaces by their labels.
+        """
         if not self.selects_namespaces:
             return []
         requests = self._open_requests.items()
@@ -231,23 +258,24 @@ class PolicyCache:
 
     @property
     def required_history(self) -> timedelta:
-        """For how long policies and the flapping warning look back at earlier approvals."""
+        """How far back policies and the flapping warning look at earlier approvals."""
         return max((FLAPPING_WITHIN, *(each.require.history() for each in self._policies.values())))
 
     @property
     def needs_history(self) -> bool:
-        """Whether more earlier approvals have to be read."""
+        """Whether the policies look further back than the approvals that have been loaded."""
         return self._history_length < self.required_history
 
     def history_loaded(self, length: timedelta) -> None:
-        """All requests that were active within ``length`` have been added."""
+        """Record that all requests that were active within ``length`` have been added."""
         self._history_length = max(self._history_length, length)
         self._update_synced()
 
     def add_request(self, request: ApprovalRequest) -> list[str]:
-        """Add a request, or a new version of it.
+        """Update the cached open requests, approvals and approvers from a version of a request.
 
-        When its execution has ended, others that do the same may be approved after all.
+        If the request's execution has just ended, this returns the UIDs of the open requests that
+        share a step with it, because those may now be approved automatically.
         """
         self._remember_signers(request)
         uid, plan = request.metadata.uid, request.status.plan
@@ -280,7 +308,7 @@ class PolicyCache:
         return self._requests_sharing_a_step(known.facts, uid)
 
     def _requests_sharing_a_step(self, facts: RequestFacts, uid: str) -> list[str]:
-        """Open requests, except the one with this UID, that share a step with ``facts``."""
+        """Return the UIDs of the other open requests that share a step with this request."""
         return [
             other
             for other, request in self._open_requests.items()
@@ -288,7 +316,7 @@ class PolicyCache:
         ]
 
     def remove_request(self, uid: str) -> None:
-        """Remove a deleted or complete request. If it was approved, that still counts."""
+        """Forget a deleted or complete request. Its approval still counts toward limits."""
         self._open_requests.pop(uid, None)
         past = self._history.get(uid)
         if past is not None and past.running:  # It was deleted, and may have done its work.
@@ -303,6 +331,7 @@ class PolicyCache:
         return self._signers
 
     def _remember_signers(self, request: ApprovalRequest) -> None:
+        """Add those who approved a request themselves to the bounded list of recent approvers."""
         for each in request.spec.signatures:
             if each.decision == "Approve" and each.recorded_by is None:
                 self._signers.pop(each.signer, None)
@@ -311,6 +340,7 @@ class PolicyCache:
             del self._signers[name]
 
     def _is_old(self, past: PastApproval, margin: timedelta = timedelta()) -> bool:
+        """Whether an approval is older than the history that is needed, plus ``margin``."""
         kept = max(self._history_length, self.required_history) + margin
         return max(past.recorded) < self._clock.now() - kept
 

@@ -1,4 +1,8 @@
-"""Takes a request from the proposal to its approval, or to an end without one."""
+"""Carries out the decisions of ``policy/decide.py`` on requests that have not started.
+
+This stage plans a request, waits for its approvals, and approves it or ends it without an approval.
+``transitions.py`` builds each status, and the reconciler writes it.
+"""
 
 from __future__ import annotations
 
@@ -106,6 +110,11 @@ class ApprovalStage:
                 return self._end_unapproved(status, str(status.phase))
 
     async def _plan(self, request: ApprovalRequest, revision: int) -> Transition:
+        """Plan a request, and return the transition that stores the plan.
+
+        A request that cannot be planned is rejected. After a transient error, planning is retried
+        later.
+        """
         now, operation = self._clock.now(), None
         try:
             operations = parse_operations(request)
@@ -129,7 +138,11 @@ class ApprovalStage:
     async def _after_plan(
         self, planned: ApprovalRequest, plan: Plan, context: PolicyContext, now: datetime
     ) -> Transition:
-        """Return the status in which a new plan is first written."""
+        """Return the transition that first stores a new plan.
+
+        A dry run, or a request that a policy denies, ends in the same write. A request that waits
+        for approvals gets the names of its possible approvers.
+        """
         if planned.spec.dry_run:
             # In the same write, so that a dry run never appears to wait for approval.
             status = transitions.ended_unapproved(planned, FinishDryRun(), now)
@@ -146,9 +159,11 @@ class ApprovalStage:
     async def _permitted_plan(
         self, request: ApprovalRequest, wanted: list[Wanted], revision: int, now: datetime
     ) -> tuple[Plan, Risk, PolicyContext]:
-        """Make a plan. Raise ``RejectedError`` if the executor service account lacks permissions.
+        """Make a plan, and reject it if the request is not permitted to make those changes.
 
-        A plan that would change Countersign's own role bindings or policy scope is rejected too.
+        Raises ``RejectedError``, with advice on what to grant, if the executor service account
+        lacks permissions. A plan that would change Countersign's own role bindings, or which
+        policies apply to a namespace, is rejected too.
         """
         try:
             plan, risk, context = await self._safeguarded_plan(request, wanted, revision, now)
@@ -166,7 +181,7 @@ class ApprovalStage:
     async def _safeguarded_plan(
         self, request: ApprovalRequest, wanted: list[Wanted], revision: int, now: datetime
     ) -> tuple[Plan, Risk, PolicyContext]:
-        """Plan again until the plan has all safeguards that its policies require.
+        """Plan repeatedly until the plan has all safeguards that its policies require.
 
         A rollback can raise the risk, and so bring in other policies.
         """
@@ -180,7 +195,10 @@ class ApprovalStage:
             safeguards = found.safeguards
 
     async def _wait(self, request: ApprovalRequest, wait: Wait, now: datetime) -> Transition:
-        """Return the status of a pending request, with what it waits for and who can approve it."""
+        """Return the transition for a request that stays pending, and when to decide again.
+
+        The status reports what the request waits for, and who can approve it.
+        """
         approvers = request.status.approvers
         if (
             _lacks_approvers(approvers)
@@ -205,6 +223,7 @@ class ApprovalStage:
         message: str,
         operation: Operation | None = None,
     ) -> Transition:
+        """Return the transition that fails a request because it cannot be planned."""
         now = self._clock.now()
         status = transitions.rejected(request, reason, message, operation, now)
         if reason in _RECORDED_REASONS and not request.spec.dry_run:
@@ -212,11 +231,13 @@ class ApprovalStage:
         return self._end_unapproved(status, reason)
 
     def _end_unapproved(self, status: ApprovalRequestStatus, reason: str) -> Transition:
+        """Count a request that ends unapproved in the metrics, and add its final Event."""
         self._meter.decided(reason)
         well = reason in (Phase.CANCELLED, Phase.SUCCEEDED)
         return Transition(status, events=(event_draft("end", reason, status, well=well),))
 
     def _approve(self, request: ApprovalRequest, approve: Approve, now: datetime) -> Transition:
+        """Return the transition that approves a request, and count the approval toward limits."""
         self._meter.decided("Approved")
         status = transitions.approved(request, approve, now)
         self._decider.policies.approved(request, status)
@@ -246,6 +267,7 @@ class ApprovalStage:
             raise StaleError(stale)
 
     async def _why_namespace_is_stale(self, request: ApprovalRequest, plan: Plan) -> str | None:
+        """Return why the plan's changes to a Namespace are no longer allowed; None if they are."""
         policies = (await self._decider.policies.context(request)).policies
         try:
             return await namespace_objection(self._cluster, request, plan.steps, policies)
@@ -253,9 +275,11 @@ class ApprovalStage:
             return str(error)
 
     async def suspension(self, request: ApprovalRequest, stop: Stop) -> str | None:
-        """Return why a policy holds back the next step of a request; None if none does.
+        """Return why a running request must pause before its next step; None if it need not.
 
-        It waits until the policies are loaded. A cancellation ends that wait, and returns None.
+        Either a policy suspends the request, or a remaining step would change the rules that apply
+        to a namespace. The call waits until the policies are loaded. A cancellation ends that wait,
+        and the result is then None.
         """
         try:
             context = await unless_stopped(self._decider.policies.context(request), stop)

@@ -1,4 +1,7 @@
-"""The status that each step writes, computed from the request and what has happened."""
+"""Builds the next status of a request for each transition before its execution.
+
+These functions are pure. ``stage.py`` chooses among them, and the reconciler writes the result.
+"""
 
 from __future__ import annotations
 
@@ -45,10 +48,10 @@ _MAX_PLAN_DELAY = 3600.0
 
 @dataclass(frozen=True)
 class Transition:
-    """The result of a step: a new status with its Events, or when to reconcile again.
+    """The result of reconciling once: a new status with its Events, or when to try again.
 
-    A new status is an event of the watch, so the request is reconciled again in any case.
-    ``automatic``: a policy approves the request, or may do so later.
+    Writing a status causes a watch event, so the request is then reconciled again in any case.
+    ``automatic`` is True if a policy approves the request, or may do so later.
     """
 
     status: ApprovalRequestStatus | None = None
@@ -64,19 +67,23 @@ class Transition:
 def event_draft(
     step: str, reason: str, status: ApprovalRequestStatus, *, well: bool = False
 ) -> EventDraft:
-    """An Event with the message of a status; ``step`` makes its name unique."""
+    """Return an Event that carries a status's message.
+
+    ``step`` makes the Event's name unique. Its type is Normal if things went ``well``, and
+    otherwise Warning.
+    """
     type_: Literal["Normal", "Warning"] = "Normal" if well else "Warning"
     return EventDraft(step=step, type=type_, reason=reason, note=status.message or reason)
 
 
 def planned_event(plan: Plan, risk: Risk, now: datetime) -> EventDraft:
-    """The Event of a new plan. The risk is first, because a long summary is cut."""
+    """Return the Event for a new plan. The risk comes first, because a long summary is cut."""
     note = f"Risk: {risk}. {plan.summary.removesuffix('.')}."
     return EventDraft(f"planned-{plan.revision}", "Normal", "Planned", note, time=now)
 
 
 def approved_event(approve: Approve, status: ApprovalRequestStatus) -> EventDraft:
-    """The Event of an approval, with the message of the status that records it."""
+    """Return the Event for an approval, with the message of the status that records it."""
     mode, step = approve.approval.mode, f"approved-{approve.assessment.plan.revision}"
     reason = "Approved" if mode is ApprovalMode.SIGNATURES else _APPROVED_REASONS[mode]
     event = event_draft(step, reason, status, well=mode is not ApprovalMode.BREAK_GLASS)
@@ -137,7 +144,7 @@ def planned(
 
 
 def deciding(planned: ApprovalRequest, plan: Plan, now: datetime) -> ApprovalRequestStatus:
-    """Return the status of a planned request until it is decided if it needs manual approval."""
+    """Return the status of a newly planned request whose policies are still being evaluated."""
     draft = StatusDraft(planned, now)
     message = "Evaluating policies."
     draft.set(ConditionType.APPROVED, "False", DECIDING, message)
@@ -147,7 +154,10 @@ def deciding(planned: ApprovalRequest, plan: Plan, now: datetime) -> ApprovalReq
 def rejected(
     request: ApprovalRequest, reason: str, message: str, operation: Operation | None, now: datetime
 ) -> ApprovalRequestStatus:
-    """Return the status of a request that cannot be planned; ``operation`` is None if unparsed."""
+    """Return the failed status of a request that cannot be planned.
+
+    ``operation`` is None if the action could not be parsed, or if there are several.
+    """
     draft = StatusDraft(request, now)
     if operation is not None:
         draft.fields["operation"] = operation.type
@@ -222,9 +232,10 @@ def waiting(
 
 
 def _signers_changed(request: ApprovalRequest, signers: tuple[str, ...]) -> bool:
-    """Whether the timeline last recorded other signers, even if ``status.signed`` is the same.
+    """Whether the current approvers differ from those that the timeline last recorded.
 
-    The audit export takes the time of each approval from the timeline.
+    That can be so even if their number is the same. The audit export takes the time of each
+    approval from the timeline.
     """
     for event in reversed(request.status.timeline):
         if event.type == "plan":
@@ -237,7 +248,7 @@ def _signers_changed(request: ApprovalRequest, signers: tuple[str, ...]) -> bool
 
 
 def _assessed_fields(assessment: Assessment) -> dict[str, Any]:
-    """Fields of the status that change with the signatures and the policies."""
+    """Return the fields of the status that depend on the approvals and the policies."""
     return {
         "signed": assessment.quorum.signed,
         "required_signatures": assessment.quorum.required,
@@ -251,7 +262,10 @@ def _assessed_fields(assessment: Assessment) -> dict[str, Any]:
 
 
 def _timing_fields(assessment: Assessment) -> dict[str, Any]:
-    """Fields that change only together with others. An older CRD drops them from each write."""
+    """Return the status fields ``quorumReachedAt`` and ``expiresBeforeStart``.
+
+    They are written only when other fields change, because an older CRD drops them from each write.
+    """
     return {
         "quorum_reached_at": assessment.expiry.quorum_reached_at,
         "expires_before_start": assessment.expires_before_start or None,
@@ -295,7 +309,7 @@ def approved(request: ApprovalRequest, approve: Approve, now: datetime) -> Appro
 def ended_unapproved(
     request: ApprovalRequest, decision: Deny | Expire | Cancel | FinishDryRun, now: datetime
 ) -> ApprovalRequestStatus:
-    """Return the status of a request that has ended without an approval."""
+    """Return the final status of a request that is denied, expired, canceled or a dry run."""
     draft = StatusDraft(request, now)
     actor: dict[str, Any] = {}
     match decision:
@@ -353,7 +367,10 @@ def stale(request: ApprovalRequest, message: str, now: datetime) -> ApprovalRequ
 
 
 def _plan_delay(plan: Plan | None) -> timedelta:
-    """The delay after a stale plan: none for the first three, then 30 s, 1 min … 1 h."""
+    """Return how long to wait before a stale plan is replaced.
+
+    The first three plans are replaced immediately. Then the delay grows from 30 seconds to 1 hour.
+    """
     if plan is None or plan.revision <= _PLANS_WITHOUT_DELAY:
         return timedelta()
     delayed = plan.revision - _PLANS_WITHOUT_DELAY
@@ -376,7 +393,10 @@ def set_by_hand(request: ApprovalRequest, now: datetime) -> ApprovalRequestStatu
 def held_back(
     request: ApprovalRequest, decision: Wait | Deny, now: datetime
 ) -> ApprovalRequestStatus:
-    """Return the status of an approved request that stricter policies stop; signatures stay."""
+    """Return the status that sends an approved request back to Pending.
+
+    This happens if policies have become stricter before the request started. Its signatures stay.
+    """
     draft = StatusDraft(request, now)
     if isinstance(decision, Wait):
         reason, message = decision.reason, decision.message
@@ -392,11 +412,13 @@ def held_back(
 
 
 def _denials(assessment: Assessment) -> tuple[PolicyDenial, ...]:
+    """Return the reasons why policies deny a request, for ``status.denials``."""
     entries = (blocker.entry for blocker in assessment.blockers if isinstance(blocker, Denial))
     return tuple(entries)[:MAX_DENIALS]
 
 
 def _cleared_approval_fields() -> dict[str, Any]:
+    """Return the status fields that describe an approval or the wait for one, all emptied."""
     return {
         "missing_signatures": (),
         "approvers": None,

@@ -22,7 +22,7 @@ _ADVICE = "Remove spec.undoes to propose it anyway."
 
 
 class UndoneRequests:
-    """Reads them, and asks who may still approve them."""
+    """Loads the request that an undo refers to, and checks the undo against it."""
 
     def __init__(self, repository: RequestReader, connection: Connection) -> None:
         self._repository = repository
@@ -31,9 +31,10 @@ class UndoneRequests:
     async def undone_types(
         self, request: ApprovalRequest, operations: Sequence[Operation]
     ) -> list[str | None]:
-        """For each operation of a request, the type of the operation that it undoes, if any.
+        """Verify an undo, and return the type of the operation that each of its own reverts.
 
-        Raises ``RejectedError`` if the operations are not what undoes the other request.
+        For a request that is no undo, every entry is None. Raises ``RejectedError`` if the original
+        request does not exist, or if the operations are not its recorded undo.
         """
         if request.spec.undoes is None:
             return [None] * len(operations)
@@ -47,7 +48,10 @@ class UndoneRequests:
         return [types[undo_key(each[0])] if each else None for each in parts]
 
     async def evidence(self, request: ApprovalRequest) -> Undone | None:
-        """The request that another one undoes, for policies; None if it cannot be read."""
+        """Load the original of an undo, and whether the undo's requester may approve its risk.
+
+        Policies with ``undoAlone`` need both. Returns None if the original cannot be read.
+        """
         user = request.spec.requested_by or ""
         try:
             undone = await self._read_original(request)
@@ -65,17 +69,22 @@ class UndoneRequests:
         return Undone(undone, may_approve)
 
     async def _read_original(self, request: ApprovalRequest) -> ApprovalRequest | None:
+        """Read the request that ``spec.undoes`` names; None if it does not exist."""
         return await self._repository.request(request.metadata.namespace, request.spec.undoes or "")
 
 
 def _one_per_target(operation: Operation, namespace: str) -> list[Operation]:
+    """Split an operation into one operation for each of its targets."""
     return [part.on(target) for part in operation.split(namespace) for target in part.all_targets]
 
 
 def _check_is_undo_of(
     request: ApprovalRequest, parts: Sequence[Operation], undone: ApprovalRequest
 ) -> None:
-    """Raise ``RejectedError`` if operations are not the recorded undo of a request."""
+    """Raise ``RejectedError`` unless the operations are the recorded undo of ``undone``.
+
+    That request must also have ended, and must have run as the same service account.
+    """
     problem, account = None, undone.spec.service_account_name
     if not undone.phase.terminal:
         problem = f"{undone.key} has not ended"

@@ -1,4 +1,4 @@
-"""The check, some minutes after a success, whether a request helped."""
+"""Checks whether a request helped, some minutes after it has succeeded."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ _ENDED_FAILING = Finding(
 
 @dataclass(frozen=True)
 class EarlierLooks:
-    """What the looks before a request's check have found, so that it is not read again."""
+    """What earlier previews of a request's check have found, so that it is not read again."""
 
     overwriters: LaterRequests
     quiet: QuietWorkloads = field(default_factory=dict)
@@ -51,18 +51,21 @@ class EarlierLooks:
 
 @dataclass(frozen=True)
 class _Inspection:
+    """What one reading of the cluster shows about a finished request."""
+
     evidence: Evidence
     findings: list[Finding]
     overwritten_steps: tuple[OverwrittenStep, ...] = ()
 
     def recorded_in(self, result: TaskResult) -> TaskResult:
+        """Return a task's result with the workloads and overwritten steps that were found."""
         # The health at the end is stored, so a change of the starting pods is worth no write.
         workloads = bounded(map(without_starting_pods, self.evidence.records.values()))
         return replace(result, workloads=workloads, overwritten_steps=self.overwritten_steps)
 
 
 def task_result(finding: Finding, now: datetime, state: TaskState) -> TaskResult:
-    """The result of the check, which sets ``status.helped``."""
+    """Convert a finding to the result of the follow-up task, which sets ``status.helped``."""
     message = clip(finding.message)
     helped = Helped(
         answer=finding.answer,
@@ -76,7 +79,11 @@ def task_result(finding: Finding, now: datetime, state: TaskState) -> TaskResult
 
 
 async def preview_helped(executed: ExecutedRequest, earlier: EarlierLooks) -> TaskResult:
-    """Look before the check is due. Only harm, a revert or a later request ends the check early."""
+    """Inspect the cluster before the check whether a request helped is due.
+
+    The check ends early only if a workload is worse, a change was reverted, or later requests have
+    replaced all changes. Otherwise, the task stays pending.
+    """
     inspection = await _inspect(executed, earlier)
     worse = {
         change: c for change, c in inspection.evidence.comparisons.items() if c.result == "worse"
@@ -96,7 +103,10 @@ async def preview_helped(executed: ExecutedRequest, earlier: EarlierLooks) -> Ta
 
 
 async def check_helped(executed: ExecutedRequest) -> TaskResult:
-    """Look at the planned values, the workloads and the incident's alerts again."""
+    """Decide whether a request helped, from its values, workloads, URLs and alerts.
+
+    The result sets ``status.helped``. Raises ``ApiError`` if a retry may help.
+    """
     inspection = await _inspect(executed, EarlierLooks(LaterRequests(executed.repository)))
     evidence, findings = inspection.evidence, list(inspection.findings)
     plan, progress = executed.request.status.plan, executed.request.progress
@@ -128,6 +138,7 @@ async def check_helped(executed: ExecutedRequest) -> TaskResult:
 
 
 async def _inspect(executed: ExecutedRequest, earlier: EarlierLooks) -> _Inspection:
+    """Read a finished request's targets and workloads, and find steps that were overwritten."""
     request, now = executed.request, executed.now
     api = executed.cluster.acting_as(request.service_account)
     evidence = Evidence.after(request.status.workloads, api, earlier.quiet)
@@ -150,6 +161,7 @@ async def _inspect(executed: ExecutedRequest, earlier: EarlierLooks) -> _Inspect
 async def _collect_evidence(
     evidence: Evidence, request: ApprovalRequest, plan: Plan, since: datetime, now: datetime
 ) -> None:
+    """Add to ``evidence`` whether the steps are in effect, and how their workloads compare."""
     status, verification, applied = request.status, request.verification, range(len(plan.steps))
     await evidence.add_effects(plan, watched_steps(plan, applied), request.metadata.uid)
     began = status.approved_at or since
@@ -164,6 +176,7 @@ async def _collect_evidence(
 def _findings(
     evidence: Evidence, request: ApprovalRequest, plan: Plan, overwritten: Iterable[OverwrittenStep]
 ) -> Iterator[Finding]:
+    """Yield a finding on whether each step is still in effect, and on what is not observed."""
     later_requests = {step.step: step.request for step in overwritten}
     for index, effect in evidence.effects.items():
         if later := later_requests.get(index):
@@ -177,7 +190,11 @@ def _findings(
 
 
 async def _finding_of_alerts(executed: ExecutedRequest, since: datetime) -> Finding | None:
-    """Judge the incident's alerts. Their end alone is no success: requesters can edit it."""
+    """Return whether the alerts of the request's incident have ended or are still firing.
+
+    Returns None without an incident, or if the request undoes a repair. Ended alerts alone do not
+    make a success, because requesters can edit the incident.
+    """
     incident = await executed.incident()
     if incident is None or await executed.undoes_repair():
         return None

@@ -28,11 +28,15 @@ _PRECEDENCE: tuple[HoldState, ...] = ("Held", "Expired", "Ended", "Superseded", 
 
 
 def hold_needed(request: ApprovalRequest) -> TaskResult | None:
+    """Return a pending follow-up task if the request has a hold; otherwise None."""
     return TaskResult(TaskState.PENDING) if request.hold_until is not None else None
 
 
 def next_look(request: ApprovalRequest, now: datetime, interval: timedelta) -> datetime | None:
-    """When to run the task again; None if the hold has ended."""
+    """Return when to check a request's hold again; None if the hold has ended.
+
+    That is after ``interval``, or earlier if the expiry warning or the deadline comes first.
+    """
     until = request.hold_until
     if until is None or HOLD not in pending(request.status.tasks):
         return None
@@ -40,12 +44,18 @@ def next_look(request: ApprovalRequest, now: datetime, interval: timedelta) -> d
 
 
 def as_deleted(request: ApprovalRequest) -> ApprovalRequest:
-    """Return a deleted request with its hold ended, because no one could see or end that hold."""
+    """Return a deleted request with ``spec.holdEnded`` set, so that its hold is removed.
+
+    Otherwise, a hold would remain that no one could see or end.
+    """
     return request.model_copy(update={"spec": request.spec.model_copy(update={"hold_ended": True})})
 
 
 async def follow_hold(executed: ExecutedRequest) -> TaskResult:
-    """Read the held objects, and end the hold on those where that is due."""
+    """Read the held objects, end the hold where that is due, and report ``status.hold``.
+
+    The task stays pending while any object is held.
+    """
     request, now = executed.request, executed.now
     until = request.hold_until or now
     reported = request.status.hold
@@ -76,11 +86,12 @@ async def follow_hold(executed: ExecutedRequest) -> TaskResult:
 
 
 def _warn_at(request: ApprovalRequest, until: datetime) -> datetime:
+    """Return when to warn that a hold expires: in its last quarter, at most an hour ahead."""
     return until - min(_LONGEST_WARNING, (until - (request.status.approved_at or until)) / 4)
 
 
 def _has_left_hold(request: ApprovalRequest, step: PlanStep) -> bool:
-    """Whether the execution has left a hold on a step's target. It may be lost already."""
+    """Whether the execution left a hold on a step's target, even if it was lost since."""
     if request.progress is None or not step.held:
         return False
     own = [
@@ -113,13 +124,17 @@ def _status_entry(index: int, record: HoldRecord, earlier: HeldObject | None) ->
 
 
 def _field_name(path: str) -> str:
+    """Convert the path of a held field to a dotted name that is short enough to store."""
     return clip(".".join(keys_of(path)), _FIELD_LIMIT)
 
 
 async def _read_held_object(
     executed: ExecutedRequest, step: PlanStep, until: datetime, *, was_held: bool
 ) -> HoldRecord | None:
-    """Return the state of the hold on one object; None if the object was never held."""
+    """Read the hold on one object, end it there if that is due, and return its state.
+
+    This may patch the object. Returns None if the object was never held.
+    """
     request, uid = executed.request, executed.request.metadata.uid
     api = executed.cluster.acting_as(request.account_for(step))
     path = await path_of(api, step.target)
@@ -154,7 +169,10 @@ async def _read_held_object(
 
 
 def _as_undone(record: HoldRecord) -> HoldRecord:
-    """Return the record after an undo, whose edit is no loss. Fields not restored stay held."""
+    """Return a hold's record after an undo has edited a held field, which is not a loss.
+
+    Fields that the undo has not restored stay held.
+    """
     if record.state == "Held":
         return HoldRecord("Held", held_paths=record.held_paths)
     return HoldRecord("Ended", HoldCause.UNDONE)
@@ -163,7 +181,7 @@ def _as_undone(record: HoldRecord) -> HoldRecord:
 def _due_ending(
     request: ApprovalRequest, record: HoldRecord, until: datetime, now: datetime
 ) -> HoldRecord | None:
-    """Return how a hold ends whose lines are still on an object; None if it continues."""
+    """Return the record with which to end an object's active hold now; None if it continues."""
     if cause := _why_ended(request):
         return HoldRecord("Ended", cause)
     if not record.held_paths:
@@ -172,7 +190,11 @@ def _due_ending(
 
 
 def _why_ended(request: ApprovalRequest) -> HoldCause | None:
-    """Why the hold ends. A change that was kept stays held, because a sync would roll it back."""
+    """Return why the request's own state ends its hold; None if it does not.
+
+    If a failed request leaves its changes on purpose, they stay held, because a sync would revert
+    them.
+    """
     if request.spec.hold_ended:
         return HoldCause.RELEASED if request.spec.hold_ended_by else HoldCause.REQUEST_DELETED
     if request.status.undone_by:
@@ -182,7 +204,10 @@ def _why_ended(request: ApprovalRequest) -> HoldCause | None:
 
 
 async def _is_undone(executed: ExecutedRequest) -> bool:
-    """Whether an undo of the request has started. It is recorded only after it has finished."""
+    """Whether an undo of the request has finished, or at least has been approved.
+
+    The request's own status records an undo only after that has finished.
+    """
     request = executed.request
     return bool(request.undone_by) or any(
         other.spec.undoes == request.metadata.name and other.status.approved_at is not None

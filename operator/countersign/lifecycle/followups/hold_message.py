@@ -35,7 +35,7 @@ _WITHOUT_CAUSE = {
 
 
 def hold_message(request: ApprovalRequest, hold: HoldStatus, problem: str) -> str:
-    """Report on which objects the hold has ended and why, and then for how long it continues."""
+    """Build a hold's message: where and why it has ended, then how long the rest lasts."""
     reported = request.status.hold
     if reported is not None and hold == reported.model_copy(update={"message": hold.message}):
         return reported.message  # Otherwise, its sentences would change places.
@@ -48,6 +48,7 @@ def hold_message(request: ApprovalRequest, hold: HoldStatus, problem: str) -> st
 
 
 def _ending_sentences(request: ApprovalRequest, held: HeldObject) -> Iterator[str]:
+    """Yield the sentences on why the hold on one object has ended, and what follows."""
     if held.reason not in _CAUSES:
         yield _WITHOUT_CAUSE[held.state]
         return
@@ -63,6 +64,10 @@ def _ending_sentences(request: ApprovalRequest, held: HeldObject) -> Iterator[st
 
 
 def _state_sentence(request: ApprovalRequest, hold: HoldStatus, *, has_endings: bool) -> str:
+    """Return the sentence on a hold's overall state, such as until when it lasts.
+
+    The result is empty if the sentences on its endings already cover that.
+    """
     until = format_seconds(hold.until)
     if hold.expires_soon:
         return f"The hold expires at {until}. Merge the change, or Git reverts it."
@@ -78,6 +83,7 @@ def _state_sentence(request: ApprovalRequest, hold: HoldStatus, *, has_endings: 
 
 
 def _persisted_sentence(request: ApprovalRequest) -> str:
+    """Return the sentence for a hold that has ended because Git has the change."""
     plan = request.status.plan
     if plan is not None and any(notice.reason == NOT_HELD for notice in plan.all_notices):
         return (

@@ -1,6 +1,6 @@
-"""Deletes the saved values of ConfigMaps at the time that their plan has stated.
+"""Deletes the saved old values of ConfigMaps at the time that a request's plan has stated.
 
-This is no follow-up task, because that would keep a request from being complete for days.
+This is not a follow-up task, because a pending task would leave the request incomplete for days.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ log = structlog.get_logger()
 
 
 class OldValuesExpiry:
-    """Serves the requests of some ``namespaces``, or of all if there are none."""
+    """Deletes expired saved values in the given namespaces, or in all if none are given."""
 
     def __init__(
         self, backends: Backends, status_writer: StatusWriter, namespaces: Sequence[str] = ()
@@ -32,7 +32,7 @@ class OldValuesExpiry:
         self._namespaces: Sequence[str | None] = namespaces or (None,)
 
     async def run(self, interval: float) -> None:
-        """Look for expired values every ``interval`` seconds, until canceled."""
+        """Delete the saved values that have expired every ``interval`` seconds, until canceled."""
         while True:
             await asyncio.sleep(interval)
             for namespace in self._namespaces:
@@ -45,7 +45,7 @@ class OldValuesExpiry:
                     await self.expire(request)
 
     async def expire(self, request: ApprovalRequest) -> None:
-        """Delete the copies of a request if they are due, and record the result."""
+        """Delete a request's saved values if they have expired, and record that in its status."""
         old_values = request.status.old_values
         if old_values is None or self._backends.clock.now() < old_values.until:
             return
@@ -59,7 +59,11 @@ class OldValuesExpiry:
     async def _delete_copies(
         self, request: ApprovalRequest, old_values: OldValuesStatus
     ) -> OldValuesStatus:
-        """It acts as the service account that wrote them, so the operator needs no permission."""
+        """Delete the ConfigMaps with a request's saved values, and return their new status.
+
+        This acts as the service account that wrote them, so the operator needs no permission of its
+        own. A permanent error is recorded in the returned status.
+        """
         try:
             for step in request.steps:
                 if saved := SavedValues.of(step.planned.undo):

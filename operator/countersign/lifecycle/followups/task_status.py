@@ -1,8 +1,8 @@
-"""The follow-up tasks of a request in its ``status.effects``.
+"""Records the follow-up tasks of a request in its ``status.effects``.
 
-The condition ``Recorded`` becomes True when no task is Pending. It waits for the check whether
-the request helped only if the plan has warned that a controller may overwrite the change. It
-does not wait for the end of a hold.
+The condition ``Recorded`` becomes True when no task is Pending. It waits for the check whether the
+request helped only if the plan has warned that a controller may overwrite the change. It does not
+wait for the end of a hold.
 """
 
 from __future__ import annotations
@@ -38,7 +38,7 @@ MAX_MESSAGES = 16
 def with_results(
     request: ApprovalRequest, results: Mapping[str, TaskResult], now: datetime
 ) -> ApprovalRequestStatus:
-    """Return the status with the results of tasks."""
+    """Return a request's status with the results of follow-up tasks recorded in it."""
     draft, tasks = StatusDraft(request, now), dict(request.status.tasks)
     for name, result in results.items():
         before, tasks[name] = tasks.get(name), _task_status(tasks.get(name), result, now)
@@ -63,7 +63,7 @@ def with_results(
 def _add_overwritten_steps(
     draft: StatusDraft, steps: tuple[OverwrittenStep, ...]
 ) -> dict[str, TaskStatus]:
-    """Add the steps to a status. Returns the tasks that have to run because of them."""
+    """Record overwritten steps in a status draft, and return the tasks that must run again."""
     draft.fields["overwritten_steps"] = steps
     if steps == draft.request.status.overwritten_steps:
         return {}
@@ -74,7 +74,11 @@ def _add_overwritten_steps(
 def with_message(
     request: ApprovalRequest, status: ApprovalRequestStatus, name: str, now: datetime
 ) -> ApprovalRequestStatus:
-    """Add a pending message. If there are too many, old ones are removed, delivered ones first."""
+    """Return the status with a pending task to send the notification ``name``.
+
+    If there are too many such tasks, the oldest are removed, starting with those that are no longer
+    pending.
+    """
     draft = StatusDraft(request.with_status(status), now)
     others = {key: each for key, each in status.tasks.items() if key != name}
     messages = [key for key in others if key.startswith(MESSAGE)]
@@ -88,6 +92,7 @@ def with_message(
 
 
 def _task_status(before: TaskStatus | None, result: TaskResult, now: datetime) -> TaskStatus:
+    """Convert a task's result to its status entry. ``since`` changes only with the state."""
     message = clip(result.message, VALUE_LIMIT) if result.message else None
     unchanged = before is not None and before.state is result.state
     since = before.since if before is not None and unchanged else now
@@ -95,7 +100,10 @@ def _task_status(before: TaskStatus | None, result: TaskResult, now: datetime) -
 
 
 def _set_recorded(draft: StatusDraft) -> None:
-    """Set the condition Recorded, if the request was executed."""
+    """Set the condition Recorded, which reports whether follow-up tasks are still pending.
+
+    A request without a knowledge task does not get this condition.
+    """
     tasks: Mapping[str, TaskStatus] = draft.fields["tasks"]
     if KNOWLEDGE not in tasks:
         return

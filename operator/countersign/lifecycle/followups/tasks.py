@@ -55,7 +55,7 @@ class Task:
 
 
 def with_tasks(request: ApprovalRequest, now: datetime) -> ApprovalRequestStatus:
-    """The status of a request that has just been executed, with the tasks that follow."""
+    """Return the status of a request that has just been executed, with its follow-up tasks."""
     if request.is_listed_command:  # It repairs nothing, even if it names an incident.
         return with_results(request, {KNOWLEDGE: _PENDING}, now)
     tasks = {task.name: task.needed(request) for task in TASKS}
@@ -63,7 +63,10 @@ def with_tasks(request: ApprovalRequest, now: datetime) -> ApprovalRequestStatus
 
 
 def with_check(request: ApprovalRequest, now: datetime) -> ApprovalRequestStatus:
-    """Add the delayed check, if the request has a workload, a checked URL or an incident."""
+    """Return the status with a pending task to check later whether the request helped.
+
+    The task is added only for a successful request with a workload, a checked URL or an incident.
+    """
     plan = request.status.plan
     if not request.successful or plan is None or REVERT_CHECK in request.status.tasks:
         return request.status
@@ -74,38 +77,51 @@ def with_check(request: ApprovalRequest, now: datetime) -> ApprovalRequestStatus
 
 
 def _incident_needed(request: ApprovalRequest) -> TaskResult | None:
+    """Return a pending task to resolve the incident of a successful request; else None."""
     return _PENDING if request.successful and _has_incident(request) else None
 
 
 def _playbook_needed(request: ApprovalRequest) -> TaskResult | None:
+    """Return the initial state of the task that saves a playbook; None after a failure.
+
+    The task is pending if the request has an incident, and is skipped otherwise.
+    """
     if not request.successful:
         return None
     return _PENDING if _has_incident(request) else TaskResult(TaskState.SKIPPED, NO_INCIDENT)
 
 
 def _learning_needed(request: ApprovalRequest) -> TaskResult | None:
+    """Return a pending task to count the outcome of a repair; None for any other request."""
     return _PENDING if _is_repair(request) else None
 
 
 def _is_repair(request: ApprovalRequest) -> bool:
+    """Whether the request follows a playbook, or is linked to an incident."""
     return request.spec.playbook is not None or _has_incident(request)
 
 
 def _has_incident(request: ApprovalRequest) -> bool:
+    """Whether the request names an incident, in ``spec.incident`` or in its text."""
     return incident_name(request, action_text(request)) is not None
 
 
 def _check_needed(request: ApprovalRequest) -> TaskResult | None:
+    """Return a pending check if a successful request's change may be overwritten; else None."""
     plan = request.status.plan
     return _PENDING if request.successful and plan and plan.may_be_overwritten else None
 
 
 def _undo_needed(request: ApprovalRequest) -> TaskResult | None:
+    """Return a pending task to mark the original of an undo that made changes; else None."""
     return _PENDING if request.spec.undoes is not None and request.changed_steps else None
 
 
 async def mark_undone(executed: ExecutedRequest) -> TaskResult:
-    """Mark the request that this one has undone as undone, and record that it did not help."""
+    """Record in the original request which of its steps this undo has reverted.
+
+    If a repair is undone completely, it is also marked as not having helped.
+    """
     name = executed.request.spec.undoes or ""
     undone = await executed.repository.request(executed.namespace, name)
     if undone is None or not undone.phase.terminal:

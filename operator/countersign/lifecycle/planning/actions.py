@@ -1,4 +1,4 @@
-"""Reads the actions of a request: its operations, and the waits and read-only lines among them."""
+"""Parses the actions of a request into operations, waits and read-only commands."""
 
 from __future__ import annotations
 
@@ -15,7 +15,10 @@ from countersign.parsing.runbook import Action, parse_steps
 
 
 def parse_operations(request: ApprovalRequest) -> list[Operation]:
-    """The operations of a request, with all namespaces. Raises ``RejectedError``."""
+    """Parse a request's actions, and return its operations with their namespaces filled in.
+
+    Raises ``RejectedError`` if an action is invalid, or if the request exposes a secret.
+    """
     if exposed := exposed_secret(request):
         raise RejectedError("Invalid", exposed)
     meanings = (action.meaning for action in parse_actions(request))
@@ -26,7 +29,10 @@ def parse_operations(request: ApprovalRequest) -> list[Operation]:
 
 
 def parse_actions(request: ApprovalRequest) -> list[Action]:
-    """Return what the entries of ``spec.all_steps`` mean. Raises ``RejectedError``."""
+    """Parse each step of a request into operations, waits and read-only commands.
+
+    Raises ``RejectedError`` if a step cannot be parsed or is not supported.
+    """
     spec = request.spec
     written = [step.operation or step.action or "" for step in spec.all_steps]
     actions = [Action(parse(spec.action), spec.action)] if spec.action else parse_steps(written)
@@ -41,9 +47,10 @@ def parse_actions(request: ApprovalRequest) -> list[Action]:
 
 @contextmanager
 def in_action(request: ApprovalRequest, number: int) -> Iterator[None]:
-    """Name the action in a ``RejectedError``, if the request has several.
+    """Prefix a ``RejectedError`` from the block with ``Action N:``, if there are several.
 
-    It is not called a step, because its plan would have one step for each of its objects.
+    The message says "action" and not "step", because a plan has one step for each object of an
+    action.
     """
     try:
         yield

@@ -30,9 +30,9 @@ _ROUTING = ("spec.selector", "spec.ports", "spec.publishNotReadyAddresses", "spe
 async def affected_services(
     api: Api, view: Api, drafts: Sequence[Draft], index: int
 ) -> list[Affected]:
-    """Return the Services whose pods a step changes. Raises ``ApiError`` if a retry may help.
+    """Return the Services for which the step at ``index`` changes the pods that get traffic.
 
-    ``view`` is the cluster after all steps.
+    ``view`` is the cluster after all steps. Raises ``ApiError`` if a retry may help.
     """
     draft, name = drafts[index], drafts[index].target.described
     is_service = (draft.target.api_version, draft.target.kind) == ("v1", "Service")
@@ -51,6 +51,7 @@ async def affected_services(
 
 
 def _changes_routing(draft: Draft) -> bool:
+    """Whether a step changes where a Service with a selector sends its traffic."""
     return touches(draft.changes, *_ROUTING) and any(map(has_selector, (draft.live, draft.after)))
 
 
@@ -82,10 +83,10 @@ async def _endpoints(api: Api, drafts: Sequence[Draft], index: int) -> Endpoints
 
 
 def _required_ports(live: JsonObject, after: JsonObject, staying: Sequence[Pod]) -> Iterator[str]:
-    """Yield the old and new targets of changed ports that a pod has to declare in order to count.
+    """Yield the changed target ports of a Service that a pod must declare to count as serving.
 
-    Kubernetes requires that of a name. A number is held to it only if a probe shows that the pods
-    listen on the other one of the two.
+    Kubernetes requires pods to declare a named port. For a port number, a declaration is required
+    only if a probe shows that the pods listen on the old or the new port.
     """
     old, new = target_ports(live), target_ports(after)
     probed = set[str]().union(*(pod.spec.probed_ports for pod in staying if pod.is_ready))
@@ -96,7 +97,11 @@ def _required_ports(live: JsonObject, after: JsonObject, staying: Sequence[Pod])
 
 
 def _steps_on_pods(drafts: Sequence[Draft], index: int, required: Collection[str]) -> Iterator[int]:
-    """Yield the other steps that change pods of a Service, and later ones that change it again."""
+    """Yield the indexes of the other steps that affect the Service of the step at ``index``.
+
+    Those are the steps that change the Service's pods, and later steps that change its routing
+    again.
+    """
     own = drafts[index]
     for at, draft in enumerate(drafts):
         if at == index or draft.target.namespace != own.target.namespace:
@@ -117,7 +122,7 @@ def _steps_on_pods(drafts: Sequence[Draft], index: int, required: Collection[str
 
 
 async def _abandoned_services(api: Api, view: Api, draft: Draft) -> list[Affected]:
-    """Return the Services that lose all their pods because of new labels or port names."""
+    """Return the Services that lose all their pods when a step changes pod labels or ports."""
     old, new = (Pod.of(part(v, "spec", "template")) for v in (draft.live, draft.after))
     lost = (keys_of(change.field) for change in draft.changes if change.before is not None)
     if not any("template" in keys and {"labels", "ports"} & {*keys} for keys in lost):

@@ -70,7 +70,7 @@ async def with_affected(
 async def _with_stuck_pods(
     step: PlanStep, draft: Draft, snapshots: Mapping[Workload, Snapshot], rollbacks: RollbackPlanner
 ) -> PlanStep:
-    """Return a step with the pods that block its rollout, and whether it may replace them."""
+    """Return a step with the pods that would block its rollout, and whether it deletes them."""
     entries = tuple(_with_pods(entry, step, draft, snapshots) for entry in step.affects or ())
     stuck = tuple(name for entry in entries if entry.how == "Spec" for name in entry.unready_pods)
     may_delete = stuck and await rollbacks.may_delete(step.target.namespace or "", stuck[0])
@@ -79,6 +79,11 @@ async def _with_stuck_pods(
 
 
 def _affected_workloads(step: PlanStep, found: FoundPods) -> Iterator[Affected]:
+    """Yield the workloads that a step affects, and how.
+
+    A step can change a workload's spec, delete or evict its pods, or change an object that they
+    use.
+    """
     if not step.changes:
         return
     if changes_workload(step):
@@ -99,6 +104,7 @@ def _affected_workloads(step: PlanStep, found: FoundPods) -> Iterator[Affected]:
 
 
 def _workloads_of_pods(affected: Iterable[Pod], how: How) -> Iterator[Affected]:
+    """Group pods by the workload that would replace them, and yield an entry per workload."""
     by_workload: dict[Workload, list[Pod]] = {}
     for pod in affected:
         if (workload := pod.replacing_workload) is not None:
@@ -109,7 +115,11 @@ def _workloads_of_pods(affected: Iterable[Pod], how: How) -> Iterator[Affected]:
 
 
 async def _blocked_by_quota(api: Api, step: PlanStep) -> list[Affected]:
-    """Return the Deployments that cannot create pods. The plan calls any other impact unknown."""
+    """For a step on an existing quota or LimitRange, list Deployments that cannot create pods.
+
+    For any other step, the list is empty. The plan reports any other impact of such a step as
+    unknown.
+    """
     target = step.target
     if target.kind not in ("ResourceQuota", "LimitRange") or not step.changes or is_created(step):
         return []
@@ -126,7 +136,11 @@ async def _blocked_by_quota(api: Api, step: PlanStep) -> list[Affected]:
 
 
 def _with_affected_entries(plan: Plan, lists: Sequence[list[Affected]]) -> Iterator[PlanStep]:
-    """Yield the steps with their lists. Only the most affected workloads are observed."""
+    """Yield each step with its list of affected workloads and Services.
+
+    A plan observes at most ``MAX_NAMES`` of them: its targets, and then the most affected. The
+    others are marked as unobserved.
+    """
     names = dict.fromkeys(entry.name for entries in lists for entry in entries)
     worst = (w.name for w in (plan.blast_radius.affected if plan.blast_radius else ()))
     ranked = dict.fromkeys((*(step.described for step in plan.steps), *worst, *names))
@@ -144,10 +158,10 @@ def _with_affected_entries(plan: Plan, lists: Sequence[list[Affected]]) -> Itera
 def _with_pods(
     entry: Affected, step: PlanStep, draft: Draft, snapshots: Mapping[Workload, Snapshot]
 ) -> Affected:
-    """Return an entry with the pods that block its rollout, or with a way to find its pods.
+    """Return a workload's entry with its stuck pods, or with labels that select its pods.
 
     If the workload cannot be read, its selector is unknown. The labels that its pods share then
-    take its place.
+    take the selector's place.
     """
     snapshot = snapshots.get(entry.workload)
     if snapshot is not None and snapshot.live is not None:

@@ -27,11 +27,11 @@ _CLAIM = "PersistentVolumeClaim"
 def verified_after(
     drafts: Sequence[Drafted], repaired: Collection[str] = (), manifests: Collection[range] = ()
 ) -> list[int | None]:
-    """For each step, the index of the last step that it waits for; None if there is none.
+    """Return for each step the index of the later step after which it is verified, or None.
 
-    The steps on a workload in ``repaired`` wait for all later ones that change it. Each range in
+    The steps on a workload in ``repaired`` wait for all later steps that change it. Each range in
     ``manifests`` has the steps of one apply, all of which are written before any is verified. No
-    step waits beyond a test, which has to find it complete.
+    step waits beyond a test, because a test needs the earlier steps to be complete.
     """
     last: list[int | None] = [None] * len(drafts)
     for index in reversed(range(len(drafts))):
@@ -53,7 +53,10 @@ def verified_after(
 
 
 def unavailable_workloads(drafts: Sequence[Drafted]) -> set[str]:
-    """The targets that lack pods before the first step, so that one step may not repair them."""
+    """Return the targeted workloads whose rollout is incomplete before the first step.
+
+    Repairing such a workload may take several steps.
+    """
     first = {draft.target.described: draft for _, draft in reversed(drafts)}
     return {
         name
@@ -66,7 +69,7 @@ def unavailable_workloads(drafts: Sequence[Drafted]) -> set[str]:
 
 
 def _is_part_of_repair(step: Drafted, later_step: Drafted) -> bool:
-    """Whether a step changes a spec, and a later one changes that target or an object it uses.
+    """Whether a step changes a spec, and a later step changes that target or an object it uses.
 
     Scaling to zero does not count: it completes however broken the pods are, and later steps may
     rely on it.
@@ -85,6 +88,11 @@ def _is_part_of_repair(step: Drafted, later_step: Drafted) -> bool:
 
 
 def _needs_later_step(step: Drafted, later_step: Drafted) -> bool:
+    """Whether a step cannot complete until a later step has run.
+
+    For example, a deleted claim remains until the pods that mount it are gone, and new pods cannot
+    start until a later step creates their ConfigMap.
+    """
     (operation, draft), (later_operation, later) = step, later_step
     if not draft.changes or not later.changes:
         return False
@@ -105,7 +113,7 @@ def _needs_later_step(step: Drafted, later_step: Drafted) -> bool:
 
 
 def _mounts(draft: Draft, claim: str) -> bool:
-    """Whether a pod, or the pods of a workload, use a claim."""
+    """Whether a step's target, a pod or a workload, uses a PersistentVolumeClaim."""
     templates = listed(part(draft.live, "spec"), "volumeClaimTemplates")
     prefixes = (f"{name_of(each)[1]}-{draft.target.name}-" for each in templates)
     is_own = any(re.fullmatch(f"{re.escape(each)}[0-9]+", claim) for each in prefixes)
@@ -113,5 +121,6 @@ def _mounts(draft: Draft, claim: str) -> bool:
 
 
 def pod_spec_of(live: JsonObject | None) -> JsonObject:
+    """Return the spec of a pod, or of a workload's pod template; empty if there is none."""
     is_pod = (live or {}).get("kind") == "Pod"
     return part(live, "spec") if is_pod else part(live, "spec", "template", "spec")

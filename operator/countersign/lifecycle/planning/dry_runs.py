@@ -1,4 +1,4 @@
-"""Finds the objects that an operation means, and makes a dry run on each."""
+"""Finds the objects that an operation targets, and dry-runs the operation on each."""
 
 from __future__ import annotations
 
@@ -31,9 +31,10 @@ _DRY_RUN_ATTEMPTS = 5
 async def split(
     request: ApprovalRequest, operation: Operation, api: Api
 ) -> AsyncIterator[Operation]:
-    """Split an operation into one for each object, also of manifests and label selectors.
+    """Yield one operation for each object that an operation names, selects or has in a manifest.
 
-    The sources of a Flux object come before it, once even if several objects share them.
+    The sources of a Flux object come before that object. A source that several objects share is
+    yielded once.
     """
     steps: list[Operation] = []
     for part in operation.split(request.metadata.namespace):
@@ -49,7 +50,10 @@ async def split(
 async def _with_sources(
     request: ApprovalRequest, operation: Operation, api: Api
 ) -> list[Operation]:
+    """Return the operation, preceded by those on its Flux sources if it asks for them."""
+
     async def read(step: Operation) -> JsonObject:
+        """Read the target of an operation, and explain a failure to the requester."""
         try:
             return await api.get(await path_of(api, step.one))
         except (ApiError, RejectedError) as error:
@@ -61,7 +65,10 @@ async def _with_sources(
 async def _resolve(
     request: ApprovalRequest, operation: Operation, target: Target, api: Api
 ) -> AsyncIterator[Target]:
-    """The objects that a target names or selects, with their kind as the API server has it."""
+    """Yield each object that a target names or selects, with the API server's name of its kind.
+
+    Raises ``RejectedError`` if a selector matches nothing, or if an object protects Countersign.
+    """
     try:
         resource = await api.resource(target.kind, target.api_version)
         target = as_named(target, resource)
@@ -82,6 +89,11 @@ async def _resolve(
 
 
 async def dry_run(request: ApprovalRequest, operation: Operation, api: Api) -> Draft:
+    """Dry-run an operation on one object, and return its changes with the server's warnings.
+
+    A write conflict is retried a few times. Raises ``RejectedError`` if the request has to be
+    changed, and ``ApiError`` if a later retry may help.
+    """
     attempts = 1
     while True:
         try:
@@ -100,22 +112,24 @@ async def dry_run(request: ApprovalRequest, operation: Operation, api: Api) -> D
 
 
 def _storable_warning(text: str) -> str:
+    """Return a warning of the API server without secrets, and short enough to store."""
     return clip(without_secrets(text), SERVER_WARNING_LIMIT)
 
 
 def explained(
     request: ApprovalRequest, operation: Operation, error: ApiError | RejectedError
 ) -> ApiError | RejectedError:
-    """The error itself if it is transient, else a ``RejectedError`` that shows what to change."""
+    """Return a transient error as it is, and any other as a ``RejectedError`` with advice."""
     if is_transient(error):
         return error
     return RejectedError(*explanation(request, operation, error))
 
 
 def _check_not_protected(resource: Resource, name: str) -> None:
-    """Reject changes of our admission policies and CRDs, on which the approvals depend.
+    """Raise ``RejectedError`` for Countersign's own admission policies and CRDs.
 
-    Operations themselves reject changes of our custom resources.
+    Approvals depend on those objects. Changes to Countersign's custom resources are rejected by the
+    operations themselves.
     """
     is_admission = resource.group == "admissionregistration.k8s.io"
     is_crd = resource.group == "apiextensions.k8s.io"
@@ -127,7 +141,7 @@ def _check_not_protected(resource: Resource, name: str) -> None:
 
 
 def as_named(target: Target, resource: Resource) -> Target:
-    """The target with the kind and API version of the API server."""
+    """Return a target with its kind, API version and scope as the API server defines them."""
     own = built_in(resource.kind, resource.api_version)
     found = {"kind": resource.kind, "api_version": None if own else resource.api_version}
     scope = {} if resource.namespaced else {"namespace": None}
@@ -135,6 +149,7 @@ def as_named(target: Target, resource: Resource) -> Target:
 
 
 def _check_count(operation: Operation, count: int) -> None:
+    """Raise ``RejectedError`` if an operation targets more objects than one request allows."""
     if count > MAX_STEPS:
         message = (
             f"The request selects more than {MAX_STEPS} objects. Split it into several requests."

@@ -24,7 +24,7 @@ _ONE_WAY = ("immutable", "spec.activeDeadlineSeconds", "spec.resources.requests.
 
 
 def changing(earlier: Sequence[Drafted], draft: Draft) -> list[Draft]:
-    """The earlier steps that change the target of a step."""
+    """Return the drafts of the earlier steps that change the same object as ``draft``."""
     lasting = (other for operation, other in earlier if other.changes and not operation.is_test)
     return [other for other in lasting if other.target.key == draft.target.key]
 
@@ -69,9 +69,10 @@ def _check_pod(earlier: Sequence[Drafted], operation: Operation, pod: Pod) -> No
 
 
 def why_not_validated(earlier: Sequence[Drafted], draft: Draft) -> str | None:
-    """Return why the dry run of a step proves nothing; None if it does.
+    """Return why the dry run of a step does not prove that it is valid; None if it does.
 
-    A dry run validates a change to the stored object, and not to what earlier steps leave.
+    A dry run validates a change to the stored object, and not to the state that earlier steps
+    leave.
     """
     if not draft.changes:
         return None
@@ -84,7 +85,7 @@ def why_not_validated(earlier: Sequence[Drafted], draft: Draft) -> str | None:
 
 
 def replaced_pods(operation: Operation, draft: Draft) -> int:
-    """How many pods of its target, a workload, a step replaces or removes."""
+    """Return how many pods a step replaces or removes in the workload that it targets."""
     if draft.live is None or not draft.changes:
         return 0
     disruption = operation.affected_pods(draft.changes, draft.live).disruption
@@ -92,7 +93,7 @@ def replaced_pods(operation: Operation, draft: Draft) -> int:
 
 
 def replica_warnings(drafts: Sequence[Drafted]) -> Iterator[Notice]:
-    """Warn if steps scale a workload down and up again, but not to its present replicas.
+    """Yield a warning if steps scale a workload down and up, but not to its present replicas.
 
     The number in a runbook may be from an earlier incident.
     """

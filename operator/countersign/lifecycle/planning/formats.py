@@ -19,7 +19,7 @@ from countersign.operations.reverse.dependencies import referring_steps
 def with_format(
     plan: Plan, builder: PlanBuilder, *, needs_format_6: bool, has_statement: bool
 ) -> Plan:
-    """Return the plan in the oldest format that it can have, with the digest of that format."""
+    """Return the plan in the oldest format that supports its features, with a matching digest."""
     if not plan.is_sequence:
         return plan
     later_format = TESTS_FORMAT if needs_format_6 else _later_format(plan, builder)
@@ -52,7 +52,7 @@ def _later_format(plan: Plan, builder: PlanBuilder) -> int | None:
 
 
 def _has_new_waits(plan: Plan) -> bool:
-    """Whether 0.4.0 would skip or misread a check, or not wait for a step as a plan specifies."""
+    """Whether release 0.4.0 would skip or misread a check or a timeout of this plan."""
     return any(
         step.waits_before
         or step.timeout_seconds
@@ -63,7 +63,7 @@ def _has_new_waits(plan: Plan) -> bool:
 
 
 def _has_new_safeguards(plan: Plan) -> bool:
-    """Whether 0.3.0 would not wait, verify, observe or roll back as a plan specifies."""
+    """Whether release 0.3.0 would not wait, verify, observe or roll back as this plan states."""
     safeguards = plan.safeguards
     if plan.has_waits:
         return True

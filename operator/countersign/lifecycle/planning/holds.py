@@ -1,4 +1,8 @@
-"""What a plan reports about its hold, and when a request with a hold is rejected."""
+"""Plans a hold: which fields it protects from GitOps syncs, and what to warn about.
+
+A request with a hold is rejected if the cluster cannot hold changes, or if there is nothing to
+hold.
+"""
 
 from __future__ import annotations
 
@@ -51,10 +55,12 @@ _NOTHING = (
 
 @dataclass
 class ChangedObject:
-    """An existing object, and what the request holds on it if it has a hold.
+    """An existing object that a request changes, and the fields that a hold would protect.
 
-    ``versions`` are the object before the first step and after each one, with their marks.
-    ``excluded`` has the fields that are not held, by the index of the step.
+    ``versions`` has the object before the first step and after each step, with the marks that
+    record its holds. ``gaps`` has the fields that cannot be held, with the reasons. ``doubts`` has
+    those whose present value may not be the one in Git. ``excluded`` has the fields that are
+    deliberately not held, by the index of the step.
     """
 
     target: ObjectReference
@@ -64,12 +70,16 @@ class ChangedObject:
     excluded: dict[int, tuple[str, ...]] = field(default_factory=dict)
 
     def held_paths(self, request: ApprovalRequest) -> list[str]:
+        """Return the paths of the fields that the request would hold after its last step."""
         lines = self.versions[-1][1].fields
         return [line.path for line in lines if line.request == request.metadata.uid]
 
     @property
     def returns_to_git(self) -> bool:
-        """Whether each changed field gets the value that a hold has recorded as Git's."""
+        """Whether the request sets every field that it changes back to its value in Git.
+
+        Those values are known only if an existing hold has recorded them.
+        """
         (live, marks), (after, _) = self.versions[0], self.versions[-1]
         in_git = {line.path: line.in_git for line in marks.fields if line.is_intact(live)}
         changes = field_changes(live, after) if in_git else ()
@@ -80,7 +90,10 @@ class ChangedObject:
 def changed_objects(
     request: ApprovalRequest, drafts: Sequence[Drafted], cautions: Sequence[Caution]
 ) -> list[ChangedObject]:
-    """Select the held fields step by step, as the execution will."""
+    """Return each existing object that the steps change, with the fields a hold would protect.
+
+    The fields are selected step by step, as the execution will select them.
+    """
     objects: dict[str | None, ChangedObject] = {}
     for index, (_, draft) in enumerate(drafts):
         live, after, target = draft.live, draft.after, draft.target
@@ -107,7 +120,7 @@ def changed_objects(
 def with_held_fields(
     request: ApprovalRequest, steps: Sequence[PlanStep], objects: Sequence[ChangedObject]
 ) -> tuple[PlanStep, ...]:
-    """Record in the steps which objects are held, and which fields are left out."""
+    """Return the steps, marked with whether their target is held and which fields are not."""
     updates = {
         index: {"held": bool(changed.held_paths(request)) or None, "not_held": fields or None}
         for changed in (objects if request.spec.hold else ())
@@ -119,7 +132,12 @@ def with_held_fields(
 async def with_hold(
     api: Api, request: ApprovalRequest, objects: Sequence[ChangedObject], cautions: list[Caution]
 ) -> list[Caution]:
-    """Adapt the warnings about GitOps controllers. Raises ``RejectedError`` and ``ApiError``."""
+    """Return the warnings about GitOps controllers, adjusted for the request's hold.
+
+    With a hold, warnings about its limits replace the warnings that a sync reverts the change.
+    Without one, a warning suggests ``--hold``. Raises ``RejectedError`` if the hold is impossible,
+    and ``ApiError``.
+    """
     held = [changed for changed in objects if changed.held_paths(request)]
     restored = [changed for changed in objects if changed.returns_to_git]
     if request.spec.hold is None:
@@ -141,12 +159,16 @@ async def with_hold(
 def _without_revert_warnings(
     cautions: list[Caution], objects: Sequence[ChangedObject]
 ) -> list[Caution]:
-    """Drop the warnings that these objects are reverted. The cautions stay, so that is watched."""
+    """Remove the warnings that a GitOps controller will revert these objects.
+
+    The ``Caution`` entries themselves stay, so that the operator still watches for a revert.
+    """
     names = {changed.target.described for changed in objects}
     return [replace(c, notice=None, steps=None) if c.reverts in names else c for c in cautions]
 
 
 def _unheld_field_warnings(objects: Sequence[ChangedObject]) -> Iterator[Notice]:
+    """Yield a warning for each changed field that the hold cannot protect."""
     for changed in objects:
         for keys, reason in changed.gaps.items():
             where = field_of(keys, changed.target)
@@ -157,6 +179,7 @@ def _unheld_field_warnings(objects: Sequence[ChangedObject]) -> Iterator[Notice]
 def _git_value_warnings(
     request: ApprovalRequest, held: Sequence[ChangedObject]
 ) -> Iterator[Notice]:
+    """Yield a warning for each held object with a field whose value in Git is uncertain."""
     for changed in held:
         own, (live, marks) = changed.held_paths(request), changed.versions[0]
         doubts = [keys for keys in changed.doubts if values.path_of(keys) in own]
@@ -168,6 +191,7 @@ def _git_value_warnings(
 
 
 def doubt_about(target: ObjectReference, keys: values.Keys) -> Notice:
+    """Return the warning that a field's present value may not be the one in Git."""
     text = (
         f"The present value of {field_of(keys, target)} may not be the one in Git. If it is not, "
         "the next sync ends the hold and reverts the change."
@@ -176,9 +200,10 @@ def doubt_about(target: ObjectReference, keys: values.Keys) -> Notice:
 
 
 def is_sure_of_git(holding: ApprovalRequest | None, target: ObjectReference) -> bool:
-    """Whether a request is known to hold an object against the values that Git had.
+    """Whether the plan of a holding request had no doubt about an object's values in Git.
 
-    That is unknown if its plan has warnings that are only counted, or only stored as text.
+    The answer is False if the request is unknown, or if its plan has warnings that are only
+    counted, or only stored as text.
     """
     plan = holding.status.plan if holding else None
     if plan is None or plan.more_notices or (plan.warnings and not plan.notices):
@@ -189,6 +214,7 @@ def is_sure_of_git(holding: ApprovalRequest | None, target: ObjectReference) -> 
 def _unseen_merge_warning(
     request: ApprovalRequest, held: Sequence[ChangedObject]
 ) -> Iterator[Notice]:
+    """Yield a warning if the operator may not notice when Git gets the held change."""
     if not all(_shows_merges(changed.versions[0][0]) for changed in held):
         yield Notice.of(
             MERGE_UNSEEN,
@@ -215,6 +241,7 @@ def _shows_merges(live: JsonObject) -> bool:
 
 
 def field_of(keys: values.Keys, target: ObjectReference) -> str:
+    """Name a field for messages, as in ``spec.replicas of Deployment shop/web``."""
     return f"{clip('.'.join(keys), _FIELD_LIMIT)} of {target.described}"
 
 
@@ -231,6 +258,7 @@ def _with_hold_suggestion(
 
 
 def _suggest_hold(request: ApprovalRequest, warning: Notice) -> Notice:
+    """Add to a warning the advice to use ``--hold``, with the full command if that is short."""
     actions = [each.action or "" for each in request.spec.all_steps]
     text = on_one_line("\n".join(actions))
     # A comment would swallow the steps after it.

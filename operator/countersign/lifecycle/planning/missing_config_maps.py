@@ -29,7 +29,7 @@ async def missing_config_maps(
 ) -> list[Notice]:
     """Return a warning for each ConfigMap that a step or its rollback needs, and may not find.
 
-    ``steps`` are those of the ``drafts``. Raises a transient ``ApiError``.
+    ``steps`` and ``drafts`` describe the same steps. Raises ``ApiError`` if a retry may help.
     """
     exists_after_plan = {
         (draft.target.namespace, draft.target.name): not operation.is_deletion
@@ -75,6 +75,7 @@ async def _exists(api: Api, namespace: str | None, name: str) -> bool | None:
 
 
 def _warning(draft: Draft, name: str, *, is_there: bool | None, is_deleted: bool) -> Notice:
+    """Return the warning that a workload will need a ConfigMap that is or may be missing."""
     workload = draft.target.described
     needs = f"{workload} will need ConfigMap {draft.target.namespace}/{name}"
     if is_there is None:
@@ -86,6 +87,7 @@ def _warning(draft: Draft, name: str, *, is_there: bool | None, is_deleted: bool
 
 
 def _warning_of_rollback(draft: Draft, name: str) -> Notice:
+    """Return the warning that a rollback would need a ConfigMap that the request deletes."""
     workload = draft.target.described
     text = (
         f"After a rollback, {workload} would need ConfigMap {draft.target.namespace}/{name}, which "

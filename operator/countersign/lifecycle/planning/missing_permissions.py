@@ -1,6 +1,7 @@
-"""Finds everything that the executor service account lacks for a request, and how to grant it.
+"""Finds all permissions that the executor service account lacks, and how to grant them.
 
-Planning stops at the first error. Access reviews can go on, and need no object to exist.
+Planning stops at the first error. Access reviews find the other missing permissions too, even for
+objects that do not exist yet.
 """
 
 from __future__ import annotations
@@ -38,7 +39,7 @@ class _NotGrantableError(Exception):
 
 @dataclass(frozen=True)
 class _Permission:
-    """``resource`` is written like ``rollouts.argoproj.io/status``."""
+    """One RBAC permission. ``resource`` is written like ``rollouts.argoproj.io/status``."""
 
     verb: str
     resource: str
@@ -47,6 +48,7 @@ class _Permission:
 
     @property
     def attributes(self) -> JsonObject:
+        """The permission as the ``resourceAttributes`` of an access review."""
         resource, _, subresource = self.resource.partition("/")
         plural, _, group = resource.partition(".")
         what = {"group": group, "resource": plural, "subresource": subresource}
@@ -56,9 +58,10 @@ class _Permission:
 async def with_advice(
     cluster: Cluster, request: ApprovalRequest, wanted: Sequence[Wanted], error: str
 ) -> str:
-    """The error of a plan, followed by how to grant all that the request lacks.
+    """Append to a Forbidden error how to grant all permissions that the request lacks.
 
-    Raises ``ApiError`` if a retry may help.
+    Only the default executor service account gets such advice. Raises ``ApiError`` if a retry may
+    help.
     """
     account = request.service_account
     if account.name != EXECUTOR:  # Neither setup nor the chart manages it.
@@ -77,6 +80,7 @@ async def with_advice(
 
 
 async def _live_account(cluster: Cluster, request: ApprovalRequest) -> JsonObject | None:
+    """Read the request's executor service account; None if it does not exist."""
     try:
         return await cluster.read_account(request.service_account)
     except NoAccountError:
@@ -95,7 +99,7 @@ class _MissingGrants:
         self.missing: list[str | ResourceGrant] = []
 
     def advice(self) -> str:
-        """The end of the message. If the grants do not all fit, it has the first ones."""
+        """Return the advice on granting what is missing, with as many grants as fit a message."""
         missing = list(dict.fromkeys(self.missing))
         for count in range(len(missing), 0, -1):
             text = self._advice(Grants.of(missing[:count]), is_complete=count == len(missing))
@@ -104,6 +108,7 @@ class _MissingGrants:
         return ""
 
     def _advice(self, grants: Grants, *, is_complete: bool) -> str:
+        """Build the sentences on what these grants entail, and how an administrator adds them."""
         sentences = grants.consequences(self._account)
         if self._may_need_creation:
             sentences.append(_NO_CREATION)
@@ -117,7 +122,10 @@ class _MissingGrants:
         return "".join(f" {sentence}" for sentence in sentences)
 
     async def add(self, operation: Operation, undone: str | None) -> None:
-        """Raises ``_NotGrantableError`` and ``ApiError``."""
+        """Add to ``missing`` the grants that the account lacks for an operation.
+
+        Raises ``_NotGrantableError`` if Countersign cannot grant one of them, and ``ApiError``.
+        """
         names = [] if self._account is None else allowed_operations(self._account)
         is_listed = names is None or operation.type in names or undone in names
         try:
@@ -128,6 +136,10 @@ class _MissingGrants:
             return  # The step is invalid, which its own plan reports once it gets that far.
 
     async def _add_target(self, operation: Operation, target: Target, *, is_listed: bool) -> None:
+        """Add to ``missing`` the grants that the account lacks for an operation on one target.
+
+        ``is_listed`` is whether the account's annotation already allows this type of operation.
+        """
         # Without a kind it is a workload, and the built-in roles cover all of them or none.
         resource = await self._api.resource(target.kind or "Deployment", target.api_version)
         if not resource.namespaced:
@@ -156,7 +168,10 @@ class _MissingGrants:
     def _grants(
         self, operation: Operation, resource: Resource, target: Target, *, is_new: bool | None
     ) -> list[str | ResourceGrant]:
-        """What allows an operation on a target. Raises ``_NotGrantableError``."""
+        """Return the grants that would allow an operation on a target.
+
+        Raises ``_NotGrantableError`` if Countersign offers no such grant.
+        """
         is_namespace = resource.full_name == NAMESPACES
         if is_namespace and "delete" in operation.verbs:
             raise _not_grantable("Countersign cannot grant deleting a Namespace.")
@@ -173,7 +188,7 @@ class _MissingGrants:
         return grants
 
     def _grant_of(self, resource: Resource, name: str | None) -> str | ResourceGrant:
-        """The narrowest grant of a kind or an object. Raises ``_NotGrantableError``."""
+        """Return the narrowest grant for a kind or an object. Raises ``_NotGrantableError``."""
         if why := why_never(resource, name, self._namespace):
             raise _not_grantable(f"{why} {_SEALED}" if resource.full_name == "secrets" else why)
         if not resource.namespaced:
@@ -188,6 +203,7 @@ class _MissingGrants:
         return ResourceGrant(resource)
 
     def _check_namespace(self, namespace: str | None) -> None:
+        """Raise ``_NotGrantableError`` for a namespace other than the service account's own."""
         if namespace not in (None, self._namespace):
             # The operator could look it up, but would reveal which namespaces exist.
             raise _NotGrantableError(
@@ -196,7 +212,10 @@ class _MissingGrants:
             )
 
     async def _add_rules(self, role: JsonObject, namespace: str | None) -> None:
-        """The API server lets an account write a Role only if it has the Role's permissions."""
+        """Add to ``missing`` the grants for the permissions in a Role that the account lacks.
+
+        The API server lets an account write a Role only if it has all of the Role's permissions.
+        """
         for permission in _permissions_in(role, namespace):
             if await self._has_permissions([permission]):
                 continue
@@ -208,6 +227,7 @@ class _MissingGrants:
             self.missing.append(self._grant_of(resource, None))
 
     async def _resource(self, full_name: str) -> Resource | None:
+        """Look up the API resource with exactly this full name; None if there is none."""
         resource = next((known for known in BUILT_IN if known.full_name == full_name), None)
         try:
             resource = resource or await self._api.resource(full_name, None)
@@ -216,7 +236,7 @@ class _MissingGrants:
         return resource if resource.full_name == full_name else None
 
     async def _is_new(self, resource: Resource, target: Target) -> bool | None:
-        """Whether an object does not exist; None if the account may not find that out."""
+        """Whether a target does not exist yet; None if the account cannot find that out."""
         path = ObjectPath(
             resource.api_version, resource.plural, target.namespace, target.name or ""
         )
@@ -229,6 +249,7 @@ class _MissingGrants:
         return False
 
     async def _has_permissions(self, permissions: Iterable[_Permission]) -> bool:
+        """Whether the service account has all of these permissions. Answers are cached."""
         for permission in permissions:
             if permission not in self._answers:
                 self._answers[permission] = await account_may(self._api, permission.attributes)
@@ -238,17 +259,19 @@ class _MissingGrants:
 
 
 def _not_grantable(why: str) -> _NotGrantableError:
+    """Return the error that explains why an administrator has to make the change instead."""
     return _NotGrantableError(f"{why} {_BY_HAND}")
 
 
 def _resources_of(role: Role) -> list[str]:
+    """Return the names of the API resources that a built-in role covers."""
     return [resource_name(kind) for kind in role.kinds]
 
 
 def _permissions(
     operation: Operation, resource: Resource, target: Target, *, creates: bool
 ) -> Iterator[_Permission]:
-    """What an operation needs for a target. The first is to read it."""
+    """Yield the permissions that an operation needs for a target, starting with ``get``."""
     own, name = resource.full_name, target.name
     namespace = name if own == NAMESPACES else target.namespace
     yield _Permission("get", own, namespace, name)
@@ -263,7 +286,7 @@ def _permissions(
 
 
 def _permissions_in(role: JsonObject, namespace: str | None) -> Iterator[_Permission]:
-    """The permissions of a Role's manifest, which the API server has not validated yet."""
+    """Yield the permissions that a Role's manifest grants. The manifest may be invalid."""
     for rule in listed(role, "rules"):
         groups, resources, verbs, names = (
             list(map(str, values)) if isinstance(values := rule.get(field), list) else []

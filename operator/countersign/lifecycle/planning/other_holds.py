@@ -1,4 +1,4 @@
-"""Names the holds of other requests that a plan would end, or that would defeat it."""
+"""Warns if a plan would end the holds of other requests, or be defeated by them."""
 
 from __future__ import annotations
 
@@ -45,7 +45,10 @@ class OtherHolds:
         drafts: Sequence[Drafted],
         now: datetime,
     ) -> list[Notice]:
-        """Warn of the holds that a plan ends, takes over or is defeated by. Raises ``ApiError``."""
+        """Return warnings about other holds that a plan ends, takes over or is defeated by.
+
+        Raises ``ApiError``.
+        """
         taken = list(_taken_over_holds(request, objects, now))
         affected = [
             *_overwritten_holds(request, objects, now),
@@ -79,7 +82,10 @@ class OtherHolds:
         steps: Iterable[tuple[Operation, JsonObject | None]],
         now: datetime,
     ) -> list[Notice]:
-        """A warning for each hold on an object that these steps sync. Raises ``ApiError``."""
+        """Return a warning for each hold that would keep a sync step from restoring Git's values.
+
+        Raises ``ApiError``.
+        """
         synced = {identity for step in steps for identity in _synced_by(*step)}
         if not synced:
             return []
@@ -97,6 +103,7 @@ class OtherHolds:
         ]
 
     async def _requests_with_holds(self, namespaces: Iterable[str]) -> list[ApprovalRequest]:
+        """List the requests in these namespaces that may currently hold an object."""
         requests: list[ApprovalRequest] = []
         for namespace in sorted(filter(None, namespaces)):
             try:
@@ -109,7 +116,10 @@ class OtherHolds:
     async def _held_steps(
         self, holding: ApprovalRequest, among: set[_Identity], now: datetime
     ) -> AsyncIterator[PlanStep]:
-        """Yield a request's held steps on these objects, read anew: its status can be stale."""
+        """Yield the steps of a request whose targets are ``among`` these objects and still held.
+
+        Each object is read again, because the request's status can be outdated.
+        """
         for step in holding.holdable_steps.values():
             if (step.target.namespace, step.target.kind, step.target.name) in among:
                 api = self.cluster.acting_as(holding.account_for(step))
@@ -126,7 +136,10 @@ class OtherHolds:
 def _overwritten_holds(
     request: ApprovalRequest, objects: Sequence[ChangedObject], now: datetime
 ) -> Iterator[tuple[str, ObjectReference, str]]:
-    """The holds with a field that the request overwrites, each with the path of one."""
+    """Yield the holds that end because the request overwrites one of their fields.
+
+    Each is given as the holding request's UID, the object, and the path of such a field.
+    """
     for changed in objects:
         present = changed.versions[0][1]
         lines = [
@@ -140,7 +153,10 @@ def _overwritten_holds(
 def _taken_over_holds(
     request: ApprovalRequest, objects: Sequence[ChangedObject], now: datetime
 ) -> Iterator[tuple[str, ObjectReference, str]]:
-    """The holds with a field that the request holds itself, each with the path of one."""
+    """Yield the holds that lose a field to this request's own hold.
+
+    Each is given as the holding request's UID, the object, and the path of such a field.
+    """
     for changed in objects if request.spec.hold else ():
         own = changed.held_paths(request)
         lines = [line for line in changed.versions[0][1].fields if line.path in own]
@@ -150,6 +166,10 @@ def _taken_over_holds(
 def _holds_of(
     changed: ChangedObject, lines: Sequence[HeldField], now: datetime
 ) -> Iterator[tuple[str, ObjectReference, str]]:
+    """Yield the active holds that own these held fields, as request UID, object and path.
+
+    Fields that were already overwritten before this request do not count.
+    """
     live, present = changed.versions[0]
     earlier = present.overwritten(live)
     paths = {line.request: line.path for line in lines if line not in earlier}
@@ -159,6 +179,7 @@ def _holds_of(
 def _holds_on_deleted_objects(
     drafts: Sequence[Drafted], now: datetime
 ) -> Iterator[tuple[str, ObjectReference, None]]:
+    """Yield the holds on objects that the steps delete, as request UID, object and None."""
     for operation, draft in drafts:
         if operation.is_deletion and draft.live:
             yield from ((uid, draft.target, None) for uid in holds_on(draft.live, now))
@@ -167,6 +188,7 @@ def _holds_on_deleted_objects(
 def _hold_warning(
     name: str, target: ObjectReference, path: str | None, *, is_taken: bool
 ) -> Notice:
+    """Return the warning that a plan takes over, or ends, the hold of the request ``name``."""
     where = field_of(keys_of(path), target) if path else target.described
     if is_taken:
         text = f"This takes over {where} from the hold of request {name}."
@@ -177,7 +199,10 @@ def _hold_warning(
 
 
 def _synced_by(operation: Operation, live: JsonObject | None) -> Iterator[_Identity]:
-    """The objects that an Argo CD Application or a Flux object lists as its own."""
+    """Yield the objects that a sync of an Argo CD Application or a Flux object would apply.
+
+    An operation that starts no sync yields nothing.
+    """
     if not operation.starts_sync:
         return
     for resource in listed(part(live, "status"), "resources"):

@@ -1,4 +1,8 @@
-"""Collects the dry runs of a plan. From format 3 on, each sees the results of the earlier ones."""
+"""Dry-runs the steps of a plan one by one, and collects the results.
+
+In a sequence, which is a plan of format 3 or later, each dry run sees the simulated results of the
+earlier steps.
+"""
 
 from __future__ import annotations
 
@@ -53,9 +57,9 @@ _ACTION_PREFIX_LENGTH = len("Action 10: ")
 class _DraftedStep:
     """A step after its dry run.
 
-    ``combined`` is one change from the present state of its target to what the step leaves, and
-    ``rollback`` the change that reverts it. Both count toward the risk, so that splitting a change
-    never lowers it.
+    If earlier steps change the same target, ``combined`` is one change from the target's present
+    state to the state after this step. ``rollback`` is the change that reverts the step. Both count
+    toward the risk, so that splitting a change never lowers it.
     """
 
     operation: Operation
@@ -67,17 +71,19 @@ class _DraftedStep:
 
     @property
     def draft(self) -> Draft:
+        """The result of the step's dry run, with the undo that was planned for it."""
         return self.rollback.draft
 
     @property
     def assessed(self) -> list[Drafted]:
+        """The changes that count toward the step's risk: its own, the combined, its rollback."""
         drafts = [
             (self.operation, each) for each in (self.draft, self.combined) if each is not None
         ]
         return [*drafts, *self.rollback.assessed]
 
     def dangers(self, assessor: Assessor) -> tuple[Danger, ...]:
-        """Return its dangerous changes, also those that only earlier steps make dangerous."""
+        """Return the step's dangerous changes, including those that earlier steps make so."""
         dangers = assessor.dangers(self.operation, self.draft) if self.draft.changes else []
         if self.combined is not None:
             own = {keys_of(change.field) for change in self.draft.changes}
@@ -88,7 +94,7 @@ class _DraftedStep:
 
 
 class PlanBuilder:
-    """The steps so far. ``view`` is the cluster as the next step finds it."""
+    """Collects the steps of a plan. ``view`` is the cluster as the next step will find it."""
 
     def __init__(self, api: Api, rollbacks: RollbackPlanner, *, is_sequence: bool) -> None:
         self._api = api
@@ -102,7 +108,11 @@ class PlanBuilder:
     async def add(
         self, request: ApprovalRequest, operation: Operation, undone_operation: str | None = None
     ) -> None:
-        """Dry-run an operation on one object. Raises ``RejectedError``, ``ApiError``."""
+        """Dry-run an operation on one object, plan its rollback, and append it as a step.
+
+        Raises ``RejectedError`` if the step cannot be planned, and ``ApiError`` if a retry may
+        help.
+        """
         if self._simulation is None:
             draft, assumed = await self._dry_run(request, operation)
             rollback = await self._rollbacks.plan((), operation, draft, None)
@@ -141,13 +151,17 @@ class PlanBuilder:
         )
 
     def verify_together(self, first: int) -> None:
-        """Verify the steps from an index on only after the last of them has been written."""
+        """Group the steps from index ``first`` on, to be verified only once all are written."""
         self._manifests.append(range(first, len(self._steps)))
 
     async def _dry_run(
         self, request: ApprovalRequest, operation: Operation
     ) -> tuple[Draft, str | None]:
-        """Return the draft, and why the API server could not validate it."""
+        """Dry-run an operation, and return its draft with the reason why it is not validated.
+
+        The reason is None unless the API server rejects the step now, but may accept it after an
+        earlier step.
+        """
         earlier = self.drafts
         self._api_after_earlier_steps.earlier, self._api_after_earlier_steps.assumed = earlier, None
         try:
@@ -169,19 +183,22 @@ class PlanBuilder:
 
     @property
     def combined(self) -> list[Drafted]:
+        """For each step whose target earlier steps change too, the total change to that target."""
         return [(step.operation, step.combined) for step in self._steps if step.combined]
 
     @property
     def drafts(self) -> list[Drafted]:
+        """The operation and the dry run's result of each step so far."""
         return [(each.operation, each.draft) for each in self._steps]
 
     @property
     def assessed(self) -> list[Drafted]:
-        """Everything that counts toward the risk."""
+        """All changes that count toward the plan's risk, including those of its rollback."""
         return [drafted for each in self._steps for drafted in each.assessed]
 
     @property
     def warnings(self) -> Iterator[Notice]:
+        """The warnings about the steps, such as side effects and incomplete rollbacks."""
         for number, step in enumerate(self._steps, start=1):
             target = step.draft.target.described
             yield from (Notice.of("SideEffect", text, target) for text in step.draft.warnings)
@@ -195,6 +212,7 @@ class PlanBuilder:
         yield from self._repair_warnings()
 
     def _repair_warnings(self) -> Iterator[Notice]:
+        """Yield a warning for each unavailable workload whose steps are verified together."""
         drafts = self.drafts
         awaited = verified_after(drafts, unavailable_workloads(drafts))
         for name in sorted(unavailable_workloads(drafts)):
@@ -211,11 +229,12 @@ class PlanBuilder:
 
     @property
     def _verified_after(self) -> list[int | None]:
+        """For each step, the index of the later step after which it is verified, or None."""
         return verified_after(self.drafts, unavailable_workloads(self.drafts), self._manifests)
 
     @property
     def needs_format_4(self) -> bool:
-        """Whether 0.3.0 would stop between two steps that this version completes."""
+        """Whether the plan needs format 4, because release 0.3.0 would stop between two steps."""
         drafts = self.drafts
         for index, (_, draft) in enumerate(drafts):
             same = changing(drafts[:index], draft)
@@ -225,7 +244,7 @@ class PlanBuilder:
         return self._verified_after != verified_after(drafts, (), self._manifests)
 
     def plan_steps(self, assessor: Assessor) -> tuple[PlanStep, ...]:
-        """Return the steps as the plan stores them."""
+        """Convert the collected dry runs to the steps that ``status.plan`` stores."""
         steps = []
         for step, awaited in zip(self._steps, self._verified_after, strict=True):
             operation, draft, rollback = step.operation, step.draft, step.rollback
@@ -250,14 +269,14 @@ class PlanBuilder:
         return tuple(steps)
 
     def check_as_planned(self, steps: Sequence[PlanStep]) -> None:
-        """Raise ``StaleError`` if a step would not do what its plan states."""
+        """Raise ``StaleError`` if the new dry runs differ from the approved ``steps``."""
         for step, (operation, draft) in zip(steps, self.drafts, strict=True):
             step.planned.check_same_object(draft.live)
             operation.check_replanned(step.planned, draft.changes)
 
 
 def _changes_from_original(earlier: Sequence[Draft], draft: Draft) -> tuple[Change, ...]:
-    """The changes of a step, with the values from before the first step on its target."""
+    """Return a step's changes, with the old values from before any step changed its target."""
     first = {change.field: change.before for other in reversed(earlier) for change in other.changes}
     return tuple(
         c.model_copy(update={"before": first.get(c.field, c.before)}) for c in draft.changes
@@ -265,7 +284,7 @@ def _changes_from_original(earlier: Sequence[Draft], draft: Draft) -> tuple[Chan
 
 
 def _replacing_workload(operation: Operation, draft: Draft) -> str | None:
-    """The workload that replaces the pod that a step deletes."""
+    """Return the workload that will replace the pod that a step deletes; otherwise None."""
     live = draft.live
     if not (operation.is_deletion and draft.changes and live):
         return None

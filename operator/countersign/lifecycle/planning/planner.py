@@ -1,4 +1,8 @@
-"""Creates the plan to approve: parse, read the targets, dry run, assess the risk, digest."""
+"""Makes the plan that approvers review.
+
+The planner parses the request's actions, dry-runs each of them, measures the impact, assesses the
+risk, collects warnings, and computes the digest that approvals refer to.
+"""
 
 from __future__ import annotations
 
@@ -91,8 +95,9 @@ class Planner:
     ) -> tuple[Plan, Risk]:
         """Make a plan for the ``wanted`` operations of a request, and assess its risk.
 
-        ``revision`` counts its plans. ``is_sequence`` forces a plan that stores its progress.
-        Raises ``RejectedError`` if the request has to be changed, ``ApiError`` if a retry may help.
+        ``revision`` numbers the request's plans, from 1. ``is_sequence`` forces a plan whose
+        execution stores its progress. Raises ``RejectedError`` if the request has to be changed,
+        and ``ApiError`` if a retry may help.
         """
         safeguards.ensure_fits()
         stated = request.spec.not_passwords
@@ -153,6 +158,7 @@ class Planner:
         return _within_size_limit(plan), risk
 
     def _rollbacks(self, request: ApprovalRequest, safeguards: Safeguards) -> RollbackPlanner:
+        """Create the ``RollbackPlanner`` for a request with these safeguards."""
         is_verified = request.spec.verify.under(safeguards).enabled
         return RollbackPlanner(self._cluster, request, bool(safeguards.rollback), is_verified)
 
@@ -205,9 +211,11 @@ class Planner:
     async def _present_risk(
         self, request: ApprovalRequest, plan: Plan
     ) -> tuple[Reason, tuple[str, ...]]:
-        """Plan the steps again. Return the risk, and the names of newly deleted data, if any.
+        """Dry-run a plan's steps again, and return their present risk with its reasons.
 
-        Raises as ``plan`` does, and ``StaleError`` if a step's changes differ from the plan.
+        The second result names the data that the steps would now delete, although the plan does not
+        list it. Raises the errors of ``plan``, and ``StaleError`` if a step's changes differ from
+        the plan.
         """
         api = self._cluster.acting_as(request.service_account)
         rollbacks = self._rollbacks(request, plan.safeguards)
@@ -254,7 +262,7 @@ class Planner:
     async def _add_steps_if_found(
         self, request: ApprovalRequest, wanted: Wanted, builder: PlanBuilder
     ) -> list[str]:
-        """Add a deletion step for each target that exists, and return a note for each other one."""
+        """Add a deletion step for each target that exists, and return a note for each other."""
         (operation, undone), notes = wanted, []
         for target in operation.all_targets:
             try:
@@ -296,12 +304,14 @@ class Planner:
 
 
 def _not_passwords_warning(not_passwords: Sequence[str]) -> Iterator[Notice]:
+    """Yield a warning that asks approvers to check the requester's ``spec.notPasswords``."""
     if names := ", ".join(not_passwords):
         text = f"The requester states that there is no password in {names}. Check that."
         yield Notice.of(NOT_A_PASSWORD, text)
 
 
 def _ignored_urls_warning(steps: Sequence[PlanStep], safeguards: Safeguards) -> Iterator[Notice]:
+    """Yield a warning if URL checks cannot cause a rollback, as the plan only stops workloads."""
     if safeguards.url_checks and only_stops_workloads(steps):
         text = "This request only stops workloads, so a URL that goes down triggers no rollback."
         yield Notice.of("UrlsIgnored", text)
@@ -310,6 +320,10 @@ def _ignored_urls_warning(steps: Sequence[PlanStep], safeguards: Safeguards) -> 
 def _with_owner_steps(
     steps: Sequence[PlanStep], cautions: Iterable[overwriting.Caution]
 ) -> tuple[PlanStep, ...]:
+    """Return the steps, each with the index of a later step that changes its target's owner.
+
+    The owner is the object that configures a controller which may overwrite the step's change.
+    """
     owners = dict(caution.steps for caution in cautions if caution.steps)
     return tuple(
         step.model_copy(update={"owner_step": owners.get(at)}) for at, step in enumerate(steps)
@@ -319,9 +333,13 @@ def _with_owner_steps(
 def _with_limits_of_tests(
     request: ApprovalRequest, steps: Sequence[PlanStep]
 ) -> tuple[PlanStep, ...]:
-    """Add to the summary of each test what its approvers need to know if it is a migration."""
+    """Add to the summary of each test that it has a timeout, and is not rolled back.
+
+    Approvers need to know that if the test's command is really a migration.
+    """
 
     def with_limits(step: PlanStep) -> PlanStep:
+        """Return a test step with its timeout and its lack of a rollback in the summary."""
         timeout = format_duration(request.spec.verify.timeout_of(step))
         limits = f"; it is stopped after {timeout}, and what it does is not rolled back"
         return step.model_copy(update={"summary": clip_before(step.summary, limits)})
@@ -332,11 +350,13 @@ def _with_limits_of_tests(
 def _effective_risk(
     request: ApprovalRequest, assessed: Risk, reasons: tuple[str, ...]
 ) -> tuple[Risk, tuple[str, ...]]:
+    """Return the higher of the assessed risk and ``spec.riskLevel``, with the reasons."""
     level = effective(assessed, request.spec.risk_level)
     return level, reasons if level is assessed else (*reasons, "the requester has raised it")
 
 
 def _distinct_and_clipped(texts: Iterable[str]) -> tuple[str, ...]:
+    """Return the distinct, nonempty texts, limited in length and number to fit the status."""
     return tuple(clip(each, VALUE_LIMIT) for each in dict.fromkeys(texts) if each)[:MAX_WARNINGS]
 
 
@@ -356,6 +376,7 @@ def _summary(steps: tuple[PlanStep, ...], safeguards: Safeguards, *, is_sequence
 
 
 def _with_hold_prefix(summary: str, safeguards: Safeguards) -> str:
+    """Prefix a plan's summary with the duration of its hold, if the plan has one."""
     if not safeguards.hold_seconds:
         return summary
     duration = format_duration(timedelta(seconds=safeguards.hold_seconds))
@@ -365,7 +386,10 @@ def _with_hold_prefix(summary: str, safeguards: Safeguards) -> str:
 
 
 def _within_size_limit(plan: Plan) -> Plan:
-    """Return the plan, shortened if it is too large. Raises ``RejectedError`` if that fails."""
+    """Return the plan, without the full values of its changes if it is too large to store.
+
+    Raises ``RejectedError`` if it is still too large.
+    """
     shortened = plan.model_copy(update={"steps": tuple(map(_shortened, plan.steps))})
     for version in (plan, shortened):
         written = version.model_dump_json(by_alias=True, exclude_none=True)
@@ -382,7 +406,7 @@ def _shortened(step: PlanStep) -> PlanStep:
 
 
 def _reject_look_alikes(changes: Iterable[Change]) -> None:
-    """Reject values with letters that look like others, such as a Cyrillic а."""
+    """Raise ``RejectedError`` if a new value has a look-alike letter, such as a Cyrillic а."""
     for value in (change.after or "" for change in changes):
         if found := look_alike(value):
             raise RejectedError(

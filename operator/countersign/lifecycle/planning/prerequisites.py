@@ -22,9 +22,10 @@ _Values = set[tuple[str, str]]
 
 
 class ApiAfterEarlierSteps:
-    """An ``Api`` for planning. If ``earlier`` steps explain an error, it returns what was sent.
+    """An ``Api`` for dry runs that tolerates errors which earlier steps will remove.
 
-    ``assumed`` then has the reason why the step is not validated.
+    If one of the ``earlier`` steps explains an error, the call returns the submitted object as if
+    it had been accepted. ``assumed`` then has the reason why the step is not validated.
     """
 
     def __init__(self, api: Api) -> None:
@@ -39,6 +40,7 @@ class ApiAfterEarlierSteps:
     async def create(
         self, path: ObjectPath, body: JsonObject, *, dry_run: bool = False
     ) -> JsonObject:
+        """Create an object. If an earlier step explains a rejection, return the body instead."""
         try:
             return await self._api.create(path, body, dry_run=dry_run)
         except ApiError as error:
@@ -49,6 +51,7 @@ class ApiAfterEarlierSteps:
     async def patch(
         self, path: ObjectPath, body: JsonObject | list[JsonObject], **options: Any
     ) -> JsonObject:
+        """Patch an object. If an earlier step explains a rejection, return a simulated result."""
         try:
             return await self._api.patch(path, body, **options)
         except ApiError as error:
@@ -65,15 +68,16 @@ class ApiAfterEarlierSteps:
             return submitted
 
     def _may_explain(self, error: ApiError) -> bool:
+        """Whether an earlier step could explain an error: there is one, and the error is final."""
         return bool(self.earlier) and not is_transient(error)
 
     def _attribute_to_earlier_step(
         self, error: ApiError, path: ObjectPath, submitted: JsonObject
     ) -> _Values:
-        """Note the earlier step that removes the cause of an error, or else raise the error.
+        """Record in ``assumed`` which earlier step removes an error's cause, or raise the error.
 
-        Returns the values that this step frees. The dry run must pass without them, because their
-        conflict can hide a denial.
+        Returns the conflicting values, such as a node port, that the earlier step frees. The dry
+        run must pass without them, because their conflict can hide a denial.
         """
         for operation, draft in self.earlier if self._may_explain(error) else ():
             name = draft.target.described
@@ -102,7 +106,7 @@ def _exceeds_changed_quota(error: ApiError, path: ObjectPath, changed: Draft) ->
 
 
 def _conflicting_values(error: ApiError, submitted: JsonObject, deleted: Draft) -> _Values:
-    """Return the values that an error is about, if a deleted object has them too."""
+    """Return the values that an "already in use" error names, if a deleted object has them."""
     if "already" not in str(error) or submitted.get("kind") != deleted.target.kind:
         return set()
     words = set(re.findall(r"[\w.:-]*\w", str(error)))
@@ -116,15 +120,16 @@ def _conflicting_values(error: ApiError, submitted: JsonObject, deleted: Draft) 
 
 
 def _without(values: _Values, body: Any) -> Any:
+    """Return a copy of a JSON body without these pairs of field and value, at any depth."""
     if isinstance(body, dict):
         return {k: _without(values, v) for k, v in body.items() if (k, str(v)) not in values}
     return [_without(values, item) for item in body] if isinstance(body, list) else body
 
 
 def _depends_on(error: ApiError, submitted: JsonObject, path: ObjectPath, changed: Draft) -> bool:
-    """Whether the error is about a changed object that the submitted one refers to.
+    """Whether an error is about an object that the submitted one refers to, and a step changes.
 
-    An object that is invalid in itself stays so, whatever happens to others.
+    An object that is invalid in itself stays invalid, whatever happens to other objects.
     """
     target, text = changed.target, str(error).lower()
     return (

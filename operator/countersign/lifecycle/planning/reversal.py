@@ -1,4 +1,4 @@
-"""Plans the rollback of a step when the time comes.
+"""Plans the rollback of a step at the time when that rollback starts.
 
 Approvers approve the step's undo operation. Its changes are determined when the rollback starts,
 and it runs only if they restore what the request has changed, and nothing else.
@@ -34,11 +34,11 @@ class OverwrittenError(StaleError):
 async def plan_rollback(
     api: Api, undo: Operation, plan: Plan, index: int, left: Collection[int], context: StepContext
 ) -> PlanStep | None:
-    """The step that rolls back the one with this index; None if nothing is left to restore.
+    """Return the step that rolls back the step at ``index``; None if nothing is left to restore.
 
-    ``left`` are later steps that the rollback did not have to, or could not, restore. ``context``
-    is that of the step. Raises ``StaleError`` if the rollback would overwrite a later change, and
-    what ``Operation.plan`` raises.
+    ``left`` has the later steps that the rollback did not have to, or could not, restore.
+    ``context`` belongs to the original step. Raises ``StaleError`` if the rollback would overwrite
+    a later change, and the errors of ``Operation.plan``.
     """
     step, is_deletion = plan.steps[index], undo.is_deletion
     if (draft := await _dry_run(api, undo)) is None:
@@ -67,7 +67,7 @@ async def plan_rollback(
 
 
 async def plan_restart(api: Api, restart: Operation) -> PlanStep | None:
-    """The restart after the rollback of a ConfigMap; None if the workload has no pods."""
+    """Plan a workload's restart after a ConfigMap's rollback; None if it is scaled to zero."""
     draft = await restart.plan(api)
     return None if part(draft.live, "spec").get("replicas") == 0 else PlanStep.of(restart, draft)
 
@@ -89,14 +89,15 @@ async def _dry_run(api: Api, undo: Operation) -> Draft | None:
 def _changed_since(
     plan: Plan, index: int, left: Collection[int], undo: Operation, draft: Draft
 ) -> str | None:
-    """A field that the undo would overwrite although its value is not from this request.
+    """Return a field that another writer has changed, and that the undo would overwrite.
 
-    If a field of a step that is ``left`` has the value of this step again, another client has
-    chosen that value.
+    Returns None if there is no such field. If a field of a step in ``left`` has the value of this
+    step again, another client has chosen that value.
     """
     step = plan.steps[index]
 
     def fields(indexes: Iterable[int]) -> set[str]:
+        """Return the fields that the steps at these indexes change on the same target."""
         same = (plan.steps[at] for at in indexes if plan.steps[at].target.key == step.target.key)
         return {change.field for other in same for change in other.in_full}
 
@@ -114,7 +115,10 @@ def _changed_since(
 
 
 async def _new_user(api: Api, plan: Plan, step: PlanStep, live: JsonObject) -> str | None:
-    """A workload or pod outside the plan that has started to use a created object."""
+    """Name a workload or pod outside the plan that now uses an object that a step created.
+
+    Returns None if there is none, or if the pods may not be listed.
+    """
     target = step.target
     if target.kind not in USED_BY_PODS or target.api_version != "v1":
         return None
@@ -122,6 +126,7 @@ async def _new_user(api: Api, plan: Plan, step: PlanStep, live: JsonObject) -> s
     created = datetime.fromisoformat(live["metadata"]["creationTimestamp"])
 
     def is_new_user(pod: Pod) -> bool:
+        """Whether a pod outside the plan was created after the object, and refers to it."""
         is_new = pod.is_active and is_created_since(pod, created)
         is_outside = pod.workload_name not in planned
         return is_new and is_outside and target.name in pod.spec.references(target.kind)
@@ -136,7 +141,10 @@ async def _new_user(api: Api, plan: Plan, step: PlanStep, live: JsonObject) -> s
 
 
 def _set_by_others(live: JsonObject) -> str | None:
-    """A top-level field, other than the metadata and the status, that another manager has set."""
+    """Return a top-level field of an object that another field manager has set, or None.
+
+    The metadata and the status do not count.
+    """
     fields = (
         key.removeprefix("f:")
         for entry in listed(part(live, "metadata"), "managedFields")

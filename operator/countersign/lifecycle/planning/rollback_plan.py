@@ -1,4 +1,8 @@
-"""What the rollback of a step will be able to do. Permissions are checked with dry runs."""
+"""Plans, before the approval, what the rollback of each step will be able to do.
+
+Permissions are checked with dry runs. ``reversal.py`` determines the exact changes when a rollback
+starts.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +36,11 @@ _NEW = (None, FUTURE_UID)
 
 @dataclass
 class StepRollback:
-    """The planned rollback of a step. ``draft`` has its undo; ``assessed`` adds to the risk."""
+    """The planned rollback of a step.
+
+    ``draft`` is the step's dry run with its undo. ``assessed`` has the rollback's changes, which
+    count toward the plan's risk.
+    """
 
     draft: Draft
     assessed: list[Drafted] = field(default_factory=list)
@@ -41,14 +49,15 @@ class StepRollback:
     warnings: list[Notice] = field(default_factory=list)
 
     def warn(self, reason: str, text: str) -> None:
+        """Add a warning about the rollback of this step's target."""
         self.warnings.append(Notice.of(reason, text, self.draft.target.described))
 
 
 @dataclass(frozen=True)
 class RollbackPlanner:
-    """Plans the rollback of steps on the cluster as it is, which is how a rollback leaves it.
+    """Plans rollbacks against the present cluster, which is the state that they restore.
 
-    Unless the rollback ``is_wanted``, it plans only what a later undo needs.
+    If no rollback ``is_wanted``, it plans only what a later undo needs.
     """
 
     cluster: Cluster
@@ -59,9 +68,10 @@ class RollbackPlanner:
     async def plan(
         self, earlier: Sequence[Drafted], operation: Operation, draft: Draft, workload: str | None
     ) -> StepRollback:
-        """Plan the rollback of a step. Raises ``RejectedError``.
+        """Plan how a step is reverted, including any restart and the deletion of stuck pods.
 
-        ``workload`` replaces the pod that the step deletes.
+        If the step deletes a pod, ``workload`` names the workload that replaces it. Raises
+        ``RejectedError``.
         """
         planned = StepRollback(draft)
         if not draft.changes:
@@ -88,7 +98,11 @@ class RollbackPlanner:
         return planned
 
     async def may_delete(self, namespace: str, pod: str) -> bool:
-        """Whether the request can delete a stuck pod. Only a verification would notice one."""
+        """Whether the request can delete a stuck pod.
+
+        That takes the permission, and verification has to be on, because nothing else would notice
+        a stuck pod.
+        """
         account = replace(
             self.request.service_account, operation="DeletePod", undone_operation=None
         )
@@ -102,7 +116,11 @@ class RollbackPlanner:
         return self.is_verified
 
     async def lifetime(self, steps: Sequence[PlanStep], seconds: int) -> int | None:
-        """Return ``seconds`` if the steps save old values, and the account can delete them."""
+        """Return for how many seconds the saved old values of ConfigMaps are stored.
+
+        Returns None if the steps save no values, or if those will not expire: ``seconds`` is 0, or
+        the service account may not delete them.
+        """
         saved = next(filter(None, (SavedValues.of(step.undo) for step in steps)), None)
         if saved is None or not seconds:
             return None
@@ -115,10 +133,14 @@ class RollbackPlanner:
 
     @property
     def _api(self) -> Api:
+        """The Kubernetes API, acting as the request's executor service account."""
         return self.cluster.acting_as(self.request.service_account)
 
     async def _plan_deletion(self, planned: StepRollback, earlier: Sequence[Drafted]) -> None:
-        """Plan the undo of a step on an object that the request creates. It adds no risk."""
+        """Plan the undo of a step on an object that the request creates: deleting that object.
+
+        This undo adds nothing to the risk.
+        """
         draft, number = planned.draft, len(earlier) + 1
         if same := changing(earlier, draft):
             # If the first step has deleted the object, deleting it again would not bring it back.
@@ -139,6 +161,10 @@ class RollbackPlanner:
     async def _plan_saving_old_values(
         self, planned: StepRollback, index: int, operation: Operation
     ) -> None:
+        """Plan to save a ConfigMap's old values in a copy, from which a rollback restores them.
+
+        If they cannot be saved and the step has no other undo, this adds a warning.
+        """
         draft, metadata = planned.draft, self.request.metadata
         if not (draft.live and draft.after) or "deletionTimestamp" in draft.live["metadata"]:
             return
@@ -160,11 +186,13 @@ class RollbackPlanner:
             )
 
     def _add_rollback_risk(self, planned: StepRollback, index: int, undo: Operation) -> None:
+        """Count a step's undo toward the plan's risk, and warn if the undo deletes data."""
         reversal = with_data_loss(undo, _opposite(planned.draft))
         planned.assessed.append((undo, reversal))
         self._warn_of_data_loss(planned, index + 1, reversal)
 
     def _warn_of_data_loss(self, planned: StepRollback, number: int, reversal: Draft) -> None:
+        """Add a warning if the rollback of the step with this number would delete data."""
         if deleted := ", ".join(reversal.deletes):
             planned.warn(
                 "RollbackDeletesData",
@@ -178,7 +206,11 @@ class RollbackPlanner:
         operation: Operation,
         workload: str | None,
     ) -> None:
-        """Plan a restart if the step or its reverse starts pods that can read earlier changes."""
+        """Plan to restart a workload after the ConfigMaps that its pods read are rolled back.
+
+        That is needed if the step, or its reverse, starts pods after earlier steps changed those
+        ConfigMaps.
+        """
         draft = planned.draft
         name = workload or draft.target.described
         starts_pods = workload or draft.replicas or replaced_pods(operation, draft)
@@ -203,6 +235,7 @@ class RollbackPlanner:
             planned.assessed.append((restart, restarted))
 
     async def _plan_stuck_pods(self, planned: StepRollback, workload: Workload) -> None:
+        """Plan to delete the pods that would block a StatefulSet's rollback, or warn if unable."""
         if workload.kind != "StatefulSet" or not _is_built_in(planned.draft):
             return
         path = ObjectPath("apps/v1", "statefulsets", workload.namespace, workload.name)
@@ -220,9 +253,10 @@ class RollbackPlanner:
 
 
 def _changed_configuration(earlier: Sequence[Drafted], draft: Draft) -> list[int]:
-    """The earlier steps whose reverse changes a ConfigMap that the pods of a step have read.
+    """Return the indexes of earlier, reversible steps on ConfigMaps that a step's pods read.
 
-    If the workload had no pods at that time, it has none when the ConfigMap is restored.
+    A step does not count if the workload had no pods at that time, because it then has none when
+    the ConfigMap is restored.
     """
     first = next(iter(changing(earlier, draft)), draft)
     used = references(pod_spec_of(first.live), "ConfigMap")
@@ -238,11 +272,12 @@ def _changed_configuration(earlier: Sequence[Drafted], draft: Draft) -> list[int
 
 
 def _is_built_in(draft: Draft) -> bool:
+    """Whether a step's target has the API version ``v1`` or ``apps/v1``."""
     return draft.target.api_version in ("v1", "apps/v1")
 
 
 def _opposite(draft: Draft) -> Draft:
-    """The opposite of a step, from which the risk of its rollback is assessed."""
+    """Return a draft with old and new values swapped, to assess the risk of its rollback."""
     changes = tuple(Change(field=c.field, before=c.after, after=c.before) for c in draft.changes)
     live, after = draft.after or draft.live, draft.live if draft.after else None
     return replace(
@@ -251,6 +286,7 @@ def _opposite(draft: Draft) -> Draft:
 
 
 async def _check_may_delete(api: Api, path: ObjectPath) -> None:
+    """Dry-run a deletion, and raise ``ApiError`` unless it is allowed or the object is missing."""
     try:
         await api.delete(path, {}, dry_run=True)
     except ApiError as error:
@@ -259,7 +295,7 @@ async def _check_may_delete(api: Api, path: ObjectPath) -> None:
 
 
 def _message_unless_transient(error: ApiError | RejectedError) -> str:
-    """The message of an error. Raises it again if a retry may help."""
+    """Return the message of an error, or raise the error again if a retry may help."""
     if is_transient(error):
         raise error
     return str(error)

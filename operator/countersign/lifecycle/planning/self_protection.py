@@ -32,7 +32,7 @@ def check_role_bindings(steps: Iterable[PlanStep]) -> None:
 
 
 def remaining_steps(request: ApprovalRequest) -> list[PlanStep]:
-    """The steps that are not known to be past the state Started."""
+    """Return the steps of a request's plan that are not recorded as applied or ended."""
     plan, progress = request.status.plan, request.progress
     past = {
         entry.step for entry in (progress.steps if progress else ()) if entry.state != "Started"
@@ -48,11 +48,14 @@ async def namespace_objection(
     *,
     is_running: bool = False,
 ) -> str | None:
-    """Why the steps must not change a Namespace as they would now; None if they may.
+    """Return why the steps must not change a Namespace as they would now; None if they may.
 
-    It makes new dry runs, because a plan has only descriptions of values, and the other labels may
-    have changed. Raises the errors of ``dry_run``. If the request ``is_running``, a step that the
-    API server rejects is skipped: it has been applied already, or it is about to fail.
+    A request must not change a namespace's protection, its owners, or which policies select it. The
+    steps are dry-run again, because a plan has only descriptions of values, and the other labels
+    may have changed.
+
+    Raises the errors of ``dry_run``. If the request ``is_running``, a step that the API server
+    rejects is skipped: it has been applied already, or it is about to fail.
     """
     view = Simulation(cluster.acting_as(request.service_account))
     originals: dict[str, JsonObject | None] = {}
@@ -79,6 +82,10 @@ async def namespace_objection(
 def _objection(
     namespace: str, before: JsonObject, after: JsonObject | None, policies: Sequence[ParsedPolicy]
 ) -> str | None:
+    """Return why a change to a Namespace is forbidden; None if it is allowed.
+
+    It is forbidden if it alters the protection, the owners, or which policies select the namespace.
+    """
     if after is None or _protection(before) != _protection(after):
         return f"A request cannot change the protection of {namespace}."
     # The garbage collector deletes an object whose owner is missing, without the delete verb.
@@ -93,6 +100,7 @@ def _objection(
 
 
 def _protection(namespace: JsonObject) -> tuple[str | None, str | None]:
+    """Return a Namespace's protection label and its annotation that lists the writers."""
     return (
         strings(namespace, "metadata", "labels").get(PROTECTION_LABEL),
         strings(namespace, "metadata", "annotations").get(WRITERS_ANNOTATION),

@@ -18,7 +18,7 @@ from countersign.operations.model.target import Target
 
 
 async def look_up(request: ApprovalRequest, operation: Operation, api: Api) -> Operation:
-    """Return the operation for the object that its target stands for.
+    """Return the operation with a concrete target: a named workload's kind, or a pod for exec.
 
     Raises ``RejectedError`` if the request has to be changed, ``ApiError`` if a retry may help.
     """
@@ -37,7 +37,11 @@ async def look_up(request: ApprovalRequest, operation: Operation, api: Api) -> O
 
 
 async def _find_workload(operation: Operation, api: Api) -> Target:
-    """The only workload with the target's name. A kind that cannot be read is an error."""
+    """Find the one workload, of any kind, that has the name of the operation's target.
+
+    Raises ``RejectedError`` if there is none, if there are several, or if the operation does not
+    support its kind. Raises ``ApiError`` if a kind cannot be read.
+    """
     target = operation.one
     candidates = map(target.of_kind, kinds_to_search(type(operation)))
     found = [each for each in candidates if await _exists(each, api)]
@@ -72,7 +76,7 @@ async def _exists(target: Target, api: Api) -> bool:
 
 
 async def _pod_of(target: Target, api: Api) -> Target:
-    """The best running pod among those that the target's selector matches."""
+    """Choose a running pod of the target, as kubectl does. Raises ``RejectedError`` if none."""
     selected = await selected_pods(api, await api.get(await path_of(api, target)), target.kind)
     running = [pod for pod in selected if pod.phase == "Running" and not pod.is_leaving]
     if not running:
@@ -85,7 +89,11 @@ async def _pod_of(target: Target, api: Api) -> Target:
 
 
 def _preference(pod: Pod) -> tuple[bool, str, int, str, str]:
-    """Sorts pods as kubectl does: ready, ready for longest, fewest restarts, oldest."""
+    """Return the key that sorts pods as kubectl does.
+
+    Ready pods come first, then those that are ready for longest, have the fewest restarts, and are
+    oldest.
+    """
     ready_since = pod.readiness_changed if pod.is_ready else None
     restarts = max((c.restarts for c in pod.containers if not c.is_init), default=0)
     return not pod.is_ready, str(ready_since or ""), restarts, str(pod.created or ""), pod.name

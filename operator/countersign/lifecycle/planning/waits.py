@@ -1,4 +1,7 @@
-"""Plans the actions that are not steps: waits, and those that are left out with a note."""
+"""Plans the actions that change nothing, such as ``kubectl wait`` and ``sleep``.
+
+They become waits before or after a step, or are left out with a note.
+"""
 
 from __future__ import annotations
 
@@ -63,7 +66,10 @@ class WaitPlanner:
         self.warnings: list[str] = []
 
     async def add(self, wait: Wait, action: Action) -> None:
-        """Add a wait after the last step so far. Raises ``RejectedError``, ``ApiError``."""
+        """Add a wait after the latest step, or before the first step if there is none yet.
+
+        Consecutive checks that objects exist are merged. Raises ``RejectedError`` and ``ApiError``.
+        """
         index = len(self._builder.drafts) - 1
         targets = tuple(
             filter(None, [await self._readable_target(t, action) for t in wait.targets])
@@ -82,7 +88,10 @@ class WaitPlanner:
         row.append(wait)
 
     def added_to(self, steps: Sequence[PlanStep]) -> tuple[PlanStep, ...]:
-        """The steps with their waits. Raises ``RejectedError`` if those can take too long."""
+        """Return the steps with their waits and timeouts.
+
+        Raises ``RejectedError`` if there are too many waits, or if they can take too long.
+        """
         before = tuple(self._waits[_BEFORE])
         after = [tuple(self._needed_waits(steps[: index + 1])) for index in range(len(steps))]
         _check_limits([before], MAX_WAIT_SECONDS_BEFORE)
@@ -101,9 +110,10 @@ class WaitPlanner:
         )
 
     def _longer_timeout(self, index: int, step: PlanStep) -> int | None:
-        """Return the time that a wait allows a step, if its verification would allow less.
+        """Return the seconds of a wait's ``--timeout``, if they extend a step's verification.
 
-        A wait is for the steps that are verified right before it, and for those on its objects.
+        Otherwise, return None. A wait applies to the steps that are verified right before it, and
+        to those that change its objects.
         """
         draft, verification = self._builder.drafts[index][1], self._verification
         named = (
@@ -117,9 +127,11 @@ class WaitPlanner:
         return max(named, default=None) if is_verified else None
 
     def _needed_waits(self, so_far: Sequence[PlanStep]) -> Iterator[Wait]:
-        """The waits after the last of these steps, except for final rollouts that were verified.
+        """Yield the waits after the last of these steps, except for redundant ones.
 
-        Before another step, such a wait is kept, so that it can be repeated after a suspension.
+        A ``kubectl rollout status`` at the end of the plan is replaced by a note if its step is
+        verified anyway. Before another step, such a wait stays, so that it can be repeated after a
+        suspension.
         """
         for wait in self._waits[len(so_far) - 1]:
             verifier = step_that_verifies(wait, so_far) if self._verification.enabled else None
@@ -133,7 +145,11 @@ class WaitPlanner:
                 )
 
     async def _readable_target(self, target: Target, action: Action) -> Target | None:
-        """Return the target with the kind that the API server has; None if it is left out."""
+        """Check that the account can read a wait's target, and return it with its exact kind.
+
+        If the account cannot, an optional check is left out with a warning, and the result is None.
+        Any other check raises ``RejectedError``.
+        """
         resource = await self._api.resource(target.kind, target.api_version)
         target = as_named(target, resource)
         try:
@@ -158,7 +174,7 @@ class WaitPlanner:
         return target
 
     def _deleted_object_warnings(self, wait: Wait) -> Iterator[str]:
-        """Warn of a wait for an object that the request deletes, and nothing keeps or replaces."""
+        """Yield a warning for each object of a wait that an earlier step deletes for good."""
         is_gone = {
             draft.target.described: operation.is_deletion
             and part(draft.live, "metadata").keys().isdisjoint({"finalizers", "ownerReferences"})
@@ -172,7 +188,7 @@ class WaitPlanner:
                 )
 
     def _failing_rollout_warnings(self, before: Sequence[Wait]) -> Iterator[str]:
-        """Warn if a repair starts by waiting for the workload that it is meant to repair."""
+        """Yield a warning if a repair starts by waiting for the workload that it should repair."""
         names = {t.described for wait in before if wait.until == "rolledOut" for t in wait.targets}
         for name in sorted(names & unavailable_workloads(self._builder.drafts)):
             yield (
@@ -182,6 +198,7 @@ class WaitPlanner:
 
 
 def _missing_condition_warnings(wait: Wait) -> Iterator[str]:
+    """Yield a warning if a wait names a condition that Kubernetes never sets on that kind."""
     name = (wait.condition or "").partition("=")[0]
     for kind in dict.fromkeys(target.group_kind for target in wait.targets):
         if kind in _CONDITIONS and name.lower() in _FAMILIAR_CONDITIONS - {*_CONDITIONS[kind]}:
@@ -215,4 +232,5 @@ def _may_create(draft: Draft, pods: Target) -> bool:
 
 
 def _duration(seconds: int) -> str:
+    """Format a number of seconds as a duration, such as ``1m30s``."""
     return format_duration(timedelta(seconds=seconds))

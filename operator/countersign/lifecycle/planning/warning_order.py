@@ -33,9 +33,10 @@ _REASONS = (
 
 
 def with_notices(plan: Plan, notices: Iterable[Notice]) -> Plan:
-    """Return the plan with as many warnings as fit, as data and as text. The others are counted.
+    """Return the plan with the most important warnings that fit, and a count of the others.
 
-    Each reason gets one place before any gets a second, so that repeated warnings hide no others.
+    Warnings are stored both as data and as text. Each reason gets one place before any gets a
+    second, so that repeated warnings hide no others.
     """
     by_reason: dict[str, list[Notice]] = {reason: [] for reason in _REASONS}
     for notice in dict.fromkeys(notices):
