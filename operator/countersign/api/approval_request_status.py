@@ -47,10 +47,11 @@ _COMPLETE = rule(
 
 def _phase_rules() -> list[dict[str, str]]:
     """Return the CRD's validation rule that allows only the phase changes in ``TRANSITIONS``."""
-    allowed = " || ".join(
-        f"(oldSelf == '{old}' && self in [{', '.join(repr(str(n)) for n in news)}])"
-        for old, news in TRANSITIONS.items()
-    )
+    clauses = []
+    for old, next_phases in TRANSITIONS.items():
+        quoted = ", ".join(repr(str(phase)) for phase in next_phases)
+        clauses.append(f"(oldSelf == '{old}' && self in [{quoted}])")
+    allowed = " || ".join(clauses)
     text = "A decision is final: this phase cannot follow the old one."
     return [rule(f"self == oldSelf || {allowed}", text)]
 

@@ -382,10 +382,12 @@ class ExecutionProgress(Model):
         """
         if not self.rollback:
             return None
-        if any(entry.state != "Succeeded" for entry in self.rollback_entries) or any(
+        has_failed_step = any(entry.state != "Succeeded" for entry in self.rollback_entries)
+        has_worse_workload = any(
             workload.recovered is False and not workload.as_before
             for workload in self.recovery or ()
-        ):
+        )
+        if has_failed_step or has_worse_workload:
             return RollbackOutcome.FAILED
         is_whole = set(self.possibly_applied) <= {*self.rolled_back, *self.left_to_later_requests}
         return RollbackOutcome.COMPLETE if is_whole else RollbackOutcome.PARTIAL

@@ -149,7 +149,8 @@ def _step_with_state(
         elif rollback.changed is None:
             applied = None
     is_undone = any(undone.step == index for undone in status.undone_steps)
-    if index in progress.in_effect and (is_undone or (status.undone_by and planned.undo)):
+    is_undone_with_all = bool(status.undone_by and planned.undo)
+    if index in progress.in_effect and (is_undone or is_undone_with_all):
         state, applied = "Undone", False
     return Step(index, planned, state, applied, forward, rollback, overwritten)
 
@@ -157,7 +158,9 @@ def _step_with_state(
 def _forward_state(entry: StepProgress, *, has_stopped: bool, is_suspended: bool) -> StepState:
     """Return the state that users see for a started step, ignoring any rollback or undo."""
     if entry.state == "Started":
-        return "Failed" if has_stopped else "Waiting" if is_suspended else "Running"
+        if has_stopped:
+            return "Failed"
+        return "Waiting" if is_suspended else "Running"
     if entry.state == "Applied" or entry.waiting_since is not None:
         return "Unverified" if has_stopped else "Verifying"
     return entry.state

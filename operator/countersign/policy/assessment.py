@@ -244,6 +244,7 @@ class Assessment:
 
     def _freezes_at(self, moment: datetime, approvals: tuple[Signature, ...]) -> list[Delay]:
         """Return the freeze windows that are active at a moment and not lifted by approvals."""
+        # A freeze can end on 9999-12-31, and no later window can be computed from there.
         return [
             delay
             for policy in self._delaying_policies

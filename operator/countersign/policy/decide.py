@@ -170,8 +170,8 @@ def _wait_for_approvers(assessment: Assessment, expires: datetime | None) -> Wai
     message += delay_notice(assessment)
     if retry_at is not None and retry_at <= assessment.now and assessment.context.trust is None:
         return Wait(SIGNATURES_MISSING, message, expires, assessment, needs_trust=True)
-    repeated = isinstance(next(iter(assessment.objections), None), Repetition)
-    is_unexpected = repeated or assessment.against_commands
+    is_repetition = isinstance(next(iter(assessment.objections), None), Repetition)
+    is_unexpected = is_repetition or assessment.against_commands
     if retry_at is not None or assessment.context.trust is not None or is_unexpected:
         message += objection_notice(assessment.objections)
     return Wait(SIGNATURES_MISSING, message, earliest((retry_at, expires)), assessment)

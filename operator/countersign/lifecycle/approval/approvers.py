@@ -133,11 +133,12 @@ class ApproverFinder:
 
         Only the first ``MAX_APPROVERS`` candidates are checked.
         """
-        wanted = [
-            subject
-            for subject in dict.fromkeys(subjects)
-            if any(each.accepts(*subject) for each in assessment.missing)
-        ][:MAX_APPROVERS]
+
+        def is_wanted(subject: Subject) -> bool:
+            """Whether the subject's approval would be one of those that are missing."""
+            return any(missing.accepts(*subject) for missing in assessment.missing)
+
+        wanted = list(filter(is_wanted, dict.fromkeys(subjects)))[:MAX_APPROVERS]
         namespace, risk = assessment.facts.namespace, assessment.facts.risk
         answers = await asyncio.gather(
             *(self._may_approve(namespace, risk, each) for each in wanted)

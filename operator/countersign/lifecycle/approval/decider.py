@@ -68,7 +68,8 @@ class Decider:
         """Call a decision function, and again with the trust score if the result asks for it."""
         first = function(request, await self.context(request), self._clock.now())
         plan = request.status.plan
-        if not (isinstance(first, Wait) and first.needs_trust and self._trust and plan):
+        needs_trust = isinstance(first, Wait) and first.needs_trust
+        if not (needs_trust and self._trust and plan):
             return first
         trust = await self._trust.look_up(request, plan)
         # Read again, because policies may have changed in the meantime.

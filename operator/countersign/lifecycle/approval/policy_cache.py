@@ -206,6 +206,7 @@ class PolicyCache:
 
     @property
     def _namespace_labels(self) -> NamespaceLabels:
+        """The cached labels of existing and deleted namespaces, for matching policies."""
         return NamespaceLabels(
             self._namespaces, self._deleted_namespaces, complete=self._namespaces_synced
         )
@@ -302,7 +303,8 @@ class PolicyCache:
             self._history[uid] = past
             if len(self._history) % _CLEAN_UP_EVERY == 0:
                 self._clean_up()
-        has_ended = known is not None and known.running and not (past and past.running)
+        is_running = past is not None and past.running
+        has_ended = known is not None and known.running and not is_running
         if known is None or known.is_listed_command or not has_ended:
             return []
         return self._requests_sharing_a_step(known.facts, uid)

@@ -129,7 +129,8 @@ async def mark_undone(executed: ExecutedRequest) -> TaskResult:
     status = undone_status(undone, executed.request)
     # A step without an undo, such as a restart, does not keep the rest of a repair a success.
     is_undone = status.undone_steps and not undone.with_status(status).left_to_undo
-    if is_undone and _is_repair(undone) and not (is_routine(undone) or undone.spec.undoes):
+    is_undone_repair = is_undone and _is_repair(undone)
+    if is_undone_repair and not (is_routine(undone) or undone.spec.undoes):
         message = f"It was undone by request {status.undone_by or executed.request.metadata.name}."
         status = withdrawn(undone.with_status(status), "Undone", message, executed.now)
     await executed.repository.mark_undone(undone, status)

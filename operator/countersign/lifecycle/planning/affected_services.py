@@ -90,9 +90,9 @@ def _required_ports(live: JsonObject, after: JsonObject, staying: Sequence[Pod])
     """
     old, new = target_ports(live), target_ports(after)
     probed = set[str]().union(*(pod.spec.probed_ports for pod in staying if pod.is_ready))
-    for targets in (
-        {old[port], new[port]} for port in old if new.get(port, old[port]) != old[port]
-    ):
+    changed_ports = (port for port in old if new.get(port, old[port]) != old[port])
+    for port in changed_ports:
+        targets = {old[port], new[port]}
         yield from (target for target in targets if not target.isdecimal() or targets & probed)
 
 

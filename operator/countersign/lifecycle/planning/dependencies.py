@@ -77,7 +77,8 @@ def _is_part_of_repair(step: Drafted, later_step: Drafted) -> bool:
     (operation, draft), (_, later) = step, later_step
     stops = draft.replicas is not None and draft.replicas.after == 0
     changes_spec = any(change.field.startswith("spec.") for change in draft.changes)
-    if stops or operation.is_deletion or not (changes_spec and later.changes):
+    may_repair = changes_spec and not stops and not operation.is_deletion
+    if not may_repair or not later.changes:
         return False
     target = later.target
     if target.namespace == draft.target.namespace and target.kind in USED_BY_PODS:
@@ -105,10 +106,12 @@ def _needs_later_step(step: Drafted, later_step: Drafted) -> bool:
         return False
     if operation.is_deletion:
         is_scaled = later.replicas is not None
-        return target.kind == _CLAIM and (is_deleted or is_scaled) and _mounts(later, target.name)
+        may_remove_pods = is_deleted or is_scaled
+        return target.kind == _CLAIM and may_remove_pods and _mounts(later, target.name)
     kind = later.target.kind
-    rolls_out = changes_template(draft.changes)
-    is_missing = (rolls_out or draft.live is None) and later.live is None and kind in USED_BY_PODS
+    starts_pods = changes_template(draft.changes) or draft.live is None
+    is_created_later = later.live is None and kind in USED_BY_PODS
+    is_missing = starts_pods and is_created_later
     return is_missing and later.target.name in references(pod_spec_of(draft.after), kind)
 
 

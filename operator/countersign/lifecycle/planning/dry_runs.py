@@ -133,9 +133,9 @@ def _check_not_protected(resource: Resource, name: str) -> None:
     """
     is_admission = resource.group == "admissionregistration.k8s.io"
     is_crd = resource.group == "apiextensions.k8s.io"
-    if (is_admission and name.startswith("countersign-")) or (
-        is_crd and is_our_group(name.partition(".")[2])
-    ):
+    is_our_policy = is_admission and name.startswith("countersign-")
+    is_our_crd = is_crd and is_our_group(name.partition(".")[2])
+    if is_our_policy or is_our_crd:
         message = f"{resource.kind} {name} protects requests, so a request cannot change it."
         raise RejectedError("Invalid", f"{message} Use kubectl.")
 

@@ -53,13 +53,14 @@ def _later_format(plan: Plan, builder: PlanBuilder) -> int | None:
 
 def _has_new_waits(plan: Plan) -> bool:
     """Whether release 0.4.0 would skip or misread a check or a timeout of this plan."""
-    return any(
-        step.waits_before
-        or step.timeout_seconds
-        or any(wait.goal != wait.until for wait in step.waits or ())
-        or any(is_terminating(step, earlier) for earlier in plan.steps[:index])
-        for index, step in enumerate(plan.steps)
-    )
+    for index, step in enumerate(plan.steps):
+        if step.waits_before or step.timeout_seconds:
+            return True
+        if any(wait.goal != wait.until for wait in step.waits or ()):
+            return True
+        if any(is_terminating(step, earlier) for earlier in plan.steps[:index]):
+            return True
+    return False
 
 
 def _has_new_safeguards(plan: Plan) -> bool:
@@ -69,10 +70,14 @@ def _has_new_safeguards(plan: Plan) -> bool:
         return True
     if safeguards.verify or safeguards.rollback_required or observes_consumers(plan):
         return True
-    return bool(safeguards.rollback) and any(
-        step.restart_after
-        or step.deletes_stuck_pods
-        or (step.undo and step.undo.edits)
-        or (step.rollback and referring_steps(plan, index, range(len(plan.steps))))
-        for index, step in enumerate(plan.steps)
-    )
+    indexes = range(len(plan.steps))
+    return bool(safeguards.rollback) and any(_has_new_rollback(plan, index) for index in indexes)
+
+
+def _has_new_rollback(plan: Plan, index: int) -> bool:
+    """Whether the rollback of the step at ``index`` needs a feature that release 0.3.0 lacks."""
+    step = plan.steps[index]
+    replaces_pods = step.restart_after or step.deletes_stuck_pods
+    if replaces_pods or (step.undo and step.undo.edits):
+        return True
+    return bool(step.rollback and referring_steps(plan, index, range(len(plan.steps))))

@@ -206,7 +206,10 @@ def is_sure_of_git(holding: ApprovalRequest | None, target: ObjectReference) -> 
     counted, or only stored as text.
     """
     plan = holding.status.plan if holding else None
-    if plan is None or plan.more_notices or (plan.warnings and not plan.notices):
+    if plan is None:
+        return False
+    has_only_text = bool(plan.warnings) and not plan.notices
+    if plan.more_notices or has_only_text:
         return False
     return (_DOUBT, target.described) not in ((n.reason, n.target) for n in plan.notices or ())
 
@@ -232,12 +235,14 @@ def _shows_merges(live: JsonObject) -> bool:
     """
     entries = controllers_of(live)
     has_marker = LAST_APPLIED in strings(live, "metadata", "annotations")
-    return bool(entries) and all(
-        has_marker and is_client_side_argo_cd(entry)
-        if entry["manager"] == ARGO_CD
-        else entry.get("operation") == "Apply"
-        for entry in entries
-    )
+
+    def shows_merge(entry: JsonObject) -> bool:
+        """Whether the controller of this ``managedFields`` entry is sure to show the merge."""
+        if entry["manager"] == ARGO_CD:
+            return has_marker and is_client_side_argo_cd(entry)
+        return entry.get("operation") == "Apply"
+
+    return bool(entries) and all(map(shows_merge, entries))
 
 
 def field_of(keys: values.Keys, target: ObjectReference) -> str:

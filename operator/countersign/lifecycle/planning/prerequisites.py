@@ -110,13 +110,15 @@ def _conflicting_values(error: ApiError, submitted: JsonObject, deleted: Draft) 
     if "already" not in str(error) or submitted.get("kind") != deleted.target.kind:
         return set()
     words = set(re.findall(r"[\w.:-]*\w", str(error)))
-    own, taken = (
-        {(leaf.path[-1], str(leaf.after)) for leaf in compare({}, part(live, "spec"))}
-        for live in (submitted, deleted.live)
-    )
+    own, taken = _spec_values(submitted), _spec_values(deleted.live)
     return {
         (field, value) for field, value in own & taken if field in str(error) and value in words
     }
+
+
+def _spec_values(body: JsonObject | None) -> _Values:
+    """Return the name and value of each field in an object's spec, at any depth."""
+    return {(leaf.path[-1], str(leaf.after)) for leaf in compare({}, part(body, "spec"))}
 
 
 def _without(values: _Values, body: Any) -> Any:
@@ -132,10 +134,8 @@ def _depends_on(error: ApiError, submitted: JsonObject, path: ObjectPath, change
     An object that is invalid in itself stays invalid, whatever happens to other objects.
     """
     target, text = changed.target, str(error).lower()
-    return (
-        error.code in (HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND)
-        and bool(changed.changes)
-        and target.namespace in (None, path.namespace)
-        and (target.kind.lower() in text or f'"{target.name}" not found' in text)
-        and names_object(differences({}, submitted), target)
-    )
+    if error.code not in (HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND) or not changed.changes:
+        return False
+    is_in_scope = target.namespace in (None, path.namespace)
+    is_in_error = target.kind.lower() in text or f'"{target.name}" not found' in text
+    return is_in_scope and is_in_error and names_object(differences({}, submitted), target)

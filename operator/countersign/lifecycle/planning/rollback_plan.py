@@ -266,7 +266,8 @@ def _changed_configuration(earlier: Sequence[Drafted], draft: Draft) -> list[int
         is_changed = other.undo and touches(other.changes, "data", "binaryData")
         is_stored = operation.one.group_kind == "ConfigMap" and other.target.uid not in _NEW
         then = next(iter(changing(earlier[index:], draft)), draft)
-        if is_used and is_changed and is_stored and part(then.live, "spec").get("replicas") != 0:
+        is_restored = is_changed and is_stored
+        if is_used and is_restored and part(then.live, "spec").get("replicas") != 0:
             indexes.append(index)
     return indexes
 

@@ -66,6 +66,7 @@ async def _find_workload(operation: Operation, api: Api) -> Target:
 
 
 async def _exists(target: Target, api: Api) -> bool:
+    """Whether the target exists in the cluster. Raises ``ApiError`` if it cannot be read."""
     try:
         await api.get(await path_of(api, target))
     except ApiError as error:

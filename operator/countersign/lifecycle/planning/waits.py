@@ -116,12 +116,18 @@ class WaitPlanner:
         to those that change its objects.
         """
         draft, verification = self._builder.drafts[index][1], self._verification
+
+        def is_for_step(after_step: int, wait: Wait) -> bool:
+            """Whether a wait follows this step's verification, or names its target or its pods."""
+            if after_step == (step.verified_after or index):
+                return True
+            return any(t.described == step.described or _may_create(draft, t) for t in wait.targets)
+
         named = (
             wait.seconds
             for at, wait in self._named_timeouts
             if at >= index and wait.seconds > verification.timeout.total_seconds()
-            if at == (step.verified_after or index)
-            or any(t.described == step.described or _may_create(draft, t) for t in wait.targets)
+            if is_for_step(at, wait)
         )
         is_verified = verification.enabled and step.operation.repeatable
         return max(named, default=None) if is_verified else None
