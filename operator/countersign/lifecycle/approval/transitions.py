@@ -1,4 +1,7 @@
-"""The status that each step writes, computed from the request and what has happened."""
+"""Builds the next status of a request for each transition before its execution.
+
+These functions are pure. ``stage.py`` chooses among them, and the reconciler writes the result.
+"""
 
 from __future__ import annotations
 
@@ -45,10 +48,10 @@ _MAX_PLAN_DELAY = 3600.0
 
 @dataclass(frozen=True)
 class Transition:
-    """The result of a step: a new status with its Events, or when to reconcile again.
+    """The result of reconciling once: a new status with its Events, or when to try again.
 
-    A new status is an event of the watch, so the request is reconciled again in any case.
-    ``automatic``: a policy approves the request, or may do so later.
+    Writing a status causes a watch event, so the request is then reconciled again in any case.
+    ``automatic`` is True if a policy approves the request, or may do so later.
     """
 
     status: ApprovalRequestStatus | None = None
@@ -64,19 +67,23 @@ class Transition:
 def event_draft(
     step: str, reason: str, status: ApprovalRequestStatus, *, well: bool = False
 ) -> EventDraft:
-    """An Event with the message of a status; ``step`` makes its name unique."""
+    """Return an Event that carries a status's message.
+
+    ``step`` makes the Event's name unique. Its type is Normal if things went ``well``, and
+    otherwise Warning.
+    """
     type_: Literal["Normal", "Warning"] = "Normal" if well else "Warning"
     return EventDraft(step=step, type=type_, reason=reason, note=status.message or reason)
 
 
 def planned_event(plan: Plan, risk: Risk, now: datetime) -> EventDraft:
-    """The Event of a new plan. The risk is first, because a long summary is cut."""
+    """Return the Event for a new plan. The risk comes first, because a long summary is cut."""
     note = f"Risk: {risk}. {plan.summary.removesuffix('.')}."
     return EventDraft(f"planned-{plan.revision}", "Normal", "Planned", note, time=now)
 
 
 def approved_event(approve: Approve, status: ApprovalRequestStatus) -> EventDraft:
-    """The Event of an approval, with the message of the status that records it."""
+    """Return the Event for an approval, with the message of the status that records it."""
     mode, step = approve.approval.mode, f"approved-{approve.assessment.plan.revision}"
     reason = "Approved" if mode is ApprovalMode.SIGNATURES else _APPROVED_REASONS[mode]
     event = event_draft(step, reason, status, well=mode is not ApprovalMode.BREAK_GLASS)
@@ -91,17 +98,19 @@ def planned(
 ) -> ApprovalRequestStatus:
     """Return the status of a request with a new plan that can be approved."""
     draft = StatusDraft(request, now)
-    found = assess(request, plan, context, now, risk)
+    assessment = assess(request, plan, context, now, risk)
     # Signatures are counted in the next step.
-    quorum = Quorum(found.quorum.required, missing=found.quorum.missing)
-    past = () if found.is_listed_command else tuple(earlier_approvals(context.past, request))
-    targets = found.facts.targets
+    quorum = Quorum(assessment.quorum.required, missing=assessment.quorum.missing)
+    past = () if assessment.is_listed_command else tuple(earlier_approvals(context.past, request))
+    targets = assessment.facts.targets
     warning = reversing(plan, targets, past) or flapping(targets, past, now)
     plan = plan.model_copy(update={"flapping": warning})
     summary = f"{plan.summary}. {warning}" if warning else plan.summary
     reason = "Planned" if plan.changes_anything else NO_CHANGE
     draft.set(ConditionType.PLANNED, "True", reason, plan.summary)
-    waits = quorum.message + delay_notice(found) + objection_notice(found.against_commands)
+    waits = (
+        quorum.message + delay_notice(assessment) + objection_notice(assessment.against_commands)
+    )
     draft.set(ConditionType.APPROVED, "False", SIGNATURES_MISSING, waits)
     if plan.revision == 1:
         draft.fields["timeline"] = happened(
@@ -123,19 +132,19 @@ def planned(
         "risk_level": risk,
         "required_signatures": quorum.required,
         "signed": quorum.signed,
-        "missing_signatures": found.missing,
-        "ignored_signatures": found.quorum.ignored,
-        "blocks": found.blocks,
-        "policies": found.references,
-        "expires_at": found.expires_at,
+        "missing_signatures": assessment.missing,
+        "ignored_signatures": assessment.quorum.ignored,
+        "blocks": assessment.blocks,
+        "policies": assessment.references,
+        "expires_at": assessment.expires_at,
         "next_attempt_at": None,
-    } | _timing_fields(found)
+    } | _timing_fields(assessment)
     advice = "" if plan.changes_anything else _NO_CHANGE_NOW
     return draft.done(f"{summary.removesuffix('.')}.{advice} {waits}")
 
 
 def deciding(planned: ApprovalRequest, plan: Plan, now: datetime) -> ApprovalRequestStatus:
-    """Return the status of a planned request until it is decided if it needs manual approval."""
+    """Return the status of a newly planned request whose policies are still being evaluated."""
     draft = StatusDraft(planned, now)
     message = "Evaluating policies."
     draft.set(ConditionType.APPROVED, "False", DECIDING, message)
@@ -145,7 +154,10 @@ def deciding(planned: ApprovalRequest, plan: Plan, now: datetime) -> ApprovalReq
 def rejected(
     request: ApprovalRequest, reason: str, message: str, operation: Operation | None, now: datetime
 ) -> ApprovalRequestStatus:
-    """Return the status of a request that cannot be planned; ``operation`` is None if unparsed."""
+    """Return the failed status of a request that cannot be planned.
+
+    ``operation`` is None if the action could not be parsed, or if there are several.
+    """
     draft = StatusDraft(request, now)
     if operation is not None:
         draft.fields["operation"] = operation.type
@@ -203,8 +215,8 @@ def waiting(
     old = request.status.condition(ConditionType.APPROVED)
     fields = _assessed_fields(wait.assessment) | {"approvers": approvers}
     same = all(getattr(request.status, name) == value for name, value in fields.items())
-    said = (wait.reason, clip(wait.message), request.metadata.generation)
-    if same and old and (old.reason, old.message, old.observed_generation) == said:
+    new_condition = (wait.reason, clip(wait.message), request.metadata.generation)
+    if same and old and (old.reason, old.message, old.observed_generation) == new_condition:
         return None
     draft = StatusDraft(request, now)
     draft.set(ConditionType.APPROVED, "False", wait.reason, wait.message)
@@ -220,9 +232,10 @@ def waiting(
 
 
 def _signers_changed(request: ApprovalRequest, signers: tuple[str, ...]) -> bool:
-    """Whether the timeline last recorded other signers, even if ``status.signed`` is the same.
+    """Whether the current approvers differ from those that the timeline last recorded.
 
-    The audit export takes the time of each approval from the timeline.
+    That can be so even if their number is the same. The audit export takes the time of each
+    approval from the timeline.
     """
     for event in reversed(request.status.timeline):
         if event.type == "plan":
@@ -235,7 +248,7 @@ def _signers_changed(request: ApprovalRequest, signers: tuple[str, ...]) -> bool
 
 
 def _assessed_fields(assessment: Assessment) -> dict[str, Any]:
-    """Fields of the status that change with the signatures and the policies."""
+    """Return the fields of the status that depend on the approvals and the policies."""
     return {
         "signed": assessment.quorum.signed,
         "required_signatures": assessment.quorum.required,
@@ -249,9 +262,12 @@ def _assessed_fields(assessment: Assessment) -> dict[str, Any]:
 
 
 def _timing_fields(assessment: Assessment) -> dict[str, Any]:
-    """Fields that change only together with others. An older CRD drops them from each write."""
+    """Return the status fields ``quorumReachedAt`` and ``expiresBeforeStart``.
+
+    They are written only when other fields change, because an older CRD drops them from each write.
+    """
     return {
-        "quorum_reached_at": assessment.quorum_reached_at,
+        "quorum_reached_at": assessment.expiry.quorum_reached_at,
         "expires_before_start": assessment.expires_before_start or None,
     }
 
@@ -293,7 +309,7 @@ def approved(request: ApprovalRequest, approve: Approve, now: datetime) -> Appro
 def ended_unapproved(
     request: ApprovalRequest, decision: Deny | Expire | Cancel | FinishDryRun, now: datetime
 ) -> ApprovalRequestStatus:
-    """Return the status of a request that has ended without an approval."""
+    """Return the final status of a request that is denied, expired, canceled or a dry run."""
     draft = StatusDraft(request, now)
     actor: dict[str, Any] = {}
     match decision:
@@ -326,7 +342,7 @@ def ended_unapproved(
             reason, message = DRY_RUN, "Planned only (spec.dryRun); nothing was done."
     draft.set(ConditionType.APPROVED, "False", reason, message)
     draft.add_event("decide", "success", reason, message, **actor)
-    draft.fields |= _unapproved() | {"undo": None}
+    draft.fields |= _cleared_approval_fields() | {"undo": None}
     return draft.done(message)
 
 
@@ -345,13 +361,16 @@ def stale(request: ApprovalRequest, message: str, now: datetime) -> ApprovalRequ
     draft.set(ConditionType.APPROVED, "False", STALE, text)
     draft.drop(ConditionType.EXECUTED)
     draft.add_event("plan", "warning", "Plan is stale", text, role="planner")
-    draft.fields |= _unapproved() | {"attempts": ()}
+    draft.fields |= _cleared_approval_fields() | {"attempts": ()}
     draft.fields["next_attempt_at"] = now + delay if delay else None
     return draft.done(text)
 
 
 def _plan_delay(plan: Plan | None) -> timedelta:
-    """The delay after a stale plan: none for the first three, then 30 s, 1 min … 1 h."""
+    """Return how long to wait before a stale plan is replaced.
+
+    The first three plans are replaced immediately. Then the delay grows from 30 seconds to 1 hour.
+    """
     if plan is None or plan.revision <= _PLANS_WITHOUT_DELAY:
         return timedelta()
     delayed = plan.revision - _PLANS_WITHOUT_DELAY
@@ -374,7 +393,10 @@ def set_by_hand(request: ApprovalRequest, now: datetime) -> ApprovalRequestStatu
 def held_back(
     request: ApprovalRequest, decision: Wait | Deny, now: datetime
 ) -> ApprovalRequestStatus:
-    """Return the status of an approved request that stricter policies stop; signatures stay."""
+    """Return the status that sends an approved request back to Pending.
+
+    This happens if policies have become stricter before the request started. Its signatures stay.
+    """
     draft = StatusDraft(request, now)
     if isinstance(decision, Wait):
         reason, message = decision.reason, decision.message
@@ -383,18 +405,20 @@ def held_back(
     draft.set(ConditionType.APPROVED, "False", reason, message)
     text = f"The request was approved, but has not started: {message}"
     draft.add_event("decide", "warning", "Held back", text, role="policy")
-    draft.fields |= _unapproved()
+    draft.fields |= _cleared_approval_fields()
     if decision.assessment is not None:
         draft.fields |= _assessed_fields(decision.assessment)
     return draft.done(message)
 
 
 def _denials(assessment: Assessment) -> tuple[PolicyDenial, ...]:
+    """Return the reasons why policies deny a request, for ``status.denials``."""
     entries = (blocker.entry for blocker in assessment.blockers if isinstance(blocker, Denial))
     return tuple(entries)[:MAX_DENIALS]
 
 
-def _unapproved() -> dict[str, Any]:
+def _cleared_approval_fields() -> dict[str, Any]:
+    """Return the status fields that describe an approval or the wait for one, all emptied."""
     return {
         "missing_signatures": (),
         "approvers": None,

@@ -1,4 +1,4 @@
-"""The check, some minutes after a success, whether a request helped."""
+"""Checks whether a request helped, some minutes after it has succeeded."""
 
 from __future__ import annotations
 
@@ -43,26 +43,29 @@ _ENDED_FAILING = Finding(
 
 @dataclass(frozen=True)
 class EarlierLooks:
-    """What the looks before a request's check have found, so that it is not read again."""
+    """What earlier previews of a request's check have found, so that it is not read again."""
 
     overwriters: LaterRequests
     quiet: QuietWorkloads = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
-class _Look:
+class _Inspection:
+    """What one reading of the cluster shows about a finished request."""
+
     evidence: Evidence
     findings: list[Finding]
     overwritten_steps: tuple[OverwrittenStep, ...] = ()
 
     def recorded_in(self, result: TaskResult) -> TaskResult:
+        """Return a task's result with the workloads and overwritten steps that were found."""
         # The health at the end is stored, so a change of the starting pods is worth no write.
         workloads = bounded(map(without_starting_pods, self.evidence.records.values()))
         return replace(result, workloads=workloads, overwritten_steps=self.overwritten_steps)
 
 
 def task_result(finding: Finding, now: datetime, state: TaskState) -> TaskResult:
-    """The result of the check, which sets ``status.helped``."""
+    """Convert a finding to the result of the follow-up task, which sets ``status.helped``."""
     message = clip(finding.message)
     helped = Helped(
         answer=finding.answer,
@@ -76,25 +79,36 @@ def task_result(finding: Finding, now: datetime, state: TaskState) -> TaskResult
 
 
 async def preview_helped(executed: ExecutedRequest, earlier: EarlierLooks) -> TaskResult:
-    """Look before the check is due. Only harm, a revert or a later request ends the check early."""
-    look = await _look(executed, earlier)
-    worse = {change: c for change, c in look.evidence.comparisons.items() if c.result == "worse"}
-    reverts = [finding for finding in look.findings if finding.reason == "Reverted"]
-    by_requests = (step for step in look.overwritten_steps if step.request and not step.is_undo)
+    """Inspect the cluster before the check whether a request helped is due.
+
+    The check ends early only if a workload is worse, a change was reverted, or later requests have
+    replaced all changes. Otherwise, the task stays pending.
+    """
+    inspection = await _inspect(executed, earlier)
+    worse = {
+        change: c for change, c in inspection.evidence.comparisons.items() if c.result == "worse"
+    }
+    reverts = [finding for finding in inspection.findings if finding.reason == "Reverted"]
+    by_requests = (
+        step for step in inspection.overwritten_steps if step.request and not step.is_undo
+    )
     replaced = {step.step for step in by_requests if not step.partly}
     result = TaskResult(TaskState.PENDING)
     if replaced and replaced >= {step.index for step in executed.request.changed_steps}:
-        result = task_result(conclusion(look.findings), executed.now, TaskState.DONE)
+        result = task_result(conclusion(inspection.findings), executed.now, TaskState.DONE)
     elif worse or reverts:
         finding = conclusion([*reverts, *findings_of(worse)])
         result = task_result(finding, executed.now, TaskState.DONE)
-    return look.recorded_in(result)
+    return inspection.recorded_in(result)
 
 
 async def check_helped(executed: ExecutedRequest) -> TaskResult:
-    """Look at the planned values, the workloads and the incident's alerts again."""
-    look = await _look(executed, EarlierLooks(LaterRequests(executed.repository)))
-    evidence, findings = look.evidence, list(look.findings)
+    """Decide whether a request helped, from its values, workloads, URLs and alerts.
+
+    The result sets ``status.helped``. Raises ``ApiError`` if a retry may help.
+    """
+    inspection = await _inspect(executed, EarlierLooks(LaterRequests(executed.repository)))
+    evidence, findings = inspection.evidence, list(inspection.findings)
     plan, progress = executed.request.status.plan, executed.request.progress
     try:
         earlier = progress.outages if progress else None
@@ -107,7 +121,7 @@ async def check_helped(executed: ExecutedRequest) -> TaskResult:
             raise error
         findings.append(Finding("Unknown", "NotChecked", f"It could not be checked: {error}"))
     proof: Proof | None = "Metrics" if progress and progress.has_passed_checks else None
-    alerts = await _alerts(executed, finished_at(executed.request) or executed.now)
+    alerts = await _finding_of_alerts(executed, finished_at(executed.request) or executed.now)
     if alerts is _ALERTS_ENDED:
         proof = "Alerts"
     elif alerts is not None:
@@ -120,18 +134,19 @@ async def check_helped(executed: ExecutedRequest) -> TaskResult:
     finding = conclusion(findings)
     if finding.answer == "Yes" and executed.request.ended_failing:
         finding = _ENDED_FAILING
-    return look.recorded_in(task_result(finding, executed.now, state))
+    return inspection.recorded_in(task_result(finding, executed.now, state))
 
 
-async def _look(executed: ExecutedRequest, earlier: EarlierLooks) -> _Look:
+async def _inspect(executed: ExecutedRequest, earlier: EarlierLooks) -> _Inspection:
+    """Read a finished request's targets and workloads, and find steps that were overwritten."""
     request, now = executed.request, executed.now
     api = executed.cluster.acting_as(request.service_account)
     evidence = Evidence.after(request.status.workloads, api, earlier.quiet)
     if (plan := request.status.plan) is None:
-        return _Look(evidence, [])
+        return _Inspection(evidence, [])
     plan = plan.with_uids(request.progress.created if request.progress else {})
     plan = with_arrivals(plan, evidence.records)
-    await _read(evidence, request, plan, finished_at(request) or now, now)
+    await _collect_evidence(evidence, request, plan, finished_at(request) or now, now)
     overwritten = await earlier.overwriters.updated(
         request,
         request.status.overwritten_steps,
@@ -140,12 +155,13 @@ async def _look(executed: ExecutedRequest, earlier: EarlierLooks) -> _Look:
         targets=evidence.targets,
         now=now,
     )
-    return _Look(evidence, list(_findings(evidence, request, plan, overwritten)), overwritten)
+    return _Inspection(evidence, list(_findings(evidence, request, plan, overwritten)), overwritten)
 
 
-async def _read(
+async def _collect_evidence(
     evidence: Evidence, request: ApprovalRequest, plan: Plan, since: datetime, now: datetime
 ) -> None:
+    """Add to ``evidence`` whether the steps are in effect, and how their workloads compare."""
     status, verification, applied = request.status, request.verification, range(len(plan.steps))
     await evidence.add_effects(plan, watched_steps(plan, applied), request.metadata.uid)
     began = status.approved_at or since
@@ -160,6 +176,7 @@ async def _read(
 def _findings(
     evidence: Evidence, request: ApprovalRequest, plan: Plan, overwritten: Iterable[OverwrittenStep]
 ) -> Iterator[Finding]:
+    """Yield a finding on whether each step is still in effect, and on what is not observed."""
     later_requests = {step.step: step.request for step in overwritten}
     for index, effect in evidence.effects.items():
         if later := later_requests.get(index):
@@ -172,8 +189,12 @@ def _findings(
         yield Finding("Unknown", "NotObservable", f"{name} is not observed.")
 
 
-async def _alerts(executed: ExecutedRequest, since: datetime) -> Finding | None:
-    """Judge the incident's alerts. Their end alone is no success: requesters can edit it."""
+async def _finding_of_alerts(executed: ExecutedRequest, since: datetime) -> Finding | None:
+    """Return whether the alerts of the request's incident have ended or are still firing.
+
+    Returns None without an incident, or if the request undoes a repair. Ended alerts alone do not
+    make a success, because requesters can edit the incident.
+    """
     incident = await executed.incident()
     if incident is None or await executed.undoes_repair():
         return None

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from datetime import datetime, timedelta
 from typing import cast, get_args
 
@@ -13,49 +12,31 @@ from countersign.api.tasks import HOLD, TaskResult, TaskState, pending
 from countersign.cluster.interface import PatchType
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.incidents.repair import ExecutedRequest
+from countersign.lifecycle.followups.hold_message import hold_message
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.holds import marks
 from countersign.operations.holds.marks import HoldRecord
 from countersign.operations.holds.values import keys_of
 from countersign.operations.model.plan import PlanStep
-from countersign.schema.models import format_seconds
-from countersign.schema.notices import NOT_HELD
-from countersign.text.untrusted import clip, clip_before
+from countersign.text.untrusted import clip
 
 LOOK_EVERY = timedelta(seconds=30)
 _LONGEST_WARNING = timedelta(hours=1)
 _FIELD_LIMIT = 200
 _PRECEDENCE: tuple[HoldState, ...] = ("Held", "Expired", "Ended", "Superseded", "Persisted")
 """A request has the first of these states that any of its objects has."""
-_CAUSES: dict[str | None, str] = {
-    HoldCause.FIELD_EDITED: "{ended}: a user, a controller or a later request changed {field}.",
-    HoldCause.FIELD_SYNCED: "{ended}: a sync brought another value for {field}.",
-    HoldCause.PARTNER_SYNCED: "{ended}: a sync changed {field}, on which a held field depends.",
-    HoldCause.TAKEN_OVER: "{ended}: a later hold took over {field}, and has ended.",
-    HoldCause.TOO_LARGE: "{ended}: its annotations have reached their size limit.",
-    HoldCause.OBJECT_DELETED: "{ended}: the object was deleted, and the change with it.",
-    HoldCause.MARKS_REMOVED: "{ended}: a write removed the label or the annotation of the hold.",
-    HoldCause.REQUEST_FAILED: "{ended}: the request did not succeed.",
-    HoldCause.REQUEST_DELETED: "Nothing is held, because the request was deleted.",
-    HoldCause.RELEASED: "The hold was ended by {user}.",
-    HoldCause.UNDONE: "{ended}: the change was undone.",
-}
-_WITHOUT_CAUSE = {
-    "Expired": "The hold has expired, so the next sync applies the values in Git.",
-    "Superseded": (
-        "A held field, or one that depends on it, was changed, so the hold has ended. Git's values "
-        "apply from the next sync."
-    ),
-    "Ended": "Nothing is held: the change was undone, or the hold was removed from the object.",
-}
 
 
 def hold_needed(request: ApprovalRequest) -> TaskResult | None:
+    """Return a pending follow-up task if the request has a hold; otherwise None."""
     return TaskResult(TaskState.PENDING) if request.hold_until is not None else None
 
 
 def next_look(request: ApprovalRequest, now: datetime, interval: timedelta) -> datetime | None:
-    """When to run the task again; None if the hold has ended."""
+    """Return when to check a request's hold again; None if the hold has ended.
+
+    That is after ``interval``, or earlier if the expiry warning or the deadline comes first.
+    """
     until = request.hold_until
     if until is None or HOLD not in pending(request.status.tasks):
         return None
@@ -63,12 +44,18 @@ def next_look(request: ApprovalRequest, now: datetime, interval: timedelta) -> d
 
 
 def as_deleted(request: ApprovalRequest) -> ApprovalRequest:
-    """Return a deleted request with its hold ended, because no one could see or end that hold."""
+    """Return a deleted request with ``spec.holdEnded`` set, so that its hold is removed.
+
+    Otherwise, a hold would remain that no one could see or end.
+    """
     return request.model_copy(update={"spec": request.spec.model_copy(update={"hold_ended": True})})
 
 
 async def follow_hold(executed: ExecutedRequest) -> TaskResult:
-    """Read the held objects, and end the hold on those where that is due."""
+    """Read the held objects, end the hold where that is due, and report ``status.hold``.
+
+    The task stays pending while any object is held.
+    """
     request, now = executed.request, executed.now
     until = request.hold_until or now
     reported = request.status.hold
@@ -78,9 +65,9 @@ async def follow_hold(executed: ExecutedRequest) -> TaskResult:
         held = known.get(index)
         try:
             if reported is None or (held is not None and held.state == "Held"):
-                was_held = held is not None or _has_marked(request, step)
+                was_held = held is not None or _has_left_hold(request, step)
                 record = await _read_held_object(executed, step, until, was_held=was_held)
-                held = _reported(index, record, held) if record else None
+                held = _status_entry(index, record, held) if record else None
         except (ApiError, RejectedError) as error:
             if is_transient(error) or now < until:
                 raise
@@ -99,11 +86,12 @@ async def follow_hold(executed: ExecutedRequest) -> TaskResult:
 
 
 def _warn_at(request: ApprovalRequest, until: datetime) -> datetime:
+    """Return when to warn that a hold expires: in its last quarter, at most an hour ahead."""
     return until - min(_LONGEST_WARNING, (until - (request.status.approved_at or until)) / 4)
 
 
-def _has_marked(request: ApprovalRequest, step: PlanStep) -> bool:
-    """Whether the execution has left a hold on a step's target. It may be lost already."""
+def _has_left_hold(request: ApprovalRequest, step: PlanStep) -> bool:
+    """Whether the execution left a hold on a step's target, even if it was lost since."""
     if request.progress is None or not step.held:
         return False
     own = [
@@ -117,7 +105,7 @@ def _has_marked(request: ApprovalRequest, step: PlanStep) -> bool:
     return not own[-1].planned.is_deletion
 
 
-def _reported(index: int, record: HoldRecord, earlier: HeldObject | None) -> HeldObject:
+def _status_entry(index: int, record: HoldRecord, earlier: HeldObject | None) -> HeldObject:
     """Convert an object's hold record to its entry in the status, and count the losses.
 
     Anyone who can edit the object can write its record, so only known causes are copied.
@@ -126,8 +114,8 @@ def _reported(index: int, record: HoldRecord, earlier: HeldObject | None) -> Hel
         step=index,
         state=cast("HoldState", record.state),
         reason=str(record.cause) if record.cause in set(HoldCause) else None,
-        field=_field(record.path) or None,
-        fields=tuple(map(_field, record.held_paths[: marks.MAX_FIELDS])) or None,
+        field=_field_name(record.path) or None,
+        fields=tuple(map(_field_name, record.held_paths[: marks.MAX_FIELDS])) or None,
     )
     earlier = earlier or HeldObject(step=index, state="Held")
     is_known = earlier.is_lost and (held.reason, held.field) == (earlier.reason, earlier.field)
@@ -135,14 +123,18 @@ def _reported(index: int, record: HoldRecord, earlier: HeldObject | None) -> Hel
     return held.model_copy(update={"losses": losses or None})
 
 
-def _field(path: str) -> str:
+def _field_name(path: str) -> str:
+    """Convert the path of a held field to a dotted name that is short enough to store."""
     return clip(".".join(keys_of(path)), _FIELD_LIMIT)
 
 
 async def _read_held_object(
     executed: ExecutedRequest, step: PlanStep, until: datetime, *, was_held: bool
 ) -> HoldRecord | None:
-    """Return the state of the hold on one object; None if the object was never held."""
+    """Read the hold on one object, end it there if that is due, and return its state.
+
+    This may patch the object. Returns None if the object was never held.
+    """
     request, uid = executed.request, executed.request.metadata.uid
     api = executed.cluster.acting_as(request.account_for(step))
     path = await path_of(api, step.target)
@@ -155,7 +147,11 @@ async def _read_held_object(
     if live is None or live["metadata"]["uid"] != step.target.uid:
         return HoldRecord("Ended", HoldCause.OBJECT_DELETED) if was_held else None
     record, changes = marks.record_on(live, uid), marks.repairs(live)
-    if record and record.state == "Held" and (due := _due(request, record, until, executed.now)):
+    if (
+        record
+        and record.state == "Held"
+        and (due := _due_ending(request, record, until, executed.now))
+    ):
         record = due
         for field, values in marks.ending(live, uid, record).items():
             changes[field] = changes.get(field, {}) | values
@@ -173,16 +169,19 @@ async def _read_held_object(
 
 
 def _as_undone(record: HoldRecord) -> HoldRecord:
-    """Return the record after an undo, whose edit is no loss. Fields not restored stay held."""
+    """Return a hold's record after an undo has edited a held field, which is not a loss.
+
+    Fields that the undo has not restored stay held.
+    """
     if record.state == "Held":
         return HoldRecord("Held", held_paths=record.held_paths)
     return HoldRecord("Ended", HoldCause.UNDONE)
 
 
-def _due(
+def _due_ending(
     request: ApprovalRequest, record: HoldRecord, until: datetime, now: datetime
 ) -> HoldRecord | None:
-    """Return how a hold ends whose lines are still on an object; None if it continues."""
+    """Return the record with which to end an object's active hold now; None if it continues."""
     if cause := _why_ended(request):
         return HoldRecord("Ended", cause)
     if not record.held_paths:
@@ -191,71 +190,26 @@ def _due(
 
 
 def _why_ended(request: ApprovalRequest) -> HoldCause | None:
-    """Why the hold ends. A change that was kept stays held, because a sync would roll it back."""
+    """Return why the request's own state ends its hold; None if it does not.
+
+    If a failed request leaves its changes on purpose, they stay held, because a sync would revert
+    them.
+    """
     if request.spec.hold_ended:
         return HoldCause.RELEASED if request.spec.hold_ended_by else HoldCause.REQUEST_DELETED
     if request.status.undone_by:
         return HoldCause.UNDONE
-    is_kept = request.progress is not None and request.progress.changes_stay_on_purpose
-    return None if request.phase is Phase.SUCCEEDED or is_kept else HoldCause.REQUEST_FAILED
+    changes_stay = request.progress is not None and request.progress.changes_stay_on_purpose
+    return None if request.phase is Phase.SUCCEEDED or changes_stay else HoldCause.REQUEST_FAILED
 
 
 async def _is_undone(executed: ExecutedRequest) -> bool:
-    """Whether an undo of the request has started. It is recorded only after it has finished."""
+    """Whether an undo of the request has finished, or at least has been approved.
+
+    The request's own status records an undo only after that has finished.
+    """
     request = executed.request
     return bool(request.undone_by) or any(
         other.spec.undoes == request.metadata.name and other.status.approved_at is not None
         for other in await executed.repository.incomplete_requests(executed.namespace)
     )
-
-
-def hold_message(request: ApprovalRequest, hold: HoldStatus, problem: str) -> str:
-    """Report on which objects the hold has ended and why, and then for how long it continues."""
-    reported = request.status.hold
-    if reported is not None and hold == reported.model_copy(update={"message": hold.message}):
-        return reported.message  # Otherwise, its sentences would change places.
-    ended = [held for held in hold.objects if held.is_lost or held.state == "Ended"]
-    earlier = reported.objects if reported else ()
-    ended.sort(key=lambda held: held in earlier)  # The latest news survives the length limit.
-    causes = " ".join(dict.fromkeys(" ".join(_ending(request, held)) for held in ended))
-    state = _state(request, hold, has_endings=bool(ended))
-    return clip_before(causes, "".join(f" {text}" for text in (state, problem) if text)).strip()
-
-
-def _ending(request: ApprovalRequest, held: HeldObject) -> Iterator[str]:
-    if held.reason not in _CAUSES:
-        yield _WITHOUT_CAUSE[held.state]
-        return
-    target = request.holdable_steps[held.step].described
-    whole, part = f"The hold on {target} has ended", f"Part of the hold on {target} has ended"
-    yield _CAUSES[held.reason].format(
-        ended=part if held.state == "Held" else whole,
-        field=held.field or "<unknown>",
-        user=request.spec.hold_ended_by,
-    )
-    if held.reason not in (HoldCause.OBJECT_DELETED, HoldCause.UNDONE):
-        yield "Unless Git has the change, syncs revert it."
-
-
-def _state(request: ApprovalRequest, hold: HoldStatus, *, has_endings: bool) -> str:
-    until = format_seconds(hold.until)
-    if hold.expires_soon:
-        return f"The hold expires at {until}. Merge the change, or Git reverts it."
-    if hold.state == "Held":
-        subject = "The other changes are" if has_endings else "The change is"
-        return f"{subject} held until {until}."
-    if hold.objects:
-        return "" if has_endings else _persisted(request)
-    is_failed = request.phase is not Phase.SUCCEEDED
-    return (
-        "Nothing is held, because the request did not succeed." if is_failed else "Nothing is held."
-    )
-
-
-def _persisted(request: ApprovalRequest) -> str:
-    plan = request.status.plan
-    if plan is not None and any(notice.reason == NOT_HELD for notice in plan.all_notices):
-        return (
-            "Git no longer reverts the held fields. It may have reverted those that were not held."
-        )
-    return "Git no longer reverts the change, so the hold has ended."

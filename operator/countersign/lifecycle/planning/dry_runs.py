@@ -1,4 +1,4 @@
-"""Finds the objects that an operation means, and makes a dry run on each."""
+"""Finds the objects that an operation targets, and dry-runs the operation on each."""
 
 from __future__ import annotations
 
@@ -31,9 +31,10 @@ _DRY_RUN_ATTEMPTS = 5
 async def split(
     request: ApprovalRequest, operation: Operation, api: Api
 ) -> AsyncIterator[Operation]:
-    """Split an operation into one for each object, also of manifests and label selectors.
+    """Yield one operation for each object that an operation names, selects or has in a manifest.
 
-    The sources of a Flux object come before it, once even if several objects share them.
+    The sources of a Flux object come before that object. A source that several objects share is
+    yielded once.
     """
     steps: list[Operation] = []
     for part in operation.split(request.metadata.namespace):
@@ -49,7 +50,10 @@ async def split(
 async def _with_sources(
     request: ApprovalRequest, operation: Operation, api: Api
 ) -> list[Operation]:
+    """Return the operation, preceded by those on its Flux sources if it asks for them."""
+
     async def read(step: Operation) -> JsonObject:
+        """Read the target of an operation, and explain a failure to the requester."""
         try:
             return await api.get(await path_of(api, step.one))
         except (ApiError, RejectedError) as error:
@@ -61,7 +65,10 @@ async def _with_sources(
 async def _resolve(
     request: ApprovalRequest, operation: Operation, target: Target, api: Api
 ) -> AsyncIterator[Target]:
-    """The objects that a target names or selects, with their kind as the API server has it."""
+    """Yield each object that a target names or selects, with the API server's name of its kind.
+
+    Raises ``RejectedError`` if a selector matches nothing, or if an object protects Countersign.
+    """
     try:
         resource = await api.resource(target.kind, target.api_version)
         target = as_named(target, resource)
@@ -82,13 +89,20 @@ async def _resolve(
 
 
 async def dry_run(request: ApprovalRequest, operation: Operation, api: Api) -> Draft:
+    """Dry-run an operation on one object, and return its changes with the server's warnings.
+
+    A write conflict is retried a few times. Raises ``RejectedError`` if the request has to be
+    changed, and ``ApiError`` if a later retry may help.
+    """
     attempts = 1
     while True:
         try:
             with collected_warnings() as warnings:
                 draft = with_data_loss(operation, await operation.plan(api))
             state = state_of(operation.one, draft.live)
-            return replace(draft, state=state, server_warnings=tuple(map(_warning, warnings)))
+            return replace(
+                draft, state=state, server_warnings=tuple(map(_storable_warning, warnings))
+            )
         except (ApiError, RejectedError) as error:
             # A controller may write the target between our read and our dry run.
             conflict = isinstance(error, ApiError) and error.conflict
@@ -97,35 +111,37 @@ async def dry_run(request: ApprovalRequest, operation: Operation, api: Api) -> D
         attempts += 1
 
 
-def _warning(text: str) -> str:
+def _storable_warning(text: str) -> str:
+    """Return a warning of the API server without secrets, and short enough to store."""
     return clip(without_secrets(text), SERVER_WARNING_LIMIT)
 
 
 def explained(
     request: ApprovalRequest, operation: Operation, error: ApiError | RejectedError
 ) -> ApiError | RejectedError:
-    """The error itself if it is transient, else a ``RejectedError`` that shows what to change."""
+    """Return a transient error as it is, and any other as a ``RejectedError`` with advice."""
     if is_transient(error):
         return error
     return RejectedError(*explanation(request, operation, error))
 
 
 def _check_not_protected(resource: Resource, name: str) -> None:
-    """Reject changes of our admission policies and CRDs, on which the approvals depend.
+    """Raise ``RejectedError`` for Countersign's own admission policies and CRDs.
 
-    Operations themselves reject changes of our custom resources.
+    Approvals depend on those objects. Changes to Countersign's custom resources are rejected by the
+    operations themselves.
     """
     is_admission = resource.group == "admissionregistration.k8s.io"
     is_crd = resource.group == "apiextensions.k8s.io"
-    if (is_admission and name.startswith("countersign-")) or (
-        is_crd and is_our_group(name.partition(".")[2])
-    ):
+    is_our_policy = is_admission and name.startswith("countersign-")
+    is_our_crd = is_crd and is_our_group(name.partition(".")[2])
+    if is_our_policy or is_our_crd:
         message = f"{resource.kind} {name} protects requests, so a request cannot change it."
         raise RejectedError("Invalid", f"{message} Use kubectl.")
 
 
 def as_named(target: Target, resource: Resource) -> Target:
-    """The target with the kind and API version of the API server."""
+    """Return a target with its kind, API version and scope as the API server defines them."""
     own = built_in(resource.kind, resource.api_version)
     found = {"kind": resource.kind, "api_version": None if own else resource.api_version}
     scope = {} if resource.namespaced else {"namespace": None}
@@ -133,6 +149,7 @@ def as_named(target: Target, resource: Resource) -> Target:
 
 
 def _check_count(operation: Operation, count: int) -> None:
+    """Raise ``RejectedError`` if an operation targets more objects than one request allows."""
     if count > MAX_STEPS:
         message = (
             f"The request selects more than {MAX_STEPS} objects. Split it into several requests."

@@ -1,6 +1,7 @@
-"""Finds everything that the executor service account lacks for a request, and how to grant it.
+"""Finds all permissions that the executor service account lacks, and how to grant them.
 
-Planning stops at the first error. Access reviews can go on, and need no object to exist.
+Planning stops at the first error. Access reviews find the other missing permissions too, even for
+objects that do not exist yet.
 """
 
 from __future__ import annotations
@@ -38,7 +39,7 @@ class _NotGrantableError(Exception):
 
 @dataclass(frozen=True)
 class _Permission:
-    """``resource`` is written like ``rollouts.argoproj.io/status``."""
+    """One RBAC permission. ``resource`` is written like ``rollouts.argoproj.io/status``."""
 
     verb: str
     resource: str
@@ -47,6 +48,7 @@ class _Permission:
 
     @property
     def attributes(self) -> JsonObject:
+        """The permission as the ``resourceAttributes`` of an access review."""
         resource, _, subresource = self.resource.partition("/")
         plural, _, group = resource.partition(".")
         what = {"group": group, "resource": plural, "subresource": subresource}
@@ -56,15 +58,16 @@ class _Permission:
 async def with_advice(
     cluster: Cluster, request: ApprovalRequest, wanted: Sequence[Wanted], error: str
 ) -> str:
-    """The error of a plan, followed by how to grant all that the request lacks.
+    """Append to a Forbidden error how to grant all permissions that the request lacks.
 
-    Raises ``ApiError`` if a retry may help.
+    Only the default executor service account gets such advice. Raises ``ApiError`` if a retry may
+    help.
     """
     account = request.service_account
     if account.name != EXECUTOR:  # Neither setup nor the chart manages it.
         return error
     try:
-        survey = _Survey(cluster.acting_as(account), await _live_account(cluster, request))
+        survey = _MissingGrants(cluster.acting_as(account), await _live_account(cluster, request))
         for operation, undone in wanted:
             await survey.add(operation, undone)
     except _NotGrantableError as obstacle:
@@ -77,13 +80,14 @@ async def with_advice(
 
 
 async def _live_account(cluster: Cluster, request: ApprovalRequest) -> JsonObject | None:
+    """Read the request's executor service account; None if it does not exist."""
     try:
         return await cluster.read_account(request.service_account)
     except NoAccountError:
         return None
 
 
-class _Survey:
+class _MissingGrants:
     """Collects the grants that operations need. ``account`` is None if it does not exist."""
 
     def __init__(self, api: Api, account: JsonObject | None) -> None:
@@ -95,7 +99,7 @@ class _Survey:
         self.missing: list[str | ResourceGrant] = []
 
     def advice(self) -> str:
-        """The end of the message. If the grants do not all fit, it has the first ones."""
+        """Return the advice on granting what is missing, with as many grants as fit a message."""
         missing = list(dict.fromkeys(self.missing))
         for count in range(len(missing), 0, -1):
             text = self._advice(Grants.of(missing[:count]), is_complete=count == len(missing))
@@ -104,6 +108,7 @@ class _Survey:
         return ""
 
     def _advice(self, grants: Grants, *, is_complete: bool) -> str:
+        """Build the sentences on what these grants entail, and how an administrator adds them."""
         sentences = grants.consequences(self._account)
         if self._may_need_creation:
             sentences.append(_NO_CREATION)
@@ -117,7 +122,10 @@ class _Survey:
         return "".join(f" {sentence}" for sentence in sentences)
 
     async def add(self, operation: Operation, undone: str | None) -> None:
-        """Raises ``_NotGrantableError`` and ``ApiError``."""
+        """Add to ``missing`` the grants that the account lacks for an operation.
+
+        Raises ``_NotGrantableError`` if Countersign cannot grant one of them, and ``ApiError``.
+        """
         names = [] if self._account is None else allowed_operations(self._account)
         is_listed = names is None or operation.type in names or undone in names
         try:
@@ -128,6 +136,10 @@ class _Survey:
             return  # The step is invalid, which its own plan reports once it gets that far.
 
     async def _add_target(self, operation: Operation, target: Target, *, is_listed: bool) -> None:
+        """Add to ``missing`` the grants that the account lacks for an operation on one target.
+
+        ``is_listed`` is whether the account's annotation already allows this type of operation.
+        """
         # Without a kind it is a workload, and the built-in roles cover all of them or none.
         resource = await self._api.resource(target.kind or "Deployment", target.api_version)
         if not resource.namespaced:
@@ -136,12 +148,14 @@ class _Survey:
         if is_new is None and operation.only_creates:
             is_new = True
         needed = list(_permissions(operation, resource, target, creates=is_new is not False))
-        is_permitted = await self._has(needed)
+        is_permitted = await self._has_permissions(needed)
         try:
             if not (is_permitted and is_listed):
                 self.missing += self._grants(operation, resource, target, is_new=is_new)
                 self._may_need_creation |= is_new is None and not resource.namespaced
-            elif is_new and not await self._has([replace(needed[0], verb="delete")]):  # The undo.
+            elif is_new and not await self._has_permissions(
+                [replace(needed[0], verb="delete")]
+            ):  # The undo.
                 self.missing += self._grants(operation, resource, target, is_new=is_new)
         except _NotGrantableError:
             if not is_permitted:
@@ -154,12 +168,15 @@ class _Survey:
     def _grants(
         self, operation: Operation, resource: Resource, target: Target, *, is_new: bool | None
     ) -> list[str | ResourceGrant]:
-        """What allows an operation on a target. Raises ``_NotGrantableError``."""
+        """Return the grants that would allow an operation on a target.
+
+        Raises ``_NotGrantableError`` if Countersign offers no such grant.
+        """
         is_namespace = resource.full_name == NAMESPACES
         if is_namespace and "delete" in operation.verbs:
-            raise _by_hand("Countersign cannot grant deleting a Namespace.")
+            raise _not_grantable("Countersign cannot grant deleting a Namespace.")
         if is_new and not resource.namespaced:
-            raise _by_hand(_NO_CREATION)
+            raise _not_grantable(_NO_CREATION)
         if operation.custom_kinds and not resource.is_built_in:
             grants = [operation.type, self._grant_of(resource, target.name)]
         elif operation.kinds is not None or resource.full_name in _resources_of(operation.role):
@@ -171,9 +188,9 @@ class _Survey:
         return grants
 
     def _grant_of(self, resource: Resource, name: str | None) -> str | ResourceGrant:
-        """The narrowest grant of a kind or an object. Raises ``_NotGrantableError``."""
+        """Return the narrowest grant for a kind or an object. Raises ``_NotGrantableError``."""
         if why := why_never(resource, name, self._namespace):
-            raise _by_hand(f"{why} {_SEALED}" if resource.full_name == "secrets" else why)
+            raise _not_grantable(f"{why} {_SEALED}" if resource.full_name == "secrets" else why)
         if not resource.namespaced:
             if name is None or name.startswith("$"):
                 raise _NotGrantableError(
@@ -186,6 +203,7 @@ class _Survey:
         return ResourceGrant(resource)
 
     def _check_namespace(self, namespace: str | None) -> None:
+        """Raise ``_NotGrantableError`` for a namespace other than the service account's own."""
         if namespace not in (None, self._namespace):
             # The operator could look it up, but would reveal which namespaces exist.
             raise _NotGrantableError(
@@ -194,18 +212,22 @@ class _Survey:
             )
 
     async def _add_rules(self, role: JsonObject, namespace: str | None) -> None:
-        """The API server lets an account write a Role only if it has the Role's permissions."""
+        """Add to ``missing`` the grants for the permissions in a Role that the account lacks.
+
+        The API server lets an account write a Role only if it has all of the Role's permissions.
+        """
         for permission in _permissions_in(role, namespace):
-            if await self._has([permission]):
+            if await self._has_permissions([permission]):
                 continue
             self._check_namespace(namespace)
             resource = await self._resource(permission.resource)
             if resource is None or not resource.namespaced or permission.verb not in kind_verbs():
                 what = clip(f"{permission.verb} {permission.resource}", _LEAST_OF_ERROR)
-                raise _by_hand(f"Countersign cannot grant a permission in the Role ({what}).")
+                raise _not_grantable(f"Countersign cannot grant a permission in the Role ({what}).")
             self.missing.append(self._grant_of(resource, None))
 
     async def _resource(self, full_name: str) -> Resource | None:
+        """Look up the API resource with exactly this full name; None if there is none."""
         resource = next((known for known in BUILT_IN if known.full_name == full_name), None)
         try:
             resource = resource or await self._api.resource(full_name, None)
@@ -214,7 +236,7 @@ class _Survey:
         return resource if resource.full_name == full_name else None
 
     async def _is_new(self, resource: Resource, target: Target) -> bool | None:
-        """Whether an object does not exist; None if the account may not find that out."""
+        """Whether a target does not exist yet; None if the account cannot find that out."""
         path = ObjectPath(
             resource.api_version, resource.plural, target.namespace, target.name or ""
         )
@@ -226,7 +248,8 @@ class _Survey:
             return True if error.not_found else None
         return False
 
-    async def _has(self, permissions: Iterable[_Permission]) -> bool:
+    async def _has_permissions(self, permissions: Iterable[_Permission]) -> bool:
+        """Whether the service account has all of these permissions. Answers are cached."""
         for permission in permissions:
             if permission not in self._answers:
                 self._answers[permission] = await account_may(self._api, permission.attributes)
@@ -235,18 +258,20 @@ class _Survey:
         return True
 
 
-def _by_hand(why: str) -> _NotGrantableError:
+def _not_grantable(why: str) -> _NotGrantableError:
+    """Return the error that explains why an administrator has to make the change instead."""
     return _NotGrantableError(f"{why} {_BY_HAND}")
 
 
 def _resources_of(role: Role) -> list[str]:
+    """Return the names of the API resources that a built-in role covers."""
     return [resource_name(kind) for kind in role.kinds]
 
 
 def _permissions(
     operation: Operation, resource: Resource, target: Target, *, creates: bool
 ) -> Iterator[_Permission]:
-    """What an operation needs for a target. The first is to read it."""
+    """Yield the permissions that an operation needs for a target, starting with ``get``."""
     own, name = resource.full_name, target.name
     namespace = name if own == NAMESPACES else target.namespace
     yield _Permission("get", own, namespace, name)
@@ -261,7 +286,7 @@ def _permissions(
 
 
 def _permissions_in(role: JsonObject, namespace: str | None) -> Iterator[_Permission]:
-    """The permissions of a Role's manifest, which the API server has not validated yet."""
+    """Yield the permissions that a Role's manifest grants. The manifest may be invalid."""
     for rule in listed(role, "rules"):
         groups, resources, verbs, names = (
             list(map(str, values)) if isinstance(values := rule.get(field), list) else []

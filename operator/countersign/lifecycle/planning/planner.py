@@ -1,4 +1,8 @@
-"""Creates the plan to approve: parse, read the targets, dry run, assess the risk, digest."""
+"""Makes the plan that approvers review.
+
+The planner parses the request's actions, dry-runs each of them, measures the impact, assesses the
+risk, collects warnings, and computes the digest that approvals refer to.
+"""
 
 from __future__ import annotations
 
@@ -91,8 +95,9 @@ class Planner:
     ) -> tuple[Plan, Risk]:
         """Make a plan for the ``wanted`` operations of a request, and assess its risk.
 
-        ``revision`` counts its plans. ``is_sequence`` forces a plan that stores its progress.
-        Raises ``RejectedError`` if the request has to be changed, ``ApiError`` if a retry may help.
+        ``revision`` numbers the request's plans, from 1. ``is_sequence`` forces a plan whose
+        execution stores its progress. Raises ``RejectedError`` if the request has to be changed,
+        and ``ApiError`` if a retry may help.
         """
         safeguards.ensure_fits()
         stated = request.spec.not_passwords
@@ -110,15 +115,17 @@ class Planner:
         cautions = await with_hold(api, request, objects, cautions)
         holds = await self._other_holds.warnings(request, objects, drafts, now)
         assessor = await self._assessor(builder, impact)
-        risk, reasons = _effective(request, *assessor.assess(builder.assessed))
+        risk, reasons = _effective_risk(request, *assessor.assess(builder.assessed))
         steps = _with_owner_steps(waits.added_to(builder.plan_steps(assessor)), cautions)
         steps = _with_limits_of_tests(request, with_held_fields(request, steps, objects))
-        doomed = self._why_it_would_fail(request, zip(steps, drafts, strict=True), safeguards)
+        certain_failures = self._why_it_would_fail(
+            request, zip(steps, drafts, strict=True), safeguards
+        )
         notices = (
-            *_statement(stated or ()),
-            *doomed,
+            *_not_passwords_warning(stated or ()),
+            *certain_failures,
             *await missing_config_maps(api, drafts, steps),
-            *_ignored_urls(steps, safeguards),
+            *_ignored_urls_warning(steps, safeguards),
             *holds,
             *(Notice.of("DoubtfulCheck", text) for text in waits.warnings),
             *builder.warnings,
@@ -128,10 +135,14 @@ class Planner:
         plan = Plan(
             digest=plan_digest(steps, revision, safeguards if is_sequence else None),
             revision=revision,
-            summary=_with_hold(_summary(steps, safeguards, is_sequence=is_sequence), safeguards),
+            summary=_with_hold_prefix(
+                _summary(steps, safeguards, is_sequence=is_sequence), safeguards
+            ),
             steps=steps,
             blast_radius=impact.radius,
-            managed_by=_bounded(each.manager for each in cautions) if notices or cautions else None,
+            managed_by=_distinct_and_clipped(each.manager for each in cautions)
+            if notices or cautions
+            else None,
             notes=tuple(dict.fromkeys(map(clip, waits.notes)))[:MAX_NAMES] or None,
             risk_reasons=reasons[:MAX_WARNINGS],
             keeps_old_values_seconds=await rollbacks.lifetime(steps, self._keep_old_values),
@@ -141,12 +152,14 @@ class Planner:
         async with self._measurements:
             plan = await with_affected(with_notices(plan, notices), api, builder, impact, rollbacks)
         needs_format_6 = bool(waits.own_timeouts) or any(step.is_test for step in steps)
-        if (plan.replaces_stuck_pods or needs_format_6) and not is_sequence:  # Formats 5 and 6.
+        if (plan.replaces_stuck_pods or needs_format_6) and not is_sequence:
+            # Only a sequence can have format 5 or 6, and the need for those shows only now.
             return await self.plan(request, wanted, revision, now, safeguards, is_sequence=True)
         plan = with_format(plan, builder, needs_format_6=needs_format_6, has_statement=bool(stated))
-        return _of_limited_size(plan), risk
+        return _within_size_limit(plan), risk
 
     def _rollbacks(self, request: ApprovalRequest, safeguards: Safeguards) -> RollbackPlanner:
+        """Create the ``RollbackPlanner`` for a request with these safeguards."""
         is_verified = request.spec.verify.under(safeguards).enabled
         return RollbackPlanner(self._cluster, request, bool(safeguards.rollback), is_verified)
 
@@ -199,9 +212,11 @@ class Planner:
     async def _present_risk(
         self, request: ApprovalRequest, plan: Plan
     ) -> tuple[Reason, tuple[str, ...]]:
-        """Plan the steps again. Return the risk, and the names of newly deleted data, if any.
+        """Dry-run a plan's steps again, and return their present risk with its reasons.
 
-        Raises as ``plan`` does, and ``StaleError`` if a step's changes differ from the plan.
+        The second result names the data that the steps would now delete, although the plan does not
+        list it. Raises the errors of ``plan``, and ``StaleError`` if a step's changes differ from
+        the plan.
         """
         api = self._cluster.acting_as(request.service_account)
         rollbacks = self._rollbacks(request, plan.safeguards)
@@ -213,7 +228,7 @@ class Planner:
         async with self._measurements:
             impact = await measure(api, builder.drafts, builder.combined)
         assessor = await self._assessor(builder, impact)
-        risk, reasons = _effective(request, *assessor.assess(builder.assessed))
+        risk, reasons = _effective_risk(request, *assessor.assess(builder.assessed))
         named = {name for step in plan.steps for name in step.deletes}
         # A deletion names its target, also in plans of earlier releases.
         named |= {step.operation.one.described for step in plan.steps if step.is_deletion}
@@ -236,30 +251,32 @@ class Planner:
                 elif isinstance(action.meaning, Wait):
                     await waits.add(action.meaning.in_namespace(request.metadata.namespace), action)
                 elif action.ignores_missing:
-                    waits.notes += await self._draft_if_found(request, next(wanted), builder)
+                    waits.notes += await self._add_steps_if_found(request, next(wanted), builder)
                 else:
-                    await self._draft(request, next(wanted), builder)
+                    await self._add_steps(request, next(wanted), builder)
                 if seconds := action.own_timeout:
                     waits.own_timeouts |= dict.fromkeys(range(first, len(builder.drafts)), seconds)
         if not builder.drafts:
             message = "None of the objects to delete exists, so there is nothing to approve."
             raise RejectedError("TargetNotFound", message)
 
-    async def _draft_if_found(
+    async def _add_steps_if_found(
         self, request: ApprovalRequest, wanted: Wanted, builder: PlanBuilder
     ) -> list[str]:
-        """Add a deletion step for each target that exists, and return a note for each other one."""
+        """Add a deletion step for each target that exists, and return a note for each other."""
         (operation, undone), notes = wanted, []
         for target in operation.all_targets:
             try:
-                await self._draft(request, (operation.on(target), undone), builder)
+                await self._add_steps(request, (operation.on(target), undone), builder)
             except RejectedError as error:
                 if error.reason != "TargetNotFound":
                     raise
                 notes.append(f"{awaited(target)} does not exist, so its deletion is left out.")
         return notes
 
-    async def _draft(self, request: ApprovalRequest, wanted: Wanted, builder: PlanBuilder) -> None:
+    async def _add_steps(
+        self, request: ApprovalRequest, wanted: Wanted, builder: PlanBuilder
+    ) -> None:
         """Dry-run an operation on each of its targets, and add a step for each to ``builder``."""
         operation, undone = wanted
         if operation.values_from and undone is None:
@@ -287,13 +304,15 @@ class Planner:
         return Assessor(impact.radius, impact.using, writers, impact.has_all_pods)
 
 
-def _statement(not_passwords: Sequence[str]) -> Iterator[Notice]:
+def _not_passwords_warning(not_passwords: Sequence[str]) -> Iterator[Notice]:
+    """Yield a warning that asks approvers to check the requester's ``spec.notPasswords``."""
     if names := ", ".join(not_passwords):
         text = f"The requester states that there is no password in {names}. Check that."
         yield Notice.of(NOT_A_PASSWORD, text)
 
 
-def _ignored_urls(steps: Sequence[PlanStep], safeguards: Safeguards) -> Iterator[Notice]:
+def _ignored_urls_warning(steps: Sequence[PlanStep], safeguards: Safeguards) -> Iterator[Notice]:
+    """Yield a warning if URL checks cannot cause a rollback, as the plan only stops workloads."""
     if safeguards.url_checks and only_stops_workloads(steps):
         text = "This request only stops workloads, so a URL that goes down triggers no rollback."
         yield Notice.of("UrlsIgnored", text)
@@ -302,6 +321,10 @@ def _ignored_urls(steps: Sequence[PlanStep], safeguards: Safeguards) -> Iterator
 def _with_owner_steps(
     steps: Sequence[PlanStep], cautions: Iterable[overwriting.Caution]
 ) -> tuple[PlanStep, ...]:
+    """Return the steps, each with the index of a later step that changes its target's owner.
+
+    The owner is the object that configures a controller which may overwrite the step's change.
+    """
     owners = dict(caution.steps for caution in cautions if caution.steps)
     return tuple(
         step.model_copy(update={"owner_step": owners.get(at)}) for at, step in enumerate(steps)
@@ -311,9 +334,13 @@ def _with_owner_steps(
 def _with_limits_of_tests(
     request: ApprovalRequest, steps: Sequence[PlanStep]
 ) -> tuple[PlanStep, ...]:
-    """Add to the summary of each test what its approvers need to know if it is a migration."""
+    """Add to the summary of each test that it has a timeout, and is not rolled back.
+
+    Approvers need to know that if the test's command is really a migration.
+    """
 
     def with_limits(step: PlanStep) -> PlanStep:
+        """Return a test step with its timeout and its lack of a rollback in the summary."""
         timeout = format_duration(request.spec.verify.timeout_of(step))
         limits = f"; it is stopped after {timeout}, and what it does is not rolled back"
         return step.model_copy(update={"summary": clip_before(step.summary, limits)})
@@ -321,14 +348,16 @@ def _with_limits_of_tests(
     return tuple(with_limits(step) if step.is_test else step for step in steps)
 
 
-def _effective(
+def _effective_risk(
     request: ApprovalRequest, assessed: Risk, reasons: tuple[str, ...]
 ) -> tuple[Risk, tuple[str, ...]]:
+    """Return the higher of the assessed risk and ``spec.riskLevel``, with the reasons."""
     level = effective(assessed, request.spec.risk_level)
     return level, reasons if level is assessed else (*reasons, "the requester has raised it")
 
 
-def _bounded(texts: Iterable[str]) -> tuple[str, ...]:
+def _distinct_and_clipped(texts: Iterable[str]) -> tuple[str, ...]:
+    """Return the distinct, nonempty texts, limited in length and number to fit the status."""
     return tuple(clip(each, VALUE_LIMIT) for each in dict.fromkeys(texts) if each)[:MAX_WARNINGS]
 
 
@@ -347,7 +376,8 @@ def _summary(steps: tuple[PlanStep, ...], safeguards: Safeguards, *, is_sequence
     return clip(f"{count} objects: " + "; ".join(step.summary for step in steps))
 
 
-def _with_hold(summary: str, safeguards: Safeguards) -> str:
+def _with_hold_prefix(summary: str, safeguards: Safeguards) -> str:
+    """Prefix a plan's summary with the duration of its hold, if the plan has one."""
     if not safeguards.hold_seconds:
         return summary
     duration = format_duration(timedelta(seconds=safeguards.hold_seconds))
@@ -356,8 +386,11 @@ def _with_hold(summary: str, safeguards: Safeguards) -> str:
     return text if len(text) <= VALUE_LIMIT else f"{text[: VALUE_LIMIT - 201]}…{text[-200:]}"
 
 
-def _of_limited_size(plan: Plan) -> Plan:
-    """Return the plan, shortened if it is too large. Raises ``RejectedError`` if that fails."""
+def _within_size_limit(plan: Plan) -> Plan:
+    """Return the plan, without the full values of its changes if it is too large to store.
+
+    Raises ``RejectedError`` if it is still too large.
+    """
     shortened = plan.model_copy(update={"steps": tuple(map(_shortened, plan.steps))})
     for version in (plan, shortened):
         written = version.model_dump_json(by_alias=True, exclude_none=True)
@@ -374,7 +407,7 @@ def _shortened(step: PlanStep) -> PlanStep:
 
 
 def _reject_look_alikes(changes: Iterable[Change]) -> None:
-    """Reject values with letters that look like others, such as a Cyrillic а."""
+    """Raise ``RejectedError`` if a new value has a look-alike letter, such as a Cyrillic а."""
     for value in (change.after or "" for change in changes):
         if found := look_alike(value):
             raise RejectedError(

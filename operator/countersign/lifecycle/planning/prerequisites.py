@@ -22,9 +22,10 @@ _Values = set[tuple[str, str]]
 
 
 class ApiAfterEarlierSteps:
-    """An ``Api`` for planning. If ``earlier`` steps explain an error, it returns what was sent.
+    """An ``Api`` for dry runs that tolerates errors which earlier steps will remove.
 
-    ``assumed`` then has the reason why the step is not validated.
+    If one of the ``earlier`` steps explains an error, the call returns the submitted object as if
+    it had been accepted. ``assumed`` then has the reason why the step is not validated.
     """
 
     def __init__(self, api: Api) -> None:
@@ -39,16 +40,18 @@ class ApiAfterEarlierSteps:
     async def create(
         self, path: ObjectPath, body: JsonObject, *, dry_run: bool = False
     ) -> JsonObject:
+        """Create an object. If an earlier step explains a rejection, return the body instead."""
         try:
             return await self._api.create(path, body, dry_run=dry_run)
         except ApiError as error:
-            if freed := self._explain(error, path, body):
+            if freed := self._attribute_to_earlier_step(error, path, body):
                 await self.create(path, _without(freed, body), dry_run=dry_run)
             return body
 
     async def patch(
         self, path: ObjectPath, body: JsonObject | list[JsonObject], **options: Any
     ) -> JsonObject:
+        """Patch an object. If an earlier step explains a rejection, return a simulated result."""
         try:
             return await self._api.patch(path, body, **options)
         except ApiError as error:
@@ -58,29 +61,34 @@ class ApiAfterEarlierSteps:
             with suppress(ApiError):  # An apply can create the object.
                 live = await self._api.get(path)
                 submitted = patched(live, body, options.get("form", PatchType.STRATEGIC))
-            if freed := self._explain(error, path, submitted):
+            if freed := self._attribute_to_earlier_step(error, path, submitted):
                 if (rest := _without(freed, body)) == body:
                     raise
                 await self.patch(path, rest, **options)
             return submitted
 
     def _may_explain(self, error: ApiError) -> bool:
+        """Whether an earlier step could explain an error: there is one, and the error is final."""
         return bool(self.earlier) and not is_transient(error)
 
-    def _explain(self, error: ApiError, path: ObjectPath, submitted: JsonObject) -> _Values:
-        """Note the earlier step that removes the cause of an error, or else raise the error.
+    def _attribute_to_earlier_step(
+        self, error: ApiError, path: ObjectPath, submitted: JsonObject
+    ) -> _Values:
+        """Record in ``assumed`` which earlier step removes an error's cause, or raise the error.
 
-        Returns the values that this step frees. The dry run must pass without them, because their
-        conflict can hide a denial.
+        Returns the conflicting values, such as a node port, that the earlier step frees. The dry
+        run must pass without them, because their conflict can hide a denial.
         """
         for operation, draft in self.earlier if self._may_explain(error) else ():
             name = draft.target.described
-            if _is_exceeded(error, path, draft):  # Admission checks quotas after everything else.
+            if _exceeds_changed_quota(
+                error, path, draft
+            ):  # Admission checks quotas after everything else.
                 self.assumed = f"an earlier step changes {name}"
                 return set()
             if is_denial(error):
                 continue
-            if operation.is_deletion and (freed := _conflicts(error, submitted, draft)):
+            if operation.is_deletion and (freed := _conflicting_values(error, submitted, draft)):
                 self.assumed = f"an earlier step deletes {name}"
                 return freed
             if not operation.is_deletion and _depends_on(error, submitted, path, draft):
@@ -90,43 +98,44 @@ class ApiAfterEarlierSteps:
         raise error
 
 
-def _is_exceeded(error: ApiError, path: ObjectPath, changed: Draft) -> bool:
+def _exceeds_changed_quota(error: ApiError, path: ObjectPath, changed: Draft) -> bool:
     """Whether the error is that a quota is full, and the draft changes that quota."""
     target = changed.target
     is_quota = (target.kind, target.namespace) == ("ResourceQuota", path.namespace)
     return is_quota and bool(changed.changes) and f"exceeded quota: {target.name}," in str(error)
 
 
-def _conflicts(error: ApiError, submitted: JsonObject, deleted: Draft) -> _Values:
-    """Return the values that an error is about, if a deleted object has them too."""
+def _conflicting_values(error: ApiError, submitted: JsonObject, deleted: Draft) -> _Values:
+    """Return the values that an "already in use" error names, if a deleted object has them."""
     if "already" not in str(error) or submitted.get("kind") != deleted.target.kind:
         return set()
     words = set(re.findall(r"[\w.:-]*\w", str(error)))
-    own, taken = (
-        {(leaf.path[-1], str(leaf.after)) for leaf in compare({}, part(live, "spec"))}
-        for live in (submitted, deleted.live)
-    )
+    own, taken = _spec_values(submitted), _spec_values(deleted.live)
     return {
         (field, value) for field, value in own & taken if field in str(error) and value in words
     }
 
 
+def _spec_values(body: JsonObject | None) -> _Values:
+    """Return the name and value of each field in an object's spec, at any depth."""
+    return {(leaf.path[-1], str(leaf.after)) for leaf in compare({}, part(body, "spec"))}
+
+
 def _without(values: _Values, body: Any) -> Any:
+    """Return a copy of a JSON body without these pairs of field and value, at any depth."""
     if isinstance(body, dict):
         return {k: _without(values, v) for k, v in body.items() if (k, str(v)) not in values}
     return [_without(values, item) for item in body] if isinstance(body, list) else body
 
 
 def _depends_on(error: ApiError, submitted: JsonObject, path: ObjectPath, changed: Draft) -> bool:
-    """Whether the error is about a changed object that the submitted one refers to.
+    """Whether an error is about an object that the submitted one refers to, and a step changes.
 
-    An object that is invalid in itself stays so, whatever happens to others.
+    An object that is invalid in itself stays invalid, whatever happens to other objects.
     """
     target, text = changed.target, str(error).lower()
-    return (
-        error.code in (HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND)
-        and bool(changed.changes)
-        and target.namespace in (None, path.namespace)
-        and (target.kind.lower() in text or f'"{target.name}" not found' in text)
-        and names_object(differences({}, submitted), target)
-    )
+    if error.code not in (HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND) or not changed.changes:
+        return False
+    is_in_scope = target.namespace in (None, path.namespace)
+    is_in_error = target.kind.lower() in text or f'"{target.name}" not found' in text
+    return is_in_scope and is_in_error and names_object(differences({}, submitted), target)
