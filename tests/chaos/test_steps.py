@@ -123,7 +123,7 @@ class Stage:
     env: dict[str, str]
     stack: ExitStack
 
-    def planned(self, actions: tuple[str, ...]) -> Team:
+    def planned(self, actions: tuple[str, ...], *, rejects_after: float = 0) -> Team:
         team = Team.new(self.cluster, "all")
         self.stack.callback(team.clean_up)
         # A rollback would keep an added pod that has served for 30 seconds, so it gets a scale-down.
@@ -135,12 +135,16 @@ class Stage:
         team.propose("fix", **steps(*actions, rollbackOnFailure=True, observeFor="1s"))
         team.planned("fix")
         if actions == ROLLS_BACK:
-            self.reject_deletion(team)
+            self.reject_deletion(team, rejects_after)
         return team
 
-    def reject_deletion(self, team: Team) -> None:
+    def reject_deletion(self, team: Team, seconds: float = 0) -> None:
+        async def rejects(exchange: Exchange) -> Answer:
+            await asyncio.sleep(seconds)
+            return await refused(403)(exchange)
+
         deletion = of(team.namespace, lambda asked: is_effect(asked) and asked.method == "DELETE")
-        self.proxy.inject(Fault(deletion, refused(403), times=100))
+        self.proxy.inject(Fault(deletion, rejects, times=100))
 
     def hold(self, team: Team, point: Point) -> Callable[[], bool]:
         """Returns whether the request has come to the point."""
@@ -241,13 +245,16 @@ def test_a_command_runs_although_the_responses_to_its_records_are_lost(stage: St
 
 @pytest.mark.usefixtures("crashed")
 def test_an_operator_that_lags_behind_another_one_changes_nothing(stage: Stage) -> None:
-    """Both lead. One is held in its last check, where it would find the changes of the other."""
+    """Both lead. One is held in its last check, where it would find the changes of the other.
+
+    In a slow step, each has the time to take the request from the other, which must not go on forever.
+    """
     open_second_namespace(stage.cluster, "countersign-steps")
     env = {**stage.env, "COUNTERSIGN_NAMESPACE": "countersign-steps"}
     twin = stage.cluster.start_operator(name="steps-twin", env=env)
     stage.stack.callback(twin.terminate)
     eventually(lambda: leads(twin), what="both to lead")
-    racing, late = stage.planned(ROLLS_BACK), stage.planned(ROLLS_BACK)
+    racing, late = stage.planned(ROLLS_BACK, rejects_after=1.5), stage.planned(ROLLS_BACK)
 
     async def once_the_other_has_begun(exchange: Exchange) -> Answer:
         await asyncio.to_thread(

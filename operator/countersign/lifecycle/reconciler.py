@@ -84,7 +84,7 @@ class Reconciled:
 
 
 class Reconciler:
-    """Reconciles requests. It has no state of its own: everything is in the objects."""
+    """Reconciles requests. Everything that has to survive a restart is in the objects."""
 
     def __init__(  # noqa: PLR0913 - its parts, and five settings
         self,
@@ -211,6 +211,11 @@ class Reconciler:
             before, last = before or last, self._interrupted(last)
         if last is not None and last.phase.terminal:
             self._outbox.deleted(last, before=before)
+
+    def forget(self, uid: str) -> None:
+        """Drop what is held in memory about a request that was deleted or is complete."""
+        self._engine.forget(uid)
+        self._outbox.forget(uid)
 
     # --- Transitions --------------------------------------------------------------------------
 

@@ -234,7 +234,7 @@ class RequestController:
             self._reconciler.deleted(_parse_or_none(last), entry.unwritten)
         self._entries.pop(entry.uid).close()
         self._policy_cache.remove_request(entry.uid)
-        self._outbox.forget(entry.uid)
+        self._reconciler.forget(entry.uid)
 
     async def _read_completed(self, last: Mapping[str, Any]) -> Mapping[str, Any] | None:
         """The complete request; None if it was deleted."""

@@ -21,7 +21,9 @@ class Backoff:
     They are only in memory, so a new process retries everything immediately.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, *, first: float = FIRST_RETRY, longest: float = _LAST_RETRY) -> None:
+        """The wait is ``first`` seconds after one failure, and doubles up to ``longest``."""
+        self._first, self._longest = first, longest
         self._retries: defaultdict[str, dict[str, tuple[int, datetime]]] = defaultdict(dict)
         """The number of failures, and the time of the next attempt."""
 
@@ -32,7 +34,8 @@ class Backoff:
 
     def failed(self, uid: str, task: str, now: datetime) -> None:
         failures = self._retries[uid].get(task, (0, now))[0] + 1
-        self._retries[uid][task] = failures, now + timedelta(seconds=delay(failures))
+        seconds = delay(failures, first=self._first, longest=self._longest)
+        self._retries[uid][task] = failures, now + timedelta(seconds=seconds)
 
     def succeeded(self, uid: str, task: str) -> None:
         retries = self._retries.get(uid, {})

@@ -69,11 +69,12 @@ from countersign.policy.decision import Deny, Wait
 from countersign.schema.notices import Notice
 from countersign.telemetry.metrics import PrometheusMeter
 from countersign.text.untrusted import clip
+from countersign.timing.backoff import Backoff
 from countersign.timing.clock import Clock
 from countersign.timing.stopping import Stop
 
 log = structlog.get_logger()
-_REQUEUE_AFTER_CONFLICT = timedelta(seconds=1)
+_TAKEOVER = "takeover"
 _TIMER_TOLERANCE = timedelta(milliseconds=500)
 """A retry may start this much too early, because clocks and timers are not exact."""
 
@@ -111,6 +112,16 @@ class Engine:
         """For listed commands, which need no approver, and must not keep a repair waiting."""
         self._revert_watch = timedelta(seconds=revert_watch)
         self._sources = sources
+        self._takeovers = Backoff(first=1.0, longest=30.0)
+        """When to try again after another attempt has continued a request.
+
+        If two operators both lead, each write of one wakes the other. Without a growing pause,
+        they could take a request from each other forever, and neither would complete a step.
+        """
+
+    def forget(self, uid: str) -> None:
+        """Drop what is held in memory about a request that was deleted or is complete."""
+        self._takeovers.forget(uid)
 
     async def attempt(self, request: ApprovalRequest, stop: Stop) -> Transition:
         """Execute a request, or continue what an earlier attempt has begun.
@@ -118,7 +129,9 @@ class Engine:
         Returns the request's next status: the final one, or one that waits for a retry or for a
         policy. The attempt ends early when ``stop`` is set. Raises ``ApiError``.
         """
-        started = self._clock.now()
+        started, uid = self._clock.now(), request.metadata.uid
+        if (turn := self._takeovers.retry_at(uid, _TAKEOVER)) and started < turn:
+            return Transition(requeue_at=turn)
         if await self._must_wait(request, stop):
             return Transition()
         journal = journal_of(request, self._status_writer, self._clock)
@@ -126,19 +139,20 @@ class Engine:
         execution = Execution(
             self._cluster, self._clock, self._approval, slots, self._sources, journal, stop
         )
-        self._sources.running[request.metadata.uid] = journal
+        self._sources.running[uid] = journal
         try:
             transition = await self._outcome(execution, started)
         except TakenOverError as error:
             log.info("leaving the request to another attempt", reason=str(error))
-            return Transition(requeue_at=self._clock.now() + _REQUEUE_AFTER_CONFLICT)
+            self._takeovers.failed(uid, _TAKEOVER, self._clock.now())
+            return Transition(requeue_at=self._takeovers.retry_at(uid, _TAKEOVER))
         except ApiError:
             raise
         except Exception as error:
             log.exception("internal error while executing a request")
             transition = await self.finish(journal.request, status.broken(error, self._clock.now()))
         finally:
-            self._sources.running.pop(request.metadata.uid, None)
+            self._sources.running.pop(uid, None)
         return replace(transition, saved=journal.request)
 
     async def _outcome(self, execution: Execution, started: datetime) -> Transition:

@@ -11,6 +11,7 @@ from countersign.cluster.interface import OUTPUT_LIMIT
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.journal import TakenOverError
 from countersign.lifecycle.execution.journal_storage import journal_of
+from countersign.timing.stopping import Stop
 from tests.support.fakes.api_server import forbidden, unavailable
 from tests.support.harnesses.reconciler import SCALE, approved_harness
 from tests.support.objects.builders import after
@@ -56,6 +57,20 @@ async def test_an_outdated_attempt_does_not_overwrite_the_record(written_since):
     with pytest.raises(TakenOverError):
         await journal.checkpoint("Step 1.")
     assert harness.request.status.message == "Approved by alice, bob."
+
+
+@in_virtual_time
+async def test_an_operator_that_keeps_losing_a_request_pauses_for_longer_each_time():
+    harness = await approved_harness(**STEPS)
+    outdated, pauses = harness.request, []
+    harness.request = outdated.with_status(changed(outdated.status, approved_at=after(60)))
+    for _ in range(7):
+        turn = (await harness.reconciler.execute(outdated, Stop())).requeue_at
+        # A write of the other operator wakes this one, which must not try again yet.
+        assert (await harness.reconciler.execute(outdated, Stop())).requeue_at == turn
+        pauses.append((turn - harness.clock.now()).total_seconds())
+        await harness.until(turn)
+    assert pauses == [1, 2, 4, 8, 16, 30, 30]
 
 
 @in_virtual_time
