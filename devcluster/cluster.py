@@ -127,25 +127,27 @@ class Cluster:
 
     def install(self, kustomization: Path) -> None:
         """Apply a kustomization, and wait until its CRDs are served and its policies enforced."""
-        installation.install(self._harness, kustomization, once_served=self._await_type_checks)
+        installation.install(
+            self._harness, kustomization, before_enforcement=self._await_type_checks
+        )
 
     def wait_until_in_force(self, applied: Iterable[str]) -> None:
         """Wait until CRDs that a test has applied are served, and policies are enforced."""
         installation.wait_until_in_force(
-            self._harness, applied, once_served=self._await_type_checks
+            self._harness, applied, before_enforcement=self._await_type_checks
         )
 
-    def install_project(self, *, once_served: Callable[[], None] = lambda: None) -> None:
+    def install_project(self, *, before_enforcement: Callable[[], None] = lambda: None) -> None:
         """Install the project's `manifests/cluster` and the users' role bindings.
 
-        `once_served` is called as soon as the custom resources are served.
+        `before_enforcement` is called once the CRDs are served, before the wait for the policies.
         """
 
-        def before_enforcement() -> None:
-            once_served()
+        def prepare() -> None:
+            before_enforcement()
             self._await_type_checks()
 
-        installation.install_project(self._harness, once_served=before_enforcement)
+        installation.install_project(self._harness, before_enforcement=prepare)
 
     def _await_type_checks(self) -> None:
         if self._controllers and not has_mutating_policies(self._harness):

@@ -20,10 +20,12 @@ _APPLY = ("apply", "--server-side", "--field-manager=devcluster", "--output=name
 _TOO_EARLY = ("no matches for kind", "There can be a delay between")
 
 
-def install_project(kubectl: Kubectl, *, once_served: Callable[[], None] = lambda: None) -> None:
+def install_project(
+    kubectl: Kubectl, *, before_enforcement: Callable[[], None] = lambda: None
+) -> None:
     """Install the users' role bindings and the project's `manifests/cluster`; see `install`."""
     kubectl.run(*_APPLY, "--filename", USERS_MANIFEST)
-    install(kubectl, project_manifests(kubectl) / "cluster", once_served=once_served)
+    install(kubectl, project_manifests(kubectl) / "cluster", before_enforcement=before_enforcement)
 
 
 def project_manifests(kubectl: Kubectl) -> Path:
@@ -32,11 +34,11 @@ def project_manifests(kubectl: Kubectl) -> Path:
 
 
 def install(
-    kubectl: Kubectl, kustomization: Path, *, once_served: Callable[[], None] = lambda: None
+    kubectl: Kubectl, kustomization: Path, *, before_enforcement: Callable[[], None] = lambda: None
 ) -> None:
     """Apply a kustomization, and wait until its CRDs are served and its policies enforced.
 
-    `once_served` is called as soon as the CRDs are served.
+    `before_enforcement` is called once the CRDs are served, before the wait for the policies.
     """
     command = (*_APPLY, "--kustomize", kustomization)
     first = kubectl.run(*command, check=False)
@@ -44,21 +46,25 @@ def install(
     too_early = any(text in first.stderr for text in _TOO_EARLY)
     if first.returncode and not too_early:
         raise CommandError(f"{kustomization} could not be applied:\n{first.stderr.strip()}")
-    wait_until_in_force(kubectl, applied, once_served=once_served)
+    wait_until_in_force(kubectl, applied, before_enforcement=before_enforcement)
     if too_early:
         kubectl.run(*command)
 
 
 def wait_until_in_force(
-    kubectl: Kubectl, applied: Iterable[str], *, once_served: Callable[[], None] = lambda: None
+    kubectl: Kubectl,
+    applied: Iterable[str],
+    *,
+    before_enforcement: Callable[[], None] = lambda: None,
 ) -> None:
     """Wait until the CRDs among the applied objects are served, and the policies enforced.
 
-    `applied` are names as `kubectl --output=name` prints them. For `once_served`, see `install`.
+    `applied` are names as `kubectl --output=name` prints them. See `install` for
+    `before_enforcement`.
     """
     applied = list(applied)
     resources = _wait_until_served(kubectl, applied)
-    once_served()
+    before_enforcement()
     wait_until_enforced(kubectl, applied, resources)
 
 

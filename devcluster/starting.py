@@ -96,7 +96,7 @@ def _start_processes(binaries: Binaries, options: Options) -> Cluster:
         if options.install:
             # The controllers start during the installation, but only when the custom resources are
             # served: the garbage collector looks for new ones only every 30 seconds.
-            cluster.install_project(once_served=start_controllers)
+            cluster.install_project(before_enforcement=start_controllers)
         else:
             start_controllers()
         if controllers:

@@ -25,13 +25,13 @@ from countersign.api.status_updates import (
     read_as,
     status_changes,
 )
+from countersign.cluster.admission import was_checked
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import part
 from countersign.errors import ApiError
 from countersign.evidence.outcome import status_patch
 from countersign.incidents.firing_label import FIRING, read_label
-from countersign.incidents.links import was_checked
 from countersign.schema.models import Model, first_problem
 from countersign.schema.resources import (
     API_VERSION,

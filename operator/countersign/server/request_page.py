@@ -25,9 +25,9 @@ from countersign.parsing.render import action_text, manifest_text
 from countersign.policy.explain import Explanation
 from countersign.policy.requirement import rounded
 from countersign.server import pages, words
+from countersign.server.charts import draw_charts
 from countersign.server.entries import outcome
 from countersign.server.pages import Menu, User
-from countersign.server.pod_chart import pod_charts
 from countersign.server.result_card import object_states, rows_of
 from countersign.server.rollout import rollout
 from countersign.server.words import page_text
@@ -73,7 +73,7 @@ async def request(
         is_only_planned=is_only_planned(found),
         view=view,
         blocks=block_sentences(found, words.current()),
-        charts=pod_charts(found, now),
+        charts=draw_charts(found, now),
         read_first=_length(view) if _needs_reading(view) else 0,
         action=action_text(found),
         manifest="" if view.shows_manifests else manifest_text(found),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from countersign.incidents.links import ACTIVATION_TIME
+from countersign.cluster.admission import ACTIVATION_TIME
 from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import eventually
 

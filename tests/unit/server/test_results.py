@@ -19,8 +19,8 @@ from tests.support.harnesses.timelines import OK, Timeline, Workload, result_of
 from tests.support.objects.builders import signed_by
 from tests.support.virtual_time import START, in_virtual_time
 from tests.unit.evidence.timelines import CRASHING
+from tests.unit.server.test_charts import observed, workload
 from tests.unit.server.test_layout import text_of
-from tests.unit.server.test_pod_chart import observed, workload
 
 PODS = Measure("Ready pods", Cell(3, 3), None, Cell(2, 3, "OOMKilled", "bad"))
 CART = Measure("URL cart", Cell(20, 20), None, Cell(0, 20, "HTTP 503", "bad"))

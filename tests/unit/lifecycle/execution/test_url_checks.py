@@ -20,7 +20,7 @@ from countersign.mcp.answers import details
 from countersign.notifications.message import message_of
 from countersign.notifications.text import payload
 from countersign.policy.facts import past_approval
-from countersign.server.pod_chart import pod_charts
+from countersign.server.charts import draw_charts
 from countersign.view.headline import headline
 from countersign.view.request import view_of
 from countersign.view.state import state_of
@@ -408,7 +408,7 @@ async def test_the_result_is_translated_and_drawn():
         "有網址的狀況變差。cart：變更前 20 個請求中有 20 個成功，變更後 20 個中有 0 個成功；"
         "錯誤：HTTP 狀態碼 502。"
     )
-    [chart] = pod_charts(request, harness.clock.now()).urls
+    [chart] = draw_charts(request, harness.clock.now()).urls
     assert (chart.name, chart.first, chart.lowest, chart.last) == ("cart", 100, 0, 100)
     assert chart.gaps.count("M") == 2  # During the step, and during the rollback.
 

@@ -60,7 +60,7 @@ class PodChart:
 
 
 @dataclass(frozen=True)
-class PodCharts:
+class Charts:
     """The workloads that lost the largest share of their pods, and the number of the others."""
 
     shown: Sequence[PodChart] = ()
@@ -71,14 +71,14 @@ class PodCharts:
     urls: Sequence[PodChart] = ()
 
 
-def pod_charts(request: ApprovalRequest, now: datetime) -> PodCharts:
+def draw_charts(request: ApprovalRequest, now: datetime) -> Charts:
     """Draw the counts that have changed, until the request ended or until ``now``.
 
     Later changes are left out: they come from single checks, so their times are not known.
     """
     progress, records = request.progress, request.status.workloads
     if progress is None or not progress.steps:
-        return PodCharts()
+        return Charts()
     finished = request.status.condition(ConditionType.FINISHED)
     baselines = [record.baseline.at for record in records if record.baseline]
     baselines += (url.rounds[0].at for url in progress.url_checks)
@@ -96,7 +96,7 @@ def pod_charts(request: ApprovalRequest, now: datetime) -> PodCharts:
     steps = tuple(_step_marks(progress.steps, axis))
     checked = checked_urls(request.status.plan, progress) if request.status.plan else ()
     urls = [_url_chart(url, began, axis) for url in checked if _varies(url)]
-    return PodCharts(charts[:_SHOWN], len(charts[_SHOWN:]), axis, steps, rollback, urls)
+    return Charts(charts[:_SHOWN], len(charts[_SHOWN:]), axis, steps, rollback, urls)
 
 
 def _varies(url: CheckedUrl) -> bool:

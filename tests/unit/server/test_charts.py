@@ -11,7 +11,7 @@ from countersign.cluster.interface import JsonObject
 from countersign.evidence.baseline import bounded
 from countersign.schema.models import format_time
 from countersign.server import request_page
-from countersign.server.pod_chart import PodCharts, pod_charts
+from countersign.server.charts import Charts, draw_charts
 from tests.support.harnesses.pages import user_who_sees
 from tests.support.objects.builders import NOW, item
 
@@ -52,8 +52,8 @@ def observed(*workloads: JsonObject, phase: str = "Failed", **progress: Any) -> 
     return request
 
 
-def charts_of(request: JsonObject) -> PodCharts:
-    return pod_charts(ApprovalRequest.model_validate(request), NOW + timedelta(seconds=200))
+def charts_of(request: JsonObject) -> Charts:
+    return draw_charts(ApprovalRequest.model_validate(request), NOW + timedelta(seconds=200))
 
 
 def test_the_line_follows_the_record_until_the_request_ends() -> None:
