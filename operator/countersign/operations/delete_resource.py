@@ -35,6 +35,7 @@ from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.roles import OBJECTS
+from countersign.operations.model.target import with_article
 from countersign.operations.reverse.secret_owners import may_own_secret
 from countersign.schema.models import is_our_group
 from countersign.text.untrusted import clip
@@ -112,7 +113,7 @@ class DeleteResource(DeleteOperation):
         return self.parameters.cascade == "orphan" and may_own_secret(self.one)
 
     def risk(self, live: JsonObject | None) -> Reason:
-        deletion = (risk.sensitivity(self.one).delete, f"a {self.one.kind} is deleted")
+        deletion = (risk.sensitivity(self.one).delete, f"{with_article(self.one.kind)} is deleted")
         return risk.highest(deletion, risk.of_pod(self.one.kind, live))
 
     def adds_risk(self, live: JsonObject | None) -> str | None:

@@ -39,6 +39,7 @@ from countersign.operations.model.parameters import (
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason, Risk, highest, sensitivity
 from countersign.operations.model.roles import OBJECTS
+from countersign.operations.model.target import with_article
 from countersign.operations.objects.differences import LAST_APPLIED, entry_path
 from countersign.operations.objects.secrets import HIDDEN, contains_secret
 from countersign.schema.models import is_our_group, is_our_key
@@ -113,7 +114,7 @@ class _MetadataOperation(PatchOperation):
 
     def risk(self, live: JsonObject | None) -> Reason:
         """Return the risk for the target's kind, because controllers act on some annotations."""
-        reason = f"controllers may act on the metadata of a {self.one.kind}"
+        reason = f"controllers may act on the metadata of {with_article(self.one.kind)}"
         return sensitivity(self.one).mark, reason
 
     @classmethod

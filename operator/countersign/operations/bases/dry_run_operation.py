@@ -57,7 +57,7 @@ from countersign.operations.model.outcome import Outcome, Progress, StepContext,
 from countersign.operations.model.plan import MAX_STEPS
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
-from countersign.operations.model.target import Target
+from countersign.operations.model.target import Target, with_article
 from countersign.operations.objects.fields import is_generated, is_time
 from countersign.operations.objects.rollout_status import change_progress, replaced_pods
 from countersign.operations.reverse.reverse_patch import reverse_of
@@ -119,7 +119,7 @@ class DryRunOperation(Operation):
 
     def risk(self, live: JsonObject | None) -> Reason:
         kind = self.one.kind
-        change = (risk.sensitivity(self.one).write, f"a {kind} is changed")
+        change = (risk.sensitivity(self.one).write, f"{with_article(kind)} is changed")
         return risk.highest(change, risk.of_rollout(self.one.kind, live))
 
     def affected_pods(self, changes: Sequence[Change], live: JsonObject) -> AffectedPods:

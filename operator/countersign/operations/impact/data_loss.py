@@ -12,6 +12,7 @@ from countersign.operations.impact.changed_field import stops_retaining
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan import MAX_NAMES
 from countersign.operations.model.risk import Reason, Risk, sensitivity
+from countersign.operations.model.target import with_article
 
 _HOLD_DATA = frozenset(
     {"PersistentVolumeClaim", "PersistentVolume", "Namespace", "CustomResourceDefinition"}
@@ -44,7 +45,7 @@ def with_data_loss(operation: Operation, draft: Draft) -> Draft:
 def deletion_risk(operation: Operation, draft: Draft) -> Reason | None:
     """The risk of deleting directly what the draft deletes as a side effect; None if nothing."""
     if _is_finalized(draft):
-        return sensitivity(operation.one).delete, f"a {operation.one.kind} is deleted"
+        return sensitivity(operation.one).delete, f"{with_article(operation.one.kind)} is deleted"
     if _is_reclaimed(draft):
         return Risk.CRITICAL, "the reclaim policy deletes the data of the volume"
     if _claims(operation, draft):

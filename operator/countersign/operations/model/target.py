@@ -25,6 +25,8 @@ _RESOURCE_PATTERN = r"^[A-Za-z][A-Za-z0-9]{0,62}(\.[a-z0-9][a-z0-9.-]{0,201})?$"
 _API_VERSION_PATTERN = r"^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[0-9][a-z0-9]*$"
 ALL = "!none.invalid/none"
 """The selector for ``--all``. No object has this label, and a selector cannot be empty."""
+_VOWEL_SOUND = re.compile(r"[AEIO]|Up|[FHLMNRSX][A-Z0-9]")
+"""The start of a kind that takes "an". An abbreviation, as in HTTPRoute, is read by its letters."""
 
 
 def _schema_of_target(json_schema: dict[str, Any]) -> None:
@@ -145,7 +147,8 @@ class Target(LeanModel):
             return self
         name = labels.get(self.placeholder, "")
         if len(name) > _NAME_LIMIT or not _NAME.fullmatch(name):
-            what = f"the alert has no label {self.placeholder} with the name of a {self.kind}"
+            kind = with_article(self.kind)
+            what = f"the alert has no label {self.placeholder} with the name of {kind}"
             raise RejectedError("Invalid", what)
         return self.model_copy(update={"name": name})
 
@@ -207,3 +210,8 @@ class ObjectReference(Model):
             if self.namespace
             else f"{self.kind} {self.name}"
         )
+
+
+def with_article(kind: str) -> str:
+    """Return a kind with its article: ``a Service``, ``an Ingress``, ``an HTTPRoute``."""
+    return f"an {kind}" if _VOWEL_SOUND.match(kind) else f"a {kind}"
