@@ -68,7 +68,10 @@ class RequestSummary(Model):
 
     title: str
     effect: str
-    checked: str = Field(description="Which URLs are checked, or that only readiness is.")
+    checked: str = Field(
+        description="Which URLs are checked, or that only readiness is. Empty if the plan has "
+        "neither a URL nor a rollback."
+    )
     states: tuple[str, ...] = Field(description="The targets when the plan was made.")
     warnings: tuple[str, ...]
     marks: tuple[SummaryMark, ...]

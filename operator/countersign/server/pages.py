@@ -19,6 +19,7 @@ from countersign.client.namespaces import GRANT_INDEX, PermissionCache, Permitte
 from countersign.client.permitted import PermittedReader
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.policy.approval_policy import ParsedPolicy
+from countersign.schema.notices import sentence
 from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL
 from countersign.server import states, words
 from countersign.text.untrusted import visible
@@ -61,6 +62,7 @@ _templates.globals |= {
 }
 _templates.filters |= {
     "_": words.page_text,
+    "sentence": sentence,
     "told": words.with_times,
     "timed": words.mark_times,
     "translated": words.translate,

@@ -208,7 +208,8 @@ def test_the_api_server_finds_nothing_to_warn_about_in_a_policy(
 
 @pytest.mark.oldest
 @pytest.mark.skipif(
-    HAS_DEFAULTS, reason="only clusters before Kubernetes 1.36 wait for the type check"
+    HAS_DEFAULTS,
+    reason="from 1.36 on, compiling a policy cannot crash the API server, so nothing waits for it",
 )
 def test_a_cluster_is_ready_only_after_its_policies_were_compiled_for_the_last_time(
     audit: AuditTrail,

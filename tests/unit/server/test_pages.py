@@ -18,6 +18,7 @@ from countersign.server.inbox import inbox
 from countersign.server.pages import User, problem
 from tests.support.fakes.api_over_http import GROUP, StoringApi, served
 from tests.support.for_each import for_each
+from tests.support.harnesses.pages import user_who_sees
 from tests.support.objects.builders import OTHER, incident, item, signed_by
 
 
@@ -235,3 +236,9 @@ async def test_the_first_list_reads_only_pending_requests(browser: Browser) -> N
     assert all("status.phase!=Succeeded" in each for each in browser.api.lists)
     assert "/requests/shop/scale-web" in await history(alice, Filter(q="SCALE"))
     assert "" in browser.api.lists
+
+
+async def test_a_scheduled_start_is_reported_in_a_sentence() -> None:
+    scheduled = item(spec={"notBefore": "2099-01-01T00:00:00Z"})
+    page = await request_page.request(user_who_sees(scheduled), "scale-web")
+    assert re.search(r">Waits until <time.*</time> \(spec\.notBefore\)\.<", page)
