@@ -423,3 +423,25 @@ def test_a_restart_cannot_be_undone_but_a_rollback_is_suggested() -> None:
 def test_what_cannot_be_undone_is_rejected(past: Any, says: str) -> None:
     with pytest.raises(ClientError, match=says):
         proposals.undo_operations(past)
+
+
+@for_each(
+    ("phase", "error"),
+    [
+        ("Pending", "is not being observed"),
+        ("Succeeded", "is not being observed"),
+        ("Executing", "Only a complete and healthy change can be kept.*countersign cancel"),
+    ],
+)
+async def test_a_request_that_is_not_observed_is_not_canceled_in_order_to_keep_it(
+    phase: str, error: str
+) -> None:
+    def answer(call: Call) -> dict[str, Any]:
+        if call.path.endswith("/selfsubjectreviews"):
+            return {"status": {"userInfo": {"username": "alice"}}}
+        return item(status={"phase": phase})
+
+    server = Server(answer, answer)
+    with pytest.raises(ClientError, match=error):
+        await proposals.cancel(server.client, "scale-web", keep=True)
+    assert "PATCH" not in [call.method for call in server.calls]

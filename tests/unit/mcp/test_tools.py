@@ -50,6 +50,14 @@ async def test_an_agent_proposes_a_hold() -> None:
     assert spec == {"steps": [{"action": action}], "description": "Load.", "hold": "240m"}
 
 
+async def test_an_agent_states_that_a_value_is_no_password() -> None:
+    action = "kubectl set env deployment/web STOP_TOKEN=end-of-sentence"
+    call = {"action": action, "reason": "Answers never end."}
+    async with connected(*NOTHING_LIKE_IT, item()) as (agent, server):
+        await agent.call("propose_action", **call, not_passwords=["STOP_TOKEN"])
+    assert server.calls[2].body["spec"]["notPasswords"] == ["STOP_TOKEN"]
+
+
 async def test_an_agent_proposes_steps_with_their_rollback() -> None:
     texts = ["kubectl cordon a", "kubectl delete pod web-0 -n pay"]
     last = {"type": "UncordonNode", "target": {"kind": "Node", "name": "a"}}

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import socket
+import threading
 from collections.abc import AsyncIterator, Collection
 from pathlib import Path
 from typing import Any, get_args, get_type_hints
@@ -141,6 +142,18 @@ async def test_a_leader_that_loses_the_lease_exits_immediately(
     monkeypatch.setattr(operator, "os", Mock(_exit=parts.exit))
     parts.leadership.renew.side_effect = lambda lost: lost()
     assert ("exit", 3) in await run_until_sigterm(parts)
+
+
+async def test_dns_lookups_that_hang_leave_threads_for_the_others(parts: Mock) -> None:
+    """Each lookup blocks a thread of the default executor, which Python limits to 32."""
+    lookups = threading.Barrier(64, timeout=10)
+
+    async def look_up_together() -> None:
+        await asyncio.gather(*(asyncio.to_thread(lookups.wait) for _ in range(lookups.parties)))
+
+    parts.leadership.acquire.side_effect = look_up_together
+    await run_until_sigterm(parts)
+    assert not lookups.broken
 
 
 async def test_an_operator_whose_port_is_taken_names_the_setting(parts: Mock) -> None:

@@ -14,6 +14,7 @@ from datetime import timedelta
 import pytest
 
 from countersign.api.url_progress import Round, UrlProgress
+from countersign.cli.plugin.output.tables import Table
 from countersign.evidence.urls import result_of as judged
 from countersign.i18n.language import Language, Locale
 from countersign.mcp.answers import details
@@ -29,6 +30,7 @@ from tests.support.fakes.commands import TOOLBOX
 from tests.support.fakes.pages import CART, HANGS, pages, served_by_pods
 from tests.support.harnesses.incidents import KEPT, ROLLED_BACK, UNVERIFIED, VERIFIED
 from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.harnesses.terminals import plain
 from tests.support.harnesses.timelines import NEW_IMAGE, OK, Timeline, Workload, proposed, result_of
 from tests.support.objects.builders import policy, under
 from tests.support.objects.workloads import config_map
@@ -128,6 +130,13 @@ async def test_a_change_that_fails_40_percent_of_requests_is_rolled_back(seed):
 async def test_without_a_rollback_a_worse_url_fails_the_request():
     verdict, harness = await result_of(RELEASE.having(url=page(200, 502), rollback=None))
     assert (verdict, harness.condition("Verified")) == (KEPT, "False/CheckFailed")
+
+
+@in_virtual_time
+async def test_the_list_of_requests_reports_a_failing_url():
+    _, harness = await result_of(RELEASE.having(url=lambda _: 404))
+    listed = plain(Table().add([harness.request.to_json()], harness.clock.now()))
+    assert "Succeeded, URL failing" in listed
 
 
 @in_virtual_time
