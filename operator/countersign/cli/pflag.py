@@ -119,7 +119,10 @@ class _Conversion:
 def _without_flags(
     options: dict[str, TyperOption], words: Iterator[str], flags: dict[str | None, str]
 ) -> Iterator[str]:
-    """Yield all but the flags, which are collected: the last one counts, as with kubectl."""
+    """Yield the words of a command line except for Boolean flags, which go into ``flags``.
+
+    If a flag is given several times, the last one counts, as with kubectl.
+    """
     for word in words:
         if word == "--":
             yield from (word, *words)

@@ -154,7 +154,7 @@ class Client:
     async def pages(
         self, namespace: str | None, fields: str = ""
     ) -> AsyncIterator[list[JsonObject]]:
-        """The requests of a namespace or of all (None) that a field selector selects."""
+        """Yield pages of the requests that match a field selector, in a namespace or all (None)."""
         selector = (("fieldSelector", fields),) if fields else ()
         async for page in listing.pages(
             self.connection, Call("GET", _url(namespace), query=selector)
@@ -213,7 +213,7 @@ class Client:
         model: type[Found],
         wanted: Callable[[JsonObject], bool] = lambda _: True,
     ) -> list[Found]:
-        """The wanted objects that this version can read."""
+        """List the wanted objects as models, newest first, skipping any that cannot be read."""
         call = Call("GET", ObjectPath(API_VERSION, plural, namespace).url)
         items = await listing.newest(listing.pages(self.connection, call), wanted, newest)
         return readable(model, reversed(items))

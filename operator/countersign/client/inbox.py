@@ -56,7 +56,10 @@ async def _with_incident(reader: PermittedReader, requests: Sequence[ApprovalReq
 def _urgency(
     request: ApprovalRequest, *, has_incident: bool
 ) -> tuple[bool, bool, bool, int, datetime, datetime, str]:
-    """Unhealthy workloads come first, then critical risk, incidents, risk, expiry and age."""
+    """Return the key that sorts the inbox, with the most urgent request first.
+
+    Unhealthy workloads come first, then critical risk, incidents, risk, expiry and age.
+    """
     risk = request.status.risk_level or Risk.CRITICAL
     return (
         not (request.status.plan and request.status.plan.unhealthy),

@@ -122,7 +122,7 @@ def _request_namespace(
 
 
 async def _choices(client: Client, name: str) -> str:
-    """Name the playbooks that fit an incident, the most reliable ones first."""
+    """Return a message that asks for ``--playbook``, and names the best matches for an incident."""
     incident, playbooks = await gather(
         client.incident(*locate_incident(name, client.namespace)),
         client.playbooks(client.namespace),
@@ -228,7 +228,10 @@ def fits(playbook: Playbook, incident: Incident) -> bool:
 
 
 def _objections(playbook: Playbook, incident: Incident, *, dry_run: bool) -> list[str]:
-    """Why not to propose it. A dry run can be about an incident of the past."""
+    """Return the reasons not to propose a playbook: the incident is over, or its alert differs.
+
+    A dry run may be about an incident that is over.
+    """
     from countersign.incidents.matching import differences
 
     found = []

@@ -59,7 +59,11 @@ async def explain_request(
 
 
 async def whole_context(client: Client, request: ApprovalRequest) -> PolicyContext | None:
-    """What policies decide a new request by; None if the user cannot tell which of them match."""
+    """Read the policies, namespace labels and earlier approvals that decide on a new request.
+
+    The context also has the request that it undoes. Returns None if the user lacks the permissions
+    to tell which policies match.
+    """
     reader = PermittedReader(client)
     policies = await _policies(reader)
     others = PermittedReader(client)
@@ -100,7 +104,10 @@ async def policies_in(client: Client, namespace: str) -> list[ParsedPolicy] | No
 
 
 def _as_recorded(request: ApprovalRequest, partial: Explanation) -> dict[str, object]:
-    """What the operator, which has seen everything, reports in the request's status."""
+    """Return the fields of an ``Explanation`` to replace with what the request's status reports.
+
+    The user's own explanation is ``partial``, while the operator could read everything.
+    """
     status, recorded = request.status, recorded_obstructions(request)
     others = (blocker for blocker in partial.obstructions if not (recorded and blocker.block))
     approved = status.condition(ConditionType.APPROVED)
@@ -163,9 +170,9 @@ async def _namespaces(
 async def _undone(
     reader: PermittedReader, request: ApprovalRequest, policies: Collection[ParsedPolicy]
 ) -> Undone | None:
-    """The request that it undoes, if a policy lets users do that alone.
+    """Read the request that ``request`` undoes; None unless a policy has ``undoAlone``.
 
-    Only the operator may ask whether others may still approve it.
+    The result assumes that its approvers still have their permission: only the operator may ask.
     """
     name = request.spec.undoes
     if name is None or not any(each.require.undo_alone for each in policies):

@@ -284,7 +284,10 @@ async def _canceling_user(client: Client, name: str) -> JsonObject:
 
 
 def _check_can_finish_early(request: ApprovalRequest) -> None:
-    """Reject what would end as a failure, and give up the rollback or stop it halfway."""
+    """Raise ``ClientError`` unless ``cancel --keep`` would end the request as a success.
+
+    Otherwise, the cancellation would fail the request, and skip or interrupt its rollback.
+    """
     if request.is_rolling_back:
         raise ClientError(f"{request.key} is rolling back. Nothing was done.")
     if request.phase not in MOVING or request.spec.cancelled:
@@ -381,7 +384,10 @@ def _undo_body(
 
 
 def _local_incident(request: ApprovalRequest) -> str | None:
-    """Its incident, unless that is in another namespace: an undo needs no permissions there."""
+    """Return the incident that a request names; None if that is in another namespace.
+
+    An undo leaves out such a link, so that its requester needs no permissions there.
+    """
     named, own = request.spec.incident or "", request.metadata.namespace
     is_elsewhere = QUALIFIED_NAME.fullmatch(named) and locate_incident(named, own)[0] != own
     return None if is_elsewhere else request.spec.incident

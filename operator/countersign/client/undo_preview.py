@@ -110,7 +110,11 @@ async def preview_undo(
 
 
 def _start(usual: Assessment, others: Iterable[Assessment]) -> Start:
-    """An undo usually has the risk of its request, but can have that of the ``others``."""
+    """Predict when an undo would start: immediately, later, after an approval, or unknown.
+
+    ``usual`` assesses the undo at the risk of its request, and ``others`` at the other risks that
+    it can have. The start is unknown if only one of those might be approved automatically.
+    """
     if usual.approval is not None:
         return "later" if usual.blockers or usual.delays else "immediately"
     is_possible = any(other.approval or other.may_be_automatic for other in others)
@@ -161,7 +165,11 @@ async def _missing_config_maps(client: Client, undo: Plan) -> list[str]:
 def _warnings(
     request: ApprovalRequest, drifts: Iterable[tuple[PlanStep, Drift]], language: Language
 ) -> Iterator[Phrase]:
-    """Yield later changes, earlier faults, and what a reverse step does not restore."""
+    """Yield the warnings of an undo's preview.
+
+    They name the fields that have changed since the request, the workloads that were unhealthy
+    before it, and what the undo does not restore.
+    """
     for name, own in groupby(drifts, key=lambda pair: pair[0].described):
         fields = (field_name(difference.field, language=language) for _, difference in own)
         yield _CHANGED.of(name=name, fields=language.listed(fields))

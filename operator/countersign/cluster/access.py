@@ -24,7 +24,10 @@ async def is_allowed(connection: Connection, right: JsonObject, **subject: Any) 
 
 
 async def account_may(api: Api, permission: JsonObject) -> bool:
-    """The same for the account of an ``Api``, which need not exist. Raises ``ApiError``."""
+    """Whether the service account of ``api`` has a permission. Raises ``ApiError``.
+
+    The account does not have to exist.
+    """
     spec = {"resourceAttributes": {key: value for key, value in permission.items() if value}}
     review = {"apiVersion": _API_VERSION, "kind": "SelfSubjectAccessReview", "spec": spec}
     path = ObjectPath(_API_VERSION, "selfsubjectaccessreviews", None)

@@ -241,12 +241,15 @@ def _beginning(text: str) -> str:
 
 
 def _is_in_word(character: str) -> bool:
-    """Chinese has no spaces, so each wide character counts as a word of its own."""
+    """Whether a character continues a word. Spaces and wide (Chinese) characters do not."""
     return character != " " and unicodedata.east_asian_width(character) not in ("W", "F")
 
 
 def _head(heading: str, rows: Iterable[tuple[str, str]], language: Language) -> tuple[str, str]:
-    """The heading, and the rows that have a value. Values are already translated, labels not."""
+    """Return an entry's Markdown heading, and a bullet list of the rows that have a value.
+
+    Each row is a label and a value. This translates the labels; the values already are translated.
+    """
     lines = (f"- **{language.translate(label)}**: {value}" for label, value in rows if value)
     return f"# {heading}", "\n".join(lines)
 
@@ -260,7 +263,7 @@ def _sections(texts: dict[str, str], language: Language) -> Iterator[str]:
 
 
 def _joined(*texts: str) -> str:
-    """Join the texts that are not empty. Few requests belong to an alert."""
+    """Join the texts that are not empty, with colons between them."""
     return ": ".join(filter(None, texts))
 
 

@@ -31,7 +31,10 @@ def differences(symptoms: Mapping[str, str], signals: Sequence[Signal]) -> str:
 
 
 def _differing_labels(symptoms: Mapping[str, str], signal: Signal) -> list[str]:
-    """Compare with the labels of the alert, and with those that a learned playbook would have."""
+    """Describe each of a playbook's symptoms that an alert lacks, as in ``it has no pod``.
+
+    A symptom can match a label as the alert has it, or as a learned playbook would record it.
+    """
     labels, learned = signal.labels, identifying_labels(signal)
     return [
         f"{key} is {labels[key]}, not {value}" if key in labels else f"it has no {key}"

@@ -127,15 +127,15 @@ class IncidentRepository:
         return read_as(Playbook, PLAYBOOK_KIND, answer)
 
     async def extend_playbook(self, playbook: Playbook, spec: PlaybookSpec) -> Playbook:
-        """Write the spec."""
+        """Write the changed fields of a playbook's spec, and return the updated playbook."""
         return await self._write(playbook, "spec", changed_fields(playbook.spec, spec))
 
     async def write_playbook(self, playbook: Playbook, status: PlaybookStatus) -> Playbook:
-        """Write the status."""
+        """Write the changed fields of a playbook's status, and return the updated playbook."""
         return await self._write(playbook, "status", status_changes(playbook, status))
 
     async def write_incident(self, incident: Incident, status: IncidentStatus) -> Incident:
-        """Write the status."""
+        """Write the changed fields of an incident's status, and return the updated incident."""
         return await self._write(incident, "status", status_changes(incident, status))
 
     async def mark_original(self, incident: Incident) -> Incident:

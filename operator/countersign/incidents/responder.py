@@ -105,7 +105,10 @@ class Responder:
     async def _obstacle(
         self, targets: Collection[TargetRef], namespace: str, name: str
     ) -> str | None:
-        """Why nothing should be done to the targets now. ``name`` is that of our own request."""
+        """Return why not to propose a repair: another request has a target, or one is flapping.
+
+        Returns None if neither is so, or if our own request, called ``name``, is already open.
+        """
         requests = await self._repository.open_requests(namespace)
         if any(each.metadata.name == name for each in requests):
             return None  # It was proposed before, but the status of the incident was not written.

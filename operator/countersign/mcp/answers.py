@@ -177,7 +177,7 @@ class RequestAnswer(RequestSummary):
 
 
 def summary(request: ApprovalRequest) -> RequestSummary:
-    """The answer about one of several requests."""
+    """Return the short form of a request, for answers that list several requests."""
     return RequestSummary(**_summary(request))
 
 
@@ -224,7 +224,11 @@ def details(request: ApprovalRequest, page: str | None, *, brief: bool = False) 
 
 
 def progress(request: ApprovalRequest, page: str | None) -> RequestAnswer:
-    """The answer for an agent that knows the plan and its own reason: only what has happened."""
+    """Return the answer about a request for an agent that already knows what it proposed.
+
+    The text of the reason is left out. So is the plan until the execution starts; from then on, the
+    answer has its summary, undo, steps, checks and sections, but no changed fields.
+    """
     answer = details(request, page, brief=True)
     plan = None
     if answer.plan is not None and request.progress is not None:

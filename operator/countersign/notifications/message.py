@@ -190,7 +190,10 @@ def message_of(
 
 
 def message_about(item: News, request: ApprovalRequest, action: str, now: datetime) -> Notification:
-    """An approval is reported even after the execution, with the status that it had then."""
+    """Create the notification for one item of news about a request.
+
+    An approval is reported even after the execution, with the status that the request had then.
+    """
     request = public_request(request)
     if item.kind is NewsKind.APPROVED:
         request = _as_approved(request)

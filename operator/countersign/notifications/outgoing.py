@@ -42,7 +42,7 @@ class _Sending:
 
     @property
     def settled(self) -> dict[str, TaskResult]:
-        """The results that are known."""
+        """The result of each message that is no longer being sent, by the message's name."""
         return {name: result for name, result in self.results.items() if result is not None}
 
 
@@ -50,7 +50,7 @@ class OutgoingMessages:
     """The messages of all requests. Errors are logged, and never raised."""
 
     def __init__(self, notifier: Notifier | None, clock: Clock, meter: PrometheusMeter) -> None:
-        """Without a notifier, pending messages are skipped."""
+        """Send messages through ``notifier``. If that is None, pending messages are skipped."""
         self.on_results: Callable[[ApprovalRequest], None] = lambda _: None
         """Called when a request has results to be written; ``RequestController`` sets it."""
         self._notifier = notifier
@@ -91,7 +91,7 @@ class OutgoingMessages:
         return sending.settled if sending is not None else {}
 
     def unwritten(self) -> list[ApprovalRequest]:
-        """Return all requests that have such results."""
+        """Return the requests with delivery results that are not in their status yet."""
         return [sending.request for sending in self._sending.values() if sending.settled]
 
     def unsent(self, request: ApprovalRequest) -> bool:

@@ -51,7 +51,7 @@ class Registry(MutableMapping[str, _Type]):
         del self._classes[name]
 
     def __iter__(self) -> Iterator[str]:
-        """The order does not depend on which modules were imported first."""
+        """Iterate over the names of all operations, sorted by module and not by import order."""
         _import_all()
         return iter(sorted(self._classes, key=lambda name: self._classes[name].__module__))
 

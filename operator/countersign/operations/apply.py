@@ -208,7 +208,11 @@ class Apply(DryRunOperation):
         )
 
     def forces(self, live: JsonObject | None) -> bool:
-        """Whether to force conflicts: on request, unless it creates, which has no precondition."""
+        """Whether to force conflicts: only if that was requested, and the object exists.
+
+        A creation has no precondition, so forcing it could overwrite an object that has just
+        appeared.
+        """
         return live is not None and self.parameters.force_conflicts
 
     @classmethod
@@ -220,7 +224,11 @@ class Apply(DryRunOperation):
         return _is_field_conflict(error) and set(_MANAGERS.findall(str(error))) == {f'"{MANAGER}"'}
 
     def explain(self, error: ApiError) -> ApiError | RejectedError:
-        """Distinguish conflicts between field managers, which persist, from version conflicts."""
+        """Turn an API error that a retry cannot fix into a ``RejectedError`` with advice.
+
+        These are conflicts between field managers, invalid manifests, and missing objects that the
+        target needs. Other errors, such as version conflicts, are returned as they are.
+        """
         where, text = self.one.described, str(error)
         if _is_field_conflict(error):
             return self._conflict(text.partition(": ")[2])

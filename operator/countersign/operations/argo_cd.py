@@ -93,7 +93,10 @@ class _ApplicationOperation(SyncOperation):
         return of_unknown_kind(self.one)
 
     def sync(self, live: JsonObject) -> JsonObject:
-        """The controller takes the options from here, not from the Application's spec."""
+        """Return the value of ``operation.sync``: the release, ``prune`` and the sync options.
+
+        Argo CD takes the options from there, and not from the Application's spec.
+        """
         given = {"prune": self.prunes, "syncOptions": _options(live)}
         return self.release(live).to_json() | {key: each for key, each in given.items() if each}
 

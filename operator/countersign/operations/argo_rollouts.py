@@ -74,7 +74,11 @@ class _OnRollout(Operation):
         return ["rollout", *names] if len(names) > 1 and names[0] in _KIND_WORDS else names
 
     def _bound(self, rollout: ArgoRollout, next_step: int | None = None) -> tuple[Change, ...]:
-        """The revision and the step, as changes that keep their values by default."""
+        """Return changes that tie an approval to the Rollout's present revision and step.
+
+        Their values stay the same, unless ``next_step`` is given. Raises ``RejectedError`` if the
+        controller has not reported on the Rollout yet.
+        """
         now, status = rollout.pod_hash, rollout.status
         if not now:
             where = self.one.described
@@ -138,7 +142,7 @@ class _RolloutCommand(_OnRollout, StatusCommand):
         return self._progress(planned, rollout)
 
     def _progress(self, planned: PlannedChange, rollout: ArgoRollout) -> Progress:
-        """Done when the rollout is complete, or waits at its next pause or analysis."""
+        """Return a command's progress: done once the rollout completes, pauses or is analyzed."""
         if rollout.is_aborted:
             return Progress("degraded", f"it was aborted: {rollout.message}")
         if rollout.is_resuming or rollout.status.get("abortedAt"):
@@ -359,7 +363,10 @@ class RestartArgoRollout(_OnRollout, PatchOperation):
         return await super().execute(api, planned, now)
 
     def patch(self, live: JsonObject, approved_at: datetime) -> JsonObject:
-        """The controller compares whole seconds, and restarts the pods that are older."""
+        """Return the patch that sets ``spec.restartAt`` to the second after the approval.
+
+        The controller compares whole seconds, and restarts the pods that are older.
+        """
         return {"spec": {"restartAt": _seconds(approved_at + timedelta(seconds=1))}}
 
     def summary(self, live: JsonObject) -> str:

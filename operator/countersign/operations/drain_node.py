@@ -114,7 +114,7 @@ class DrainNode(PatchOperation):
         return on_node(live, is_evicted, labels=flags.pod_selector or "")
 
     def flat_parameters(self) -> dict[str, Any]:
-        """Write ``ignoreDaemonsets`` like the flag; the field is spelled like the kind."""
+        """Return the flat parameters, with ``ignoreDaemonsets`` spelled like kubectl's flag."""
         written = super().flat_parameters()
         daemon_sets = written.pop("ignoreDaemonSets", None)
         return written | ({"ignoreDaemonsets": True} if daemon_sets else {})
@@ -137,7 +137,10 @@ class DrainNode(PatchOperation):
         return f"{verb} {self.one.described}"
 
     async def plan(self, api: Api) -> Draft:
-        """Read the node and its pods, and make dry runs of the cordon and of some evictions."""
+        """Return the draft of the drain: the cordon, and which kinds of pods are evicted.
+
+        This reads the node and its pods, and makes dry runs of the cordon and of some evictions.
+        """
         draft = await super().plan(api)
         pods = await self._pods(api)
         await dry_run_evictions(api, pods.evicted)
@@ -145,7 +148,7 @@ class DrainNode(PatchOperation):
         return replace(draft, changes=changes, summary=f"{draft.summary}: {_counted(pods)}")
 
     def check_replanned(self, planned: PlannedChange, changes: tuple[Change, ...]) -> None:
-        """Accept other pods than at planning, because the pods of a node come and go."""
+        """Accept any result of a new dry run, because the pods of a node come and go."""
 
     async def execute(self, api: Api, planned: PlannedChange, context: StepContext) -> Outcome:
         """Cordon the node, unless that was done before, and try once to evict each pod."""

@@ -244,7 +244,7 @@ def _container(operation: Exec, live: JsonObject) -> str:
 
 
 def _failure(finished: CommandResult) -> str:
-    """The exit status, the last line of the errors, and the end of the whole output."""
+    """Describe a failed command by its exit status, its last line, and the end of its output."""
     line = last_line(finished.stderr, _LINE_LIMIT) or last_line(finished.stdout, _LINE_LIMIT)
     text = f"exit status {finished.code}: {line}" if line else f"exit status {finished.code}"
     whole = clip(labelled(finished.stdout, finished.stderr, _TAIL_LIMIT), _TAIL_LIMIT)

@@ -99,7 +99,7 @@ class _FluxOperation(PatchOperation):
             )
 
     def progress(self, planned: PlannedChange, live: JsonObject) -> Progress:
-        """The condition Ready, after Flux has seen the change."""
+        """Return the progress by the condition Ready, once Flux has seen the change."""
         status = part(live, "status")
         requested = _requested_at(live)
         ready = next((c for c in listed(status, "conditions") if c.get("type") == "Ready"), {})
@@ -287,9 +287,10 @@ class ReconcileFlux(_FluxOperation):
         return self.parameters.with_source and self.one.kind == "Kustomization"
 
     async def _reconcile_source(self, api: Api, source: Target, context: StepContext) -> None:
-        """Plans of 0.3.0 and earlier have no step for the source, so it does not have the stamp.
+        """Ask Flux to reconcile the source, unless a step of this request has already done so.
 
-        Another attempt writes the same value, which Flux ignores.
+        Plans up to 0.3.0 have no step for the source, which therefore lacks the stamp. Another
+        attempt writes the same value, which Flux ignores.
         """
         path = await path_of(api, source)
         live = await api.get(path)
@@ -300,7 +301,11 @@ class ReconcileFlux(_FluxOperation):
     async def poll(
         self, api: Api, planned: PlannedChange, outcome: Outcome, context: StepContext
     ) -> Progress:
-        """With its source, wait until a Kustomization has applied the source's new revision."""
+        """Read the object and return its progress.
+
+        With ``--with-source``, a Kustomization is done only once it has applied the source's new
+        revision.
+        """
         live = await api.get(await path_of(api, planned.target))
         progress = self.progress(planned, live)
         if progress.state != "done" or not self._applies_source:

@@ -135,7 +135,7 @@ class Patch(DryRunOperation):
         return _with_stamp(steps, self.one.kind, part(live, "metadata"), stamp)
 
     def changes(self, live: JsonObject | None, after: JsonObject) -> tuple[Change, ...]:
-        """Return the changes, hiding saved values, whose conditional edits need no version."""
+        """Return the fields that the dry run has changed, hiding values from a saved copy."""
         changes = super().changes(live, after)
         if self.parameters.values_from is None:
             return changes

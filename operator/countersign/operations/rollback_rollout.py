@@ -213,7 +213,10 @@ def rollback_of(step: PlanStep) -> Operation | None:
 
 
 def _annotations(wanted: Revision, live: JsonObject) -> tuple[dict[str, str], dict[str, str]]:
-    """The annotations of a Deployment that are removed and set; empty for other kinds."""
+    """Return a Deployment's present annotations and those of the revision that it returns to.
+
+    Both leave out the annotations that a rollback keeps, and both are empty for other kinds.
+    """
     if wanted.annotations is None:
         return {}, {}
     old, new = (

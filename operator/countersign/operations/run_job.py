@@ -331,7 +331,10 @@ def job_from(cron_job: JsonObject, name: str, request_uid: str) -> JsonObject:
 
 
 def job_changes(name: str | None, cron_job: JsonObject) -> tuple[Change, ...]:
-    """The images and commands of the Job, and a digest of all its fields."""
+    """Return one change for the new Job, which shows its images and commands and a digest.
+
+    The digest covers the whole template, so that any change of it needs a new approval.
+    """
     field = f"Job {name}" if name else "Job (its name ends with the request's UID)"
     template = part(cron_job, "spec", "jobTemplate")
     digest = digest_of([template, _spec(template)])
@@ -368,7 +371,7 @@ def _spec(template: JsonObject) -> JsonObject:
 
 
 def _words(template: JsonObject) -> str:
-    """The images and commands, without passwords."""
+    """Describe the first containers of a Job template by image and command, without passwords."""
     containers = listed(part(template, "spec", "template", "spec"), "containers")
     parts = []
     for each in containers[:_CONTAINERS_SHOWN]:

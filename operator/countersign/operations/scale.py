@@ -151,7 +151,10 @@ class Scale(PatchOperation):
         return self.one.group_kind not in self.kinds
 
     def _wanted(self, changes: Sequence[Change]) -> int:
-        """The planned replicas. Admission can make them differ from the requested ones."""
+        """Return the number of replicas in the plan, or the requested one if nothing changes.
+
+        The two differ if admission has rewritten the number.
+        """
         replicas = replica_change(changes)
         return self.parameters.replicas if replicas is None else replicas.after
 

@@ -147,7 +147,11 @@ class SetEnv(TemplateOperation):
         return containers_patch(self.one.kind, parts)
 
     def undo(self, live: JsonObject) -> Operation | None:
-        """Only for plain values of one container. A removed variable would come back last."""
+        """Return the SetEnv that restores the old values; None if that would not be exact.
+
+        It is exact only for plain, visible values of one container, and if no variable is removed:
+        a removed variable would come back at the end of the list.
+        """
         edited = _edits(self, live)
         if len(edited) != 1 or _hides(edited):
             return None
@@ -157,7 +161,12 @@ class SetEnv(TemplateOperation):
         return _set(self, container.name, {edit.name: edit.value for edit in edits})
 
     def unmet(self, planned: Sequence[Change], live: JsonObject) -> dict[str, str | None] | None:
-        """Leave out the hidden values that are as requested, which ``changes`` always includes."""
+        """Return each planned field that lacks its planned value, with its present value.
+
+        The base method reports every hidden value, because it cannot compare those. This one leaves
+        out the variables that have the requested value. Returns None if the plan has no values to
+        compare.
+        """
         met = {
             f"{container.field}.env[{edit.name}].value"
             for container, edits in _edits(self, live)
@@ -194,7 +203,7 @@ _Edited: TypeAlias = "list[tuple[Container, list[Edit]]]"
 
 
 def _edits(operation: SetEnv, live: JsonObject) -> _Edited:
-    """The containers whose environment changes."""
+    """Return each container whose environment changes, with the edits of its variables."""
     parameters = operation.parameters
     found = find_containers(operation, live, parameters.container)
     edited = [(container, _container_edits(parameters, container)) for container in found]

@@ -164,7 +164,10 @@ class SetImage(TemplateOperation):
         return f"Set images of {self.one.described}: {images}"
 
     def title(self, planned: PlannedChange) -> Phrase:
-        """Only an unchanged repository is left out, because approvers must notice another one."""
+        """Return the step's title, with the new image if only one container changes.
+
+        The repository is left out only if it stays the same, because approvers must notice another.
+        """
         if len(planned.changes) != 1:
             return self.headline
         [change] = planned.changes

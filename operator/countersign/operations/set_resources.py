@@ -150,7 +150,10 @@ class SetResources(TemplateOperation):
         return containers_patch(self.one.kind, parts)
 
     def undo(self, live: JsonObject) -> Operation | None:
-        """Only for one container: an undo for all would include those that are added later."""
+        """Return the SetResources that restores the old values; None unless one container changes.
+
+        An undo for all containers would include those that are added later.
+        """
         if len(edited := _edits(self, live)) != 1:
             return None
         [(container, edits)] = edited
@@ -170,7 +173,7 @@ class SetResources(TemplateOperation):
 
 
 def _wanted(operation: SetResources) -> Iterator[tuple[str, str, str]]:
-    """All quantities: ``limits`` or ``requests``, the resource and its quantity."""
+    """Yield each requested quantity, as in ``("limits", "memory", "1Gi")``."""
     parameters = operation.parameters
     for field, quantities in (("limits", parameters.limits), ("requests", parameters.requests)):
         for resource, quantity in sorted(quantities.items()):
@@ -178,7 +181,7 @@ def _wanted(operation: SetResources) -> Iterator[tuple[str, str, str]]:
 
 
 def _edits(operation: SetResources, live: JsonObject) -> list[tuple[Container, list[_Edit]]]:
-    """The containers whose resources change."""
+    """Return each container whose resources change, with the edits of its quantities."""
     found = find_containers(operation, live, operation.parameters.container)
     edits = [(container, list(_container_edits(operation, container))) for container in found]
     return [each for each in edits if each[1]]

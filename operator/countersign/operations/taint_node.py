@@ -216,7 +216,7 @@ class TaintNode(PatchOperation):
         )
 
     def patch(self, live: JsonObject, approved_at: datetime) -> JsonObject:
-        """Like kubectl, put the added taints first."""
+        """Return the patch with the node's new list of taints. As in kubectl, added ones lead."""
         taints = _afterwards(self, live)
         added = {key: taints[key] for key in ((t.key, t.effect) for t in self.parameters.add)}
         return {"spec": {"taints": list((added | taints).values())}}

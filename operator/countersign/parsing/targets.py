@@ -56,7 +56,10 @@ def _is_one_name(words: Sequence[str]) -> bool:
 def parse_targets_of_kind(
     types: OperationTypes, words: Sequence[str], arguments: Arguments
 ) -> tuple[Target, ...]:
-    """The same for a command such as ``cordon``, which has one kind and needs only names."""
+    """Return the targets of a command such as ``cordon``, whose kind is implied.
+
+    The command has names or a selector. Raises ``ParseError``.
+    """
     [kind] = types[-1].kinds or ()
     if arguments.value("selector") is not None:
         if words:

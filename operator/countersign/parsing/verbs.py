@@ -76,7 +76,7 @@ def _build(types: OperationTypes, command: Command, arguments: Arguments) -> Ope
 
 
 def explain_invalid(error: ValidationError) -> str:
-    """The first error in words about the command, which has no fields."""
+    """Describe the first validation error by the value that the user typed, and not its field."""
     first = error.errors()[0]
     given, limits = first["input"], first.get("ctx", {})
     if not isinstance(given, str):
@@ -124,7 +124,10 @@ def _operation(types: OperationTypes, command: Command, arguments: Arguments) ->
 
 
 def _as_found(type_: type[Operation], target: Target) -> Target:
-    """A target that is looked up for the plan, with a kind that passes validation."""
+    """Return a target with a provisional kind, so that its operation passes validation.
+
+    The planner looks up the real kind, or the pod that a workload stands for, later.
+    """
     if stands_for_pod(type_, target):
         return target.of_kind("Pod")
     return target.of_kind(target.kind or "Deployment")
@@ -178,7 +181,7 @@ def _parameter_flags(type_: type[Operation]) -> list[tuple[str, FieldInfo, Flag]
 
 
 def _flag_parameters(type_: type[Operation], arguments: Arguments) -> dict[str, Any]:
-    """The parameters that the command sets by flags."""
+    """Return the values that a command's flags give to parameters. Raises ``ParseError``."""
     parameters: dict[str, Any] = {}
     for name, field, flag in _parameter_flags(type_):
         given = [each for each in (flag.name, *flag.also) if arguments.value(each) is not None]

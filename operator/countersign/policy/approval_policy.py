@@ -125,7 +125,7 @@ class PolicyRequire(
         return any(each.requires_approvers() for each in self.requirements)
 
     def objections(self, review: Review) -> Iterator[Objection]:
-        """Why it does not approve a request without signatures."""
+        """Yield the reasons why this policy does not approve a request or an undo automatically."""
         if review.request.spec.undoes is None or (self.auto_approve and not self.undo_alone):
             yield from super().objections(review)
         elif (why := self.against_undo(review)) is not None:
@@ -278,7 +278,10 @@ class ParsedPolicy:
         return match is None or any(match.matches(each, namespaces) for each in facts.views)
 
     def safeguards(self, facts: RequestFacts, namespaces: NamespaceLabels) -> Safeguards:
-        """What it requires of the plan of a matching request, for the targets that it matches."""
+        """Return the rollback and the checks that this policy requires of a matching request.
+
+        Metric checks are planned only for the targets that the policy matches.
+        """
         if self.require.checks and self.match is not None:
             targets = tuple(
                 target
@@ -338,9 +341,10 @@ _DIGEST = digest_of(
 
 
 def built_in_policy(risk: Risk, policies: Iterable[ParsedPolicy]) -> ParsedPolicy | None:
-    """What applies unless ``policies`` set it; None if they set everything.
+    """Return the default policy for a risk, without the requirements that ``policies`` set.
 
-    Only policies that match all objects of the request can replace it.
+    It sets the number of approvals and whether they need the digest, and is None if ``policies``
+    set both. Only policies that match all objects of the request can replace it.
     """
     stated = [each.require for each in policies if not each.partial]
     signatures = None if any(each.signatures for each in stated) else _SIGNATURES[risk]

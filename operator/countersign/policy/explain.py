@@ -139,7 +139,7 @@ def recorded_obstructions(request: ApprovalRequest) -> tuple[Blocker, ...]:
 
 
 def _requirements(found: Assessment) -> dict[str, object]:
-    """The fields that only requests with a plan have."""
+    """Return the fields of an ``Explanation`` that can be known only once a request has a plan."""
     problems = {each.name: each.problem for each in found.policies}
     automatic = found.against_commands or any(map(found.exempts, found.policies))
     quorum, has_rollback = found.quorum, found.plan.has_rollback or found.needs_new_plan
@@ -184,7 +184,7 @@ def described_safeguards(safeguards: Safeguards, *, has_rollback: bool) -> Itera
 
 
 def _met(found: Assessment) -> tuple[str, ...]:
-    """The satisfied requirements: the number of signatures, thresholds, description and links."""
+    """Describe each requirement that is met: signatures, thresholds, description and links."""
     missing = {(each.policy, each.what) for each in found.quorum.missing}
     thresholds = [
         f"{each.what} of policy {policy.name}"
@@ -232,7 +232,7 @@ _STEPS: dict[type[PolicyDecision], tuple[str, str]] = {
 
 
 def _next_step(decision: PolicyDecision) -> tuple[str, str]:
-    """A decision in one word and in one sentence."""
+    """Return a policy decision as a reason, such as ``Approve``, and a message that explains it."""
     match decision:
         case Wait(reason=reason, message=message) | Reject(reason=reason, message=message):
             return reason, message

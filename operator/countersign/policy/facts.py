@@ -38,7 +38,7 @@ class TargetRef:
 
     @property
     def in_namespace(self) -> str | None:
-        """Its namespace; of a Namespace its own name, of other cluster-scoped objects None."""
+        """The target's namespace: its name for a Namespace, None for other cluster-scoped kinds."""
         return self.name if self.kind == "Namespace" else self.namespace
 
 
@@ -77,7 +77,11 @@ class RequestFacts:
 
     @property
     def views(self) -> tuple[RequestFacts, ...]:
-        """What a policy can match. Adding a riskier step does not hide a step from a policy."""
+        """The sets of facts that a policy is matched against; one match is enough.
+
+        Each step and each implied operation appears with its own risk and with that of the request,
+        so that adding a riskier step does not hide another step from a policy.
+        """
         raised = (replace(each, risk=self.risk) for each in self.implied)
         return (*self.at_overall_risk, *self.parts, *self.implied, *raised)
 

@@ -264,7 +264,10 @@ class Replay:
 
 
 def _unknown(found: Assessment) -> DifferenceKind | None:
-    """What determines whether manual approval is needed, if its past value is unknown."""
+    """Return which unknown past fact, an undo or the trust, could make approval automatic.
+
+    Returns None if the request is approved, or if neither fact would change the decision.
+    """
     if found.approval is not None:
         return None
     undoes = found.facts.undoes is not None
@@ -275,7 +278,7 @@ def _unknown(found: Assessment) -> DifferenceKind | None:
 
 
 def _stopped(found: Assessment) -> ReplayDifference | None:
-    """What keeps a request from starting, apart from signatures."""
+    """Return the expiry, blocker or longest delay that keeps a request from starting, if any."""
     if _is_late(found, found.now) and found.expires_at is not None:
         message = f"not approved before {format_seconds(found.expires_at)}"
         return ReplayDifference(DifferenceKind.STOPPED, reason="Expired", message=message)
@@ -368,14 +371,14 @@ class ApprovalIndex:
         return {each.facts.uid: each for each in found}.values()
 
     def _on_targets(self, facts: RequestFacts, proposed_at: datetime) -> Iterator[PastApproval]:
-        """The latest of each target, and all since the request was proposed."""
+        """Yield each target's approvals that were active since ``proposed_at``, or its last."""
         for target in _targets(facts):
             known = self._of_target[target]
             since = bisect_left(known, proposed_at, key=_LAST_ACTIVE)
             yield from known[min(since, len(known) - 1) :]
 
     def _at_limits(self, size: int, now: datetime) -> Iterator[PastApproval]:
-        """As many as a limit allows, if a request of this size would exceed it."""
+        """Yield the recent approvals under each limit that ``size`` more objects would exceed."""
         for limit in self._limits:
             start = now - limit.period
             latest = [a for a in limit.approvals[-limit.count :] if a.approved_at > start]

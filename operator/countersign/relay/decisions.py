@@ -206,9 +206,9 @@ class DecisionRelay:
     async def _check(
         self, message: Notification, link: ChatLink, ticket: Ticket
     ) -> Assessment | None:
-        """Raises ``_RejectedError`` if the user cannot make this decision in chat.
+        """Raise ``_RejectedError`` unless the linked user may make this decision in chat.
 
-        Returns the policies that an approval is subject to, and None for a denial.
+        Returns the request's assessment under its policies for an approval, and None for a denial.
         """
         request, user, connection = (
             message.approval_request,
@@ -261,7 +261,10 @@ def consequences(present: Assessment, link: ChatLink, language: Language) -> Ite
 
 
 def _with_entries(present: Assessment, entries: tuple[Signature, ...]) -> Assessment:
-    """Only the operator can check entries from chat, so they are assumed to count."""
+    """Return the assessment that a request would have with ``entries`` as its signatures.
+
+    Only the operator can check entries from chat, so they are assumed to count.
+    """
     request = present.request
     request = request.model_copy(
         update={"spec": request.spec.model_copy(update={"signatures": entries})}

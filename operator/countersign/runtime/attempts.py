@@ -37,7 +37,7 @@ class Attempts:
     def __init__(
         self, reconciler: Reconciler, queue: WorkQueue, clock: Clock, *, sweep: float
     ) -> None:
-        """Create it. After an attempt without a result, it waits ``sweep`` seconds."""
+        """Set up the attempts. ``sweep`` is the seconds to wait after one without a result."""
         self._reconciler = reconciler
         self._queue = queue
         self._clock = clock

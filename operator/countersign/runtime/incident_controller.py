@@ -23,7 +23,7 @@ class IncidentController:
     """Passes the newest version of each incident to ``IncidentService``."""
 
     def __init__(self, incident_service: IncidentService, *, retry_after: float) -> None:
-        """``retry_after`` is the delay after an error, in seconds."""
+        """Set up the controller. It retries an incident ``retry_after`` seconds after an error."""
         self._incident_service = incident_service
         self._latest: dict[str, Mapping[str, Any]] = {}  # By namespace/name, until reconciled.
         self._queue = WorkQueue(self._reconcile, retry_after=retry_after)

@@ -42,7 +42,11 @@ class Leadership:
         stalled_seconds: Callable[[], int | None],
         report: Callable[[], str] | None = None,
     ) -> None:
-        """Each renewal calls both functions in that thread, and publishes their results."""
+        """Set up the election for the operator's Lease.
+
+        Each renewal calls ``stalled_seconds`` and ``report`` in the election's thread, and
+        publishes their results as annotations of the Lease.
+        """
         self._settings, self._connection, self._report = settings, connection, report
         self._stalled_seconds = stalled_seconds
         self._elector = LeaderElector(
@@ -69,7 +73,10 @@ class Leadership:
         await self._run(keep())
 
     def is_leading(self) -> bool:
-        """False after a long pause of the process, even before the thread has noticed the loss."""
+        """Whether this replica holds the Lease, and its last renewal is still valid.
+
+        This is False after a long pause of the process, even before the thread notices the loss.
+        """
         return self._elector.is_leading()
 
     async def release(self) -> None:
@@ -101,7 +108,10 @@ class Leadership:
         return {key: text for key, text in texts.items() if text}
 
     def _check_holder(self, lease: JsonObject) -> None:
-        """A standby is of no use to namespaces that the leader does not serve."""
+        """Raise ``ConfigError`` if the leader keeps serving only some of our namespaces.
+
+        A standby is of no use to the others. The error waits for as long as a rollout may take.
+        """
         served, own = published_by_holder(lease, NAMESPACES), self._settings.watch_namespaces
         if served is None or (own and set(own) <= set(served.split(","))):
             self._unserved_since = None

@@ -95,6 +95,6 @@ class NamespaceIndex:
         await self._connection.request(Call("POST", collection.url, body))
 
     async def _metadata(self, path: ObjectPath, field: str) -> set[str]:
-        """The values that a field of the metadata has in a collection."""
+        """List a collection, and return the distinct values of one field of its items' metadata."""
         pages = Reflector(self._connection, path).pages()
         return {item["metadata"][field] async for page, _ in pages for item in page}

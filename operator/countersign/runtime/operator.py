@@ -129,7 +129,10 @@ async def _drain_then_stop(parts: Parts, stop: asyncio.Event, kopf_stop: asyncio
 
 
 def _exit_immediately() -> None:
-    """The new leader finds out what the interrupted executions have done."""
+    """End the process without any cleanup, because it has lost the Lease.
+
+    The new leader finds out what the interrupted executions have done.
+    """
     os._exit(_EXIT_LEASE_LOST)
 
 
@@ -170,7 +173,10 @@ async def await_crds(connection: Connection, readiness: Readiness) -> None:
 
 
 async def _crd_problem(connection: Connection) -> str | None:
-    """Ask discovery, as Kopf does: a CRD exists some time before it is listed there."""
+    """Return why not all of our CRDs are known to be served; None if they are.
+
+    This asks discovery, as Kopf does: a CRD exists for some time before it is listed there.
+    """
     try:
         found = await connection.request(Call("GET", f"/apis/{API_VERSION}"))
     except ApiError as error:

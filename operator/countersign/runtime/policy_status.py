@@ -35,7 +35,7 @@ class PolicyStatuses:
     def __init__(
         self, write: WriteStatus, clock: Clock, namespaces: Callable[[], NamespaceLabels]
     ) -> None:
-        """``write`` takes the name of a policy and its status. It may raise ``ApiError``."""
+        """Set up the queue. ``write`` stores a policy's status, and may raise ``ApiError``."""
         self._write = write
         self._clock = clock
         self._namespaces = namespaces
@@ -43,7 +43,7 @@ class PolicyStatuses:
         self._queue: asyncio.Queue[str] = asyncio.Queue()
 
     def replace(self, bodies: list[JsonObject]) -> None:
-        """These are all policies there are, after they were listed."""
+        """Replace the known policies with a complete list, and check the status of each."""
         self._policies.clear()
         for body in bodies:
             self.check(body)
@@ -55,12 +55,12 @@ class PolicyStatuses:
         self._queue.put_nowait(name)
 
     def check_all(self) -> None:
-        """Bring all up to date, because namespaces have changed."""
+        """Queue every policy for an update of its status, for example after namespaces changed."""
         for name in self._policies:
             self._queue.put_nowait(name)
 
     def forget(self, name: str) -> None:
-        """The policy was deleted."""
+        """Stop updating the status of a policy that was deleted."""
         self._policies.pop(name, None)
 
     async def run(self) -> None:

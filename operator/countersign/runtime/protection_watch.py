@@ -96,7 +96,7 @@ class ProtectionWatch:
         self._protected.pop(item["metadata"]["uid"], None)
 
     def lost(self, error: ApiError) -> None:
-        """Keep the last state: the next list is compared with it."""
+        """Do nothing if the watch breaks, so that the next list is compared with the last state."""
 
     async def _post(self, event: JsonObject) -> None:
         namespace = event["metadata"]["namespace"]

@@ -181,7 +181,7 @@ async def _update(connection: Connection, known: FiringIncident, alerts: list[Si
 
 
 def _status(error: Exception) -> HTTPStatus:
-    """Let Alertmanager repeat the message if that may help."""
+    """Return the HTTP status for an error: 503, which Alertmanager retries, or 403 if it lasts."""
     rejected = isinstance(error, ApiError) and not is_transient(error)
     return HTTPStatus.FORBIDDEN if rejected else HTTPStatus.SERVICE_UNAVAILABLE
 
@@ -197,12 +197,12 @@ class FiringIncident:
 
     @property
     def forgotten(self) -> bool:
-        """Whether its alerts must have ended."""
+        """Whether the incident's alerts were reported so long ago that they must have ended."""
         return self.reported is not None and self.now - self.reported > _FORGOTTEN
 
     @property
     def until(self) -> datetime | None:
-        """Alerts that began later are a new incident."""
+        """The time after which a new alert starts another incident; None if this one goes on."""
         status = self.incident.status
         over = self.forgotten or status.phase is IncidentPhase.CLOSED
         return status.resolved_at or (self.reported if over else None)

@@ -125,7 +125,7 @@ class _Routes:
         self._login = login
 
     async def inbox(self, request: web.Request) -> web.Response:
-        """What waits for the user, or one of the lists that version 0.1.0 had here."""
+        """Show the inbox, or the history for a search and for ``?show=mine`` or ``all``."""
         user = await self._login.user(request)
         show, text = request.query.get("show", "waiting"), request.query.get("q", "")
         match show:

@@ -117,7 +117,10 @@ def _url_chart(url: CheckedUrl, rollback: datetime | None, axis: TimeAxis) -> Po
 
 
 def _is_within(point: ReadyChange, axis: TimeAxis) -> bool:
-    """Compare whole seconds, because the time of a condition can lack the fraction."""
+    """Whether a point is not later than the end of the axis.
+
+    The point's fraction of a second is ignored, because the time of a condition can lack it.
+    """
     return point.at.replace(microsecond=0) <= axis.end
 
 

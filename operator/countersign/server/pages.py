@@ -128,7 +128,7 @@ async def menu(user: User) -> Menu:
 
 
 async def _has_incidents(reader: PermittedReader, namespaces: Collection[str | None]) -> bool:
-    """Look where the user can list requests: the roles that allow that also include incidents."""
+    """Whether the user can list at least one incident in these namespaces (None means all)."""
     paths = (ObjectPath(API_VERSION, INCIDENT_PLURAL, namespace) for namespace in namespaces)
     lists = await gather(*(reader.get(path, limit="1") for path in paths))
     return any(incidents and incidents.get("items") for incidents in lists)

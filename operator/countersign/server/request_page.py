@@ -101,7 +101,7 @@ async def request(
 
 
 def _first_screen(request: ApprovalRequest, view: RequestView) -> dict[str, object]:
-    """Return the values for the result of a request or, if it has not started, its headline."""
+    """Return the template variables for a request's result or, without one, for its headline."""
     result = result_of(request, words.current())
     if result is None:
         return {"result": None, "headline": headline(request, view, words.current())}

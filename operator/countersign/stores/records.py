@@ -160,7 +160,7 @@ def decode(model: type[AnyModel], text: str) -> AnyModel | None:
 
 @cache
 def warn_unreadable() -> None:
-    """Log it, but only once: every search may come across the same records."""
+    """Log that some records cannot be read, but only once: every search may find them again."""
     _LOG.warning(
         "The knowledge base has records that this version cannot read, probably from a later "
         "version. They are kept, but omitted from results."

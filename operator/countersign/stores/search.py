@@ -171,7 +171,7 @@ def _similarity(wanted: str, term: str) -> float:
 
 @lru_cache(maxsize=1 << 16)
 def _padded_trigrams(term: str) -> frozenset[str]:
-    """With spaces around the term, so that its beginning and its end count as well."""
+    """Return the trigrams of a term padded with spaces, so that its start and end count too."""
     return frozenset(trigrams(f"  {term} "))
 
 

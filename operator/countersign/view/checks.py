@@ -65,7 +65,10 @@ def checked_summary(request: ApprovalRequest, plan: Plan, language: Language) ->
 
 
 def urls_section(request: ApprovalRequest, language: Language) -> Section | None:
-    """The address and the counts of each URL, on demand: the result's table has the counts too."""
+    """Return the section with each URL's counts and address; None if there is no plan.
+
+    All of its lines are shown only on demand, because the result's table has the counts too.
+    """
     if (plan := request.status.plan) is None:
         return None
     counts = tuple(language.translate(url.counts()) for url in checked_urls(plan, request.progress))

@@ -29,7 +29,7 @@ _MAY_LOSE_ALL = Phrase(
 
 
 def dangers(plan: Plan, language: Language) -> str:
-    """Empty if the plan does nothing that is known to be dangerous."""
+    """Return sentences about the dangerous things that a plan does; empty if none is known."""
     return language.sentences(map(language.word, _dangers(plan, language)))
 
 
@@ -96,7 +96,11 @@ def _words(value: str) -> list[str]:
 
 
 def _command(words: Sequence[str], name: str, *, is_whole: bool = True) -> Phrase:
-    """The whole command or none of it, because its beginning can look harmless."""
+    """Return the sentence that a step runs a command, or sets one unless ``is_whole``.
+
+    A command that is long or has a password is left out entirely, because its beginning can look
+    harmless.
+    """
     command = one_line(shlex.join(words))
     if len(command) > LONGEST_COMMAND or contains_secret(list(words)):
         return Phrase("Runs a command in {name} that is not shown here: read it.").of(name=name)
@@ -120,7 +124,7 @@ def _headlines(plan: Plan, language: Language) -> Iterator[Phrase]:
 
 
 def _untitled(plan: Plan, language: Language) -> Iterator[Phrase]:
-    """Commands and deletions that the title has no room for."""
+    """Yield a sentence for each step with a command or deletion that no other text names."""
     titled = titled_steps(plan)
     for number, step in enumerate(plan.steps, 1):
         is_risky = not step.operation.is_predictable or step.is_deletion

@@ -16,7 +16,10 @@ from countersign.view.model import Section
 
 
 def hold_section(request: ApprovalRequest, language: Language) -> Section | None:
-    """What the hold will do or, after the execution, its state."""
+    """Return the section on a request's hold: what it will do or its state, and how to end it.
+
+    Returns None if the plan has no hold, or if a real request has ended without an approval.
+    """
     plan, hold = request.status.plan, request.status.hold
     if plan is None or not plan.safeguards.hold_seconds:
         return None
@@ -49,7 +52,7 @@ def hold_section(request: ApprovalRequest, language: Language) -> Section | None
 
 
 def how_to_end(request: ApprovalRequest, language: Language) -> Iterator[Phrase]:
-    """What users can do about a hold that has not ended."""
+    """Yield the command that ends a hold, or why the operator has not ended it yet."""
     if error := request.hold_error:
         failure = Phrase("The operator cannot read or end the hold, and keeps trying: {error}")
         yield failure.of(error=language.translate(error))

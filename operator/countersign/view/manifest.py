@@ -19,7 +19,10 @@ class _Dumper(yaml.SafeDumper):
 
 
 def as_yaml(manifest: str) -> str:
-    """Without comments, which could mislead approvers. Empty if it cannot be read."""
+    """Format the objects of a manifest as YAML; empty if the manifest cannot be read.
+
+    Comments are dropped, because they could mislead approvers.
+    """
     try:
         objects = read_manifest(manifest)
     except RejectedError:  # An earlier release has accepted it.

@@ -169,7 +169,7 @@ class NetChange:
 
     @property
     def is_exact(self) -> bool:
-        """Whether the fields of the steps would only repeat it."""
+        """Whether the net change shows every change in full, so that steps would repeat it."""
         lines = [line for changed in self.objects for line in changed.lines]
         return bool(lines) and not self.omitted and all(line.is_exact for line in lines)
 
@@ -303,7 +303,7 @@ class Section:
 
     @property
     def own_lines(self) -> tuple[str, ...]:
-        """The lines to show next to the headline and the steps."""
+        """The section's lines without those that are routine, or that other parts repeat."""
         return tuple(line for line in self.lines if line not in (*self.repeats, *self.routine))
 
 
@@ -363,7 +363,10 @@ class RequestView:
 
     @property
     def summary(self) -> tuple[str, str, str, str]:
-        """What follows the net change: its effect, rollback and checks, and limits of an undo."""
+        """The four texts that follow the net change, any of which can be empty.
+
+        They are the consequences, the rollback, what is checked, and why not all can be undone.
+        """
         return self.consequences, self.rollback, self.checked, "" if self.can_undo else self.undo
 
     @property

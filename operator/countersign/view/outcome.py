@@ -43,9 +43,9 @@ def change_label(change: str, language: Language = ENGLISH) -> str:
 
 
 def outcome_sentence(request: ApprovalRequest, language: Language = ENGLISH) -> str:
-    """Return both values with the time at which they were true; empty if nothing has run.
+    """Describe a request's health and the state of its change; empty if nothing has run.
 
-    For example, ``Health: Healthy, Change: RolledBack (at 2027-01-01T03:06:12Z)``.
+    The text ends with the time at which both were observed, if that is known.
     """
     if request.progress is None:
         return ""

@@ -126,7 +126,7 @@ def _data_loss(plan: Plan, language: Language) -> Iterator[Phrase]:
 
 
 def _warnings(plan: Plan, radius: MeasuredRadius, language: Language) -> Iterator[Phrase]:
-    """The warnings that follow from the fields of a plan."""
+    """Yield warnings about affected workloads, disruption budgets, and pods with old settings."""
     yield from affected_warnings(plan, language)
     others = [step for step in plan.steps if not step.operation.empties_node]
     only_drains = all(step.target.kind == "Node" and step.affects == () for step in others)

@@ -189,7 +189,7 @@ def _observation(plan: Plan, language: Language) -> Iterator[Phrase]:
 
 
 def _beyond_reverse(plan: Plan, language: Language) -> Iterator[Phrase]:
-    """What the rollback does in addition to reversing the steps."""
+    """Yield sentences about the workloads that a rollback restarts, and the pods it deletes."""
 
     def names(steps: Iterable[PlanStep]) -> str:
         return language.listed(dict.fromkeys(step.restart.one.name or "" for step in steps))

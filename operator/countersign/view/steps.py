@@ -41,7 +41,7 @@ _BOTH = Phrase("{state}, {note}")
 def step_views(
     request: ApprovalRequest, language: Language = ENGLISH, old_values: OldValues | None = None
 ) -> Iterator[StepView]:
-    """The view of each step. They are labeled if there are several."""
+    """Yield the view of each step of a request. Steps get a label only if there are several."""
     known = {uid: dict(values) for uid, values in (old_values or {}).items()}
     steps, progress, described = request.steps, request.progress, set()
     has_failed = progress is not None and progress.failure is not None

@@ -43,7 +43,10 @@ def reason_of(request: ApprovalRequest, language: Language) -> str:
 
 
 def beyond_title(changed: NetObject, plan: Plan, language: Language) -> Sequence[NetLine]:
-    """The lines of an object, without a harmless change that the title already states."""
+    """Return an object's lines of the net change, without a harmless one that the title states.
+
+    If the title has only the new value, the line is reduced to the old one: ``was 3``.
+    """
     step, *later = (step for step in plan.steps if step.described == changed.target)
     line, own = changed.lines[0], _own_title(step)
     if later or changed.lines[1:] or line.is_dangerous or step not in titled_steps(plan):

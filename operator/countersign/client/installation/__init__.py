@@ -59,7 +59,10 @@ def _admission(found: Inventory) -> Literal["installed", "incomplete", "unknown"
 
 
 async def inspect(client: Client, operator_namespace: str) -> Installation:
-    """Look at the chosen namespace, or else at all that the user may see. Raises ``ApiError``."""
+    """Return the health of the installation: its problems, versions, approvers and protection.
+
+    This covers the chosen namespace, or else all that the user may see. Raises ``ApiError``.
+    """
     found = await read_inventory(client, operator_namespace)
     problems = tuple(problems_of(found, operator_namespace))
     return Installation(

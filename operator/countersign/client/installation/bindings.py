@@ -57,7 +57,7 @@ async def read_approvers(reader: PermittedReader, scope: str | None) -> Approver
 
 
 def _subjects(binding: JsonObject, scope: str | None) -> Iterator[str]:
-    """Each like ``group sre``, or ``group sre in shop``."""
+    """Yield each subject of a role binding, as in ``group sre`` or ``group sre in shop``."""
     namespace = part(binding, "metadata").get("namespace")
     where = f" in {namespace}" if namespace and scope is None else ""
     for each in listed(binding, "subjects"):

@@ -36,7 +36,10 @@ class InstalledAdmission:
     bindings: dict[str, JsonObject]
 
     def missing(self, policy: str, binding: str, action: str) -> tuple[str, ...]:
-        """Which of the two is absent, or does not apply the validation ``action``."""
+        """Return ``kind/name`` for the admission policy and its binding, if they have no effect.
+
+        The policy needs validations. The binding has to name the policy, and to apply ``action``.
+        """
         spec = self.bindings.get(binding, {})
         effective = {
             f"validatingadmissionpolicy/{policy}": self.policies.get(policy, {}).get("validations"),
@@ -85,7 +88,10 @@ def _missing_validation(installed: InstalledAdmission, expected: list[JsonObject
 
 
 async def read_admission(client: Client) -> InstalledAdmission | None:
-    """None if the user may not list policies or bindings. Raises ``ApiError``."""
+    """Read the cluster's validating admission policies and their bindings.
+
+    Returns None if the user may not list one of the two. Raises ``ApiError``.
+    """
     reader = PermittedReader(client)
     policies, bindings = await gather(
         reader.get(ObjectPath(_ADMISSION, "validatingadmissionpolicies", None)),

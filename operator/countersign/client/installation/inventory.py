@@ -187,7 +187,7 @@ class _InventoryReader(PermittedReader):
         return [each for each in map(read_or_none, items) if each is not None]
 
     async def waiting(self, requests: Sequence[ApprovalRequest]) -> dict[str, datetime]:
-        """The requests that an operator should have looked at, and since when."""
+        """Return the requests that an operator is overdue to process, with their last write."""
         unseen = [each for each in requests if is_unseen(each)]
         times = await gather(*(self._written_at(each) for each in unseen))
         latest = self.client.now() - PATIENCE
@@ -220,7 +220,11 @@ class _InventoryReader(PermittedReader):
         return datetime.fromisoformat(max(times)) if times else None
 
     async def operator(self, namespace: str) -> Operator:
-        """The leading operator, by its Lease or, for those who may not read that, by its pods."""
+        """Return the leading operator's version, problem and report on notifications.
+
+        They come from its Lease. For users who may not read that, its Deployment gives a part of
+        them.
+        """
         lease = await self.get(ObjectPath("coordination.k8s.io/v1", "leases", namespace, LEASE))
         if lease is not None:
             spec, now = part(lease, "spec"), self.client.now()
@@ -248,7 +252,7 @@ class _InventoryReader(PermittedReader):
         return Operator(str(container["image"]))
 
     async def manifests(self) -> str | None:
-        """The version of the CRDs."""
+        """Return the installed manifests' version, from a CRD's label; None if it is unknown."""
         crd = ObjectPath("apiextensions.k8s.io/v1", "customresourcedefinitions", None, _CRD)
         found = await self.get(crd, "CRDs, which have the version of the manifests", METADATA_ONLY)
         return strings(found, "metadata", "labels").get("app.kubernetes.io/version")
@@ -264,7 +268,10 @@ class _InventoryReader(PermittedReader):
         return Accounts(_namespaces(executors), _namespaces(agents))
 
     async def enforcement(self, manifests: str | None, *, mutating: bool) -> Enforcement | None:
-        """What is missing in a cluster whose manifests have this version."""
+        """Return which admission policies and bindings are missing, also by protection mode.
+
+        ``manifests`` is the installed version. Returns None if the user may not read the policies.
+        """
         installed = await read_admission(self.client)
         if installed is None:
             self.unseen.append(

@@ -149,7 +149,7 @@ def _of_operator(found: Inventory, namespace: str) -> Iterator[Problem]:
 
 
 def _of_protection(found: Inventory) -> Iterator[Problem]:
-    """How to change something although no one can approve it."""
+    """Yield the advice to turn off protection in an emergency, if a namespace enforces it."""
     if names := found.protected.get("refuse"):
         yield Problem(
             message=f"Until then, changes in protected namespace {_named(names)} cannot be "
@@ -185,7 +185,7 @@ def _of_policies(found: Inventory) -> Iterator[Problem]:
 
 
 def _of_thresholds(found: Inventory) -> Iterator[Problem]:
-    """Policies that require approvals that no one can give."""
+    """Yield a problem for each threshold of a policy that its approvers cannot meet."""
     for policy in _policies_in_scope(found):
         for each in policy.require.thresholds:
             if not each.groups and (users := len(set(each.users))) < each.count:
@@ -268,7 +268,7 @@ def _binding(risk: str, subject: str, namespace: str) -> str:
 
 
 def _of_versions(found: Inventory) -> Iterator[Problem]:
-    """The operator needs CRDs that are not older than itself."""
+    """Yield a problem if the installed manifests are older than the operator."""
     operator, manifests = _numbers(found.operator.version), _numbers(found.manifests)
     if operator and manifests and manifests < operator:
         yield Problem(

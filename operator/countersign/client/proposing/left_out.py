@@ -19,12 +19,12 @@ _MAX_COMMANDS = MAX_LEFT_OUT - len(get_args(Reason))
 
 
 def spec_of(outline: Outline) -> JsonObject:
-    """Return the field of the request's spec."""
+    """Return ``{"leftOut": …}``, the part of a spec that lists the pasted lines that do not run."""
     return {"leftOut": [entry.to_json() for entry in _entries(outline.left_out)] or None}
 
 
 def notes_of(outline: Outline) -> list[str]:
-    """Tell the requester about the lines that they may expect to run."""
+    """Return a note for each left-out line that the requester may expect to run."""
     entries = (e for e in _entries(outline.left_out) if e.command or e.reason in ("Output", "Read"))
     return [f"Left out: {left_out_line(entry, ENGLISH)}" for entry in entries]
 

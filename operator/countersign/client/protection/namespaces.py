@@ -74,7 +74,7 @@ async def plan_protection(
     add: Sequence[str] = (),
     remove: Collection[str] = (),
 ) -> ProtectionPlan:
-    """Find out what a change would do. ``add`` and ``remove`` are writers.
+    """Return what a new protection mode, or added and removed writers, would do in a namespace.
 
     Raises ``ClientError`` if a writer is invalid or the admission policies are missing.
     """

@@ -57,7 +57,12 @@ class WriteAccess:
 async def find_write_access(
     client: Client, namespace: str, writers: Sequence[Writer]
 ) -> WriteAccess:
-    """Read roles, bindings, pods and CronJobs. Changes nothing. Raises ``ApiError``."""
+    """Find everyone who can write in a namespace, and whether protection would reject them.
+
+    The subjects come from roles and bindings; pods and CronJobs show which service accounts are in
+    use. ``writers`` are the subjects that protection would let pass. Changes nothing. Raises
+    ``ApiError``.
+    """
     reader = PermittedReader(client)
     grants = Grants(reader)
     able, reporters = await _able_to_write(client, grants, namespace, writers)

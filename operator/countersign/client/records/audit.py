@@ -142,7 +142,7 @@ def row(request: ApprovalRequest, cluster: str = "") -> list[str]:
 
 
 def _execution(request: ApprovalRequest) -> tuple[str | None, ...]:
-    """When a request began and ended, its outcome, why it did not succeed, and what undid it."""
+    """Return five cells: start, end, outcome, why it did not succeed, and what undid it."""
     status = request.status
     finished = status.condition(ConditionType.FINISHED)
     return (
@@ -162,7 +162,11 @@ def _cancellation(request: ApprovalRequest) -> str:
 
 
 def _why_not(request: ApprovalRequest) -> str | None:
-    """The message, or only its cause if it describes changes in place, which may have passed."""
+    """Return why a request did not succeed, for the audit export.
+
+    This is the status message, or only its cause if the message describes changes as still in
+    place, which may no longer be true.
+    """
     status = request.status
     note = status.result.note if status.result else None
     if status.result and status.result.change and note and note.cause:
@@ -229,7 +233,7 @@ def _for_audit(step: StepView, request: ApprovalRequest) -> StepView:
 
 
 def _steps(request: ApprovalRequest) -> tuple[str, str, str]:
-    """Each step with its status, the steps that are still applied, and the view's sections."""
+    """Return three cells: each step's status, the steps still applied, and the view's sections."""
     steps = [_for_audit(step, request) for step in reported_steps(request)]
     applied = (
         f"Step {each.number}{' (unknown)' if each.status.applied is None else ''}"
@@ -249,7 +253,7 @@ def _time(moment: datetime | None) -> str:
 
 
 def _signatures(request: ApprovalRequest) -> Iterator[str]:
-    """Each signer, with what an auditor has to know about the signature."""
+    """Yield each signer, with a note if the entry is a denial, did not count, or was relayed."""
     approval = request.status.approval
     for each in request.spec.signatures:
         notes = []

@@ -109,17 +109,17 @@ class Latest(Generic[Kept]):
 
     @property
     def start(self) -> datetime:
-        """What ended before this is not wanted any more."""
+        """The earliest end time that can still get a request into the result."""
         if self.limit is None or len(self._found) <= self.limit:
             return self.selection.start
         return min(ended for ended, *_ in self._found.values())
 
     @property
     def found(self) -> list[Kept]:
-        """The latest first."""
+        """What was collected for each request, newest first and up to the limit."""
         return [kept for _, (*_, kept) in self._sorted()[: self.limit]]
 
     @property
     def has_more(self) -> bool:
-        """Whether there are more than the limit."""
+        """Whether more requests were found than the limit allows."""
         return self.limit is not None and len(self._found) > self.limit

@@ -68,7 +68,11 @@ async def _recent(
     *,
     in_parallel: bool,
 ) -> Recent:
-    """Read all days ``in_parallel`` if few requests are wanted, or else only as many as needed."""
+    """Collect the ``number`` newest wanted requests that are open or were completed recently.
+
+    With ``in_parallel``, all days are read at once, which is faster if few requests match.
+    Otherwise, they are read one by one until enough requests are found.
+    """
     kept: list[JsonObject] = []
 
     async def add(day: date | str) -> None:
@@ -91,7 +95,7 @@ def _days(client: Client) -> list[date]:
 
 
 def _newest(items: Iterable[JsonObject], number: int) -> list[JsonObject]:
-    """Of a request that is listed twice, the later version is kept."""
+    """Return the ``number`` newest requests, newest first. Of duplicates, the last one counts."""
     unique = {(each["metadata"]["name"], each["metadata"]["namespace"]): each for each in items}
     order = sorted(unique, key=lambda key: (_created(unique[key]), key), reverse=True)
     return [unique[key] for key in order[:number]]

@@ -178,7 +178,7 @@ def _of_application(live: JsonObject) -> GitOpsOwner:
 
 
 async def _of_flux(client: Client, named: _Named, live: JsonObject) -> GitOpsOwner:
-    """A Kustomization or HelmRelease. The repository is in its source, another object."""
+    """Describe a Flux Kustomization or HelmRelease, with the repository read from its source."""
     spec = part(live, "spec")
     chart = part(spec, "chart", "spec")
     reference = part(chart, "sourceRef") or part(spec, "chartRef") or part(spec, "sourceRef")

@@ -51,7 +51,7 @@ async def newest(
 
 
 def oldest_first(lists: Iterable[list[JsonObject]]) -> list[JsonObject]:
-    """The objects of several lists as one."""
+    """Merge several lists of objects into one, sorted by creation time."""
     return sorted((item for items in lists for item in items), key=_created)
 
 

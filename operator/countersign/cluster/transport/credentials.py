@@ -132,7 +132,10 @@ Refresh = Callable[[Configuration], Awaitable[None] | None]
 
 
 async def _user(context: Context) -> tuple[dict[str, Any], Refresh | None]:
-    """The user with credentials that need no program, and what renews them."""
+    """Return a context's user with usable credentials, and a function that renews them, if any.
+
+    A login plugin is run now, so that the returned user needs no program.
+    """
     user = context.user
     if {"as", "as-uid"} & user.keys():
         raise _needs_kubectl(context, "its user impersonates another user (`as`)")

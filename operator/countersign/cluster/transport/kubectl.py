@@ -32,13 +32,13 @@ class KubectlConnection(Connection):
     """
 
     def __init__(self, proxy: Proxy, **options: Any) -> None:
-        """``options`` are those of ``Connection``."""
+        """Send requests through a running ``kubectl proxy``. See ``Connection`` for ``options``."""
         super().__init__(**options)
         self.server = proxy.server
         self._socket = proxy.socket
 
     async def close(self) -> None:
-        """Nothing is open: each request has a socket of its own."""
+        """Do nothing, because each request opens and closes a socket of its own."""
 
     @asynccontextmanager
     async def _open(

@@ -69,7 +69,7 @@ async def kubectl_proxy(kubectl: str, options: Sequence[str]) -> AsyncIterator[P
 
 @asynccontextmanager
 async def _pipe() -> AsyncIterator[tuple[asyncio.StreamReader, BinaryIO]]:
-    """Both ends of a pipe.
+    """Open a pipe, and yield a reader for one end and a file for the other.
 
     With asyncio's own ``PIPE``, some versions of Python wait not only for a process, but also for
     every process that has inherited the pipe from it.
@@ -108,7 +108,7 @@ async def _guarded(
 
 
 async def _view(kubectl: str, options: Sequence[str]) -> tuple[str, str, str]:
-    """The server, the user's name and the namespace of the context."""
+    """Ask kubectl for the context's server URL, user name and namespace."""
     # Files, because a wrapper can leave a process, such as a tunnel, that would keep a pipe open.
     with tempfile.TemporaryFile() as output, tempfile.TemporaryFile() as errors:
         viewing = await asyncio.create_subprocess_exec(

@@ -36,7 +36,7 @@ class Follower:
         health: DeliveryHealth,
         meter: PrometheusMeter,
     ) -> None:
-        """Raises ``ConfigError``."""
+        """Create a queue for each configured bot. Raises ``ConfigError`` if one cannot be used."""
         self._source = source
         self._namespaces: Sequence[str | None] = settings.watch_namespaces or (None,)
         self._threads = Threads(source.connection, settings.namespace)
@@ -85,13 +85,16 @@ class Follower:
         self._wake.set()
 
     def gone(self, item: JsonObject) -> None:
-        """The watch does not report the state in which it has ended, so each bot reads that."""
+        """Make every bot update its message about a request that has left the watch.
+
+        The watch does not report the state in which the request has ended, so each bot reads it.
+        """
         self.changed(item)
         for queue in self._queues:
             queue.add(Subject.of(item))
 
     def lost(self, error: ApiError) -> None:
-        """Nothing is drawn from the watch, so there is no state to drop."""
+        """Ignore a broken watch: messages are built from fresh reads, so no state is outdated."""
 
     async def _note_changes(self) -> None:
         """Store which messages to post, even while a chat service is down."""

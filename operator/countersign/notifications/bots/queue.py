@@ -74,7 +74,10 @@ class BotQueue:
             await self._save(ChatThread.begin(**about, **vars(subject)))
 
     async def check_token(self) -> None:
-        """Notice a revoked token before a request needs it. Runs until it is canceled."""
+        """Test the bot's token periodically and record its health, until the task is canceled.
+
+        This reveals a revoked token before a request needs it.
+        """
         while True:
             problem = None
             try:
@@ -86,7 +89,7 @@ class BotQueue:
             await asyncio.sleep(_LONGEST_PAUSE if problem else _CHECK_SECONDS)
 
     async def work(self) -> None:
-        """Run until it is canceled."""
+        """Update the chat messages of each request that is due, until the task is canceled."""
         while True:
             await self._wake.wait()
             self._wake.clear()
@@ -182,7 +185,10 @@ class BotQueue:
         return await self.bot.post(card)
 
     async def _rearm(self, thread: ChatThread, message: Notification) -> ChatThread:
-        """If a plan that has its approvals loses one, that needs attention again."""
+        """Forget the reply that asked for approval, once a request no longer asks for any.
+
+        If the plan loses an approval later, the bot then asks again. Returns the updated thread.
+        """
         name = approval_reply(message.approval_request)
         if asks_for_approval(message) or message.phase.terminal or name not in thread.replies:
             return thread
@@ -209,5 +215,8 @@ class BotQueue:
 
 
 def described(error: Exception) -> str:
-    """Texts of other libraries could contain secrets."""
+    """Return the message of one of our own errors, and only the class name of any other.
+
+    The messages of other libraries could contain secrets.
+    """
     return str(error) if isinstance(error, CountersignError) else type(error).__name__

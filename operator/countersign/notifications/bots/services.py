@@ -10,7 +10,7 @@ from countersign.notifications.config import BotConfig
 
 
 def create_bot(name: str, config: BotConfig, language: Language) -> Bot:
-    """Raises ``ConfigError`` if its token or its library is missing."""
+    """Create a Slack or Telegram bot. Raises ``ConfigError`` if its token or library is missing."""
     try:
         config.token.read()
     except ConfigError as error:

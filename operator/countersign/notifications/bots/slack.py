@@ -126,7 +126,7 @@ class SlackBot(Bot):
         return None
 
     async def close(self) -> None:
-        """The SDK closes its connection after each call."""
+        """Do nothing, because the SDK closes its connection after each call."""
 
     # --- Clicks -------------------------------------------------------------------------------
 
@@ -282,7 +282,10 @@ def _read(token: SecretReference) -> str:
 
 
 def _failure(method: str, response: Any) -> ChatError:
-    """Most errors come with the status 200. A proxy's error has no JSON."""
+    """Return the error for a failed call to Slack, with advice and the time to wait.
+
+    Slack reports most errors in JSON with the status 200. A response without that is a proxy's.
+    """
     data = getattr(response, "data", None)
     wait = str(response.headers.get("Retry-After", ""))
     if isinstance(data, dict) and data.get("error"):

@@ -93,7 +93,7 @@ class TelegramBot(Bot):
 
     @cached_property
     def _moved(self) -> dict[str, str]:
-        """The new IDs of groups."""
+        """The new ID of each group that Telegram has migrated, by its old ID."""
         return {}
 
     @cached_property
@@ -179,7 +179,10 @@ class TelegramBot(Bot):
     async def _clicked(
         self, click_handler: ClickHandler, query: Json, chats: Sequence[str]
     ) -> Card:
-        """A click in a group asks for a confirmation. Only one in the private chat decides."""
+        """Handle a click on a button, and return the answer for the user.
+
+        A click in a group only sends a confirmation to the private chat, where a click decides.
+        """
         user, message = str(query["from"]["id"]), query["message"]
         where = str(message["chat"]["id"])
         if (ticket := Ticket.parse(query.get("data", ""))) is None:
@@ -289,7 +292,10 @@ def _failure(method: str, answer: Json) -> ChatError:
 
 
 def text_and_entities(card: Card) -> tuple[str, list[dict[str, Any]]]:
-    """The offsets of entities count UTF-16 units."""
+    """Return a card as the text of a Telegram message, and the entities that format it.
+
+    The offsets and lengths of entities count UTF-16 code units.
+    """
     body = [piece for line in card.body for piece in (("\n", ""), *_guarded(line))]
     prompt = [("\n\n", ""), *_guarded(card.text.prompt, "bold")] if card.text.prompt else []
     if sum(bool(kind) for _, kind in (*body, *prompt)) > _MAX_ENTITIES:

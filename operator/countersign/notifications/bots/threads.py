@@ -43,7 +43,7 @@ class ChatThread(LeanModel):
 
     @classmethod
     def read(cls, text: str) -> ChatThread:
-        """Raises ``ValidationError``."""
+        """Parse a stored thread, and upgrade an older format. Raises ``ValidationError``."""
         thread = cls.model_validate_json(text)
         if thread.format >= _FORMAT:
             return thread

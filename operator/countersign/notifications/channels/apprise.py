@@ -65,7 +65,10 @@ class AppriseChannel:
         *,
         timeout: Callable[[], asyncio.Timeout] = _TIMEOUT,
     ) -> None:
-        """Raises ``ConfigError`` if the library or the secret is missing, or the URL invalid."""
+        """Create the channel for the Apprise URL in a secret.
+
+        Raises ``ConfigError`` if the library or the secret is missing, or if the URL is invalid.
+        """
         _disable_logs()
         self._reference = url
         self._language = language

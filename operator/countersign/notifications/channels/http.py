@@ -29,7 +29,7 @@ class HttpChannel(ABC):
         now: Callable[[], datetime],
         language: Language = ENGLISH,
     ) -> None:
-        """Raises ``ConfigError`` if a secret is missing or invalid."""
+        """Create the channel. Raises ``ConfigError`` if its secret URL is missing or invalid."""
         self._config = config
         self._client = client
         self._now = now

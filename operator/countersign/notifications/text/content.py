@@ -159,7 +159,7 @@ def cautions(view: RequestView) -> Iterator[ChatLine]:
 
 
 def conditions(message: Notification, language: Language) -> Iterator[ChatLine]:
-    """Yield as whom and when it runs, unless that is as usual."""
+    """Yield lines for a request's service account unless it is the default, and its start time."""
     spec = message.approval_request.spec
     if spec.service_account_name != EXECUTOR:
         account = Phrase("Runs as the service account {name}.")
@@ -170,7 +170,7 @@ def conditions(message: Notification, language: Language) -> Iterator[ChatLine]:
 
 
 def only_lacks_approvals(message: Notification) -> bool:
-    """Whether it asks for approval, and nothing else blocks it, such as an emergency stop."""
+    """Whether a message asks for approval, and nothing else, such as a stop, blocks the request."""
     approved = message.approval_request.status.condition(ConditionType.APPROVED)
     return asks_for_approval(message) and bool(
         approved and approved.reason in (SIGNATURES_MISSING, DECIDING)

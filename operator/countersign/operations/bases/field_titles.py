@@ -77,5 +77,5 @@ def _verb(change: Change) -> _Verb:
 
 
 def _quantity(value: str | None) -> str:
-    """The plan of a patch has strings in quotes."""
+    """Return a quantity without the quotes that the plan of a patch puts around strings."""
     return (value or "").strip('"')

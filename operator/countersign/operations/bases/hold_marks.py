@@ -54,7 +54,11 @@ async def can_hold(api: Api, path: ObjectPath) -> bool:
 
 
 def _with_marks(body: Body, added: Metadata, after: JsonObject, form: PatchType) -> Body:
-    """An apply cannot remove what others own, so there an empty value stands for no mark."""
+    """Return the patch ``body`` with the hold's labels and annotations ``added`` to it.
+
+    An empty value removes a mark. An apply cannot remove what others own, so it writes the mark
+    with an empty value instead.
+    """
     if isinstance(body, list):
         return body + [
             {"op": "add", "path": f"/metadata/{field}", "value": _merged(after, field, values)}

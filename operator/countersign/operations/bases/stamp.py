@@ -104,9 +104,10 @@ async def find_stamp(api: Api, planned: PlannedChange, context: StepContext) -> 
 def check_not_reverted(
     planned: PlannedChange, context: StepContext, live: JsonObject | None
 ) -> None:
-    """For a target without the stamp, raise ``StaleError`` if the journal has the step as applied.
+    """Raise ``StaleError`` if the journal records the step as applied.
 
-    Another writer has then reverted the change, and it must not be made a second time.
+    Call this only after finding that the target lacks the step's stamp. Another writer has then
+    reverted the change or deleted the target, and the change must not be made a second time.
     """
     if context.applied:
         since = "has since been deleted" if live is None else "has since been reverted"

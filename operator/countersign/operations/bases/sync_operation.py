@@ -108,7 +108,7 @@ class SyncOperation(Operation):
         return Trace.DONE if _has_started(live, context) else Trace.NONE
 
     def progress(self, planned: PlannedChange, live: JsonObject) -> Progress:
-        """Without the stamp, this request's sync is indistinguishable from others; see ``poll``."""
+        """Always report the sync as underway; only ``poll`` can tell it from other syncs."""
         return Progress("underway", "the sync is in progress")
 
     async def poll(
@@ -140,7 +140,10 @@ async def _same_object(api: Api, planned: PlannedChange) -> JsonObject | None:
 
 
 def _has_started(live: JsonObject, context: StepContext) -> bool:
-    """An ApplicationSet removes the stamp, but not the user name."""
+    """Whether an Application shows this request's sync, by the stamp or by the user name.
+
+    An ApplicationSet removes the stamp, but not the user name.
+    """
     operations = (part(live, "operation"), part(last_sync(live), "operation"))
     records = (*operations, *listed(part(live, "status"), "history"))
     return is_stamped(live, context) or user_of(context) in map(initiator, records)

@@ -84,7 +84,7 @@ class Grants:
         )
 
     def command(self, namespace: str) -> str:
-        """The command that grants them."""
+        """Return the ``setup`` command that makes these grants in a namespace."""
         options = (f"{option} {','.join(words)}" for option, _, words in self._lists())
         return f"kubectl countersign setup -n {namespace} {' '.join(options)}"
 
@@ -96,7 +96,10 @@ class Grants:
         return f"Helm manages the account, so add these values to the chart: {'; '.join(values)}"
 
     def consequences(self, account: JsonObject | None) -> list[str]:
-        """What an administrator must know about them. ``account`` is None if it is new."""
+        """Return sentences about what else these grants allow, for an administrator.
+
+        ``account`` is the executor service account, or None if it does not exist yet.
+        """
         names = (grant.resource.full_name for grant in self.resources)
         sentences = list(dict.fromkeys(CONSEQUENCES[n] for n in names if n in CONSEQUENCES))
         roles = all_roles()
@@ -124,5 +127,8 @@ class Grants:
 
 
 def is_managed_by_helm(account: JsonObject | None) -> bool:
-    """Helm sets the label when it installs. The chart sets it too, for Argo CD."""
+    """Whether a service account has the label ``app.kubernetes.io/managed-by: Helm``.
+
+    Helm sets the label when it installs. The chart sets it too, for Argo CD.
+    """
     return strings(account, "metadata", "labels").get("app.kubernetes.io/managed-by") == "Helm"

@@ -84,7 +84,10 @@ def _changes(before: Any, after: Any, keys: Keys) -> Iterator[FieldChange]:
 
 
 def _removal(before: JsonObject, keys: Keys) -> FieldChange:
-    """Describe the removal of a map. All of it is compared, so any other version in Git arrives."""
+    """Return the change that holds the removal of a map, or the reason why it cannot be held.
+
+    The whole map is compared, so that any other version of it in Git still arrives.
+    """
     if keys[-2:-1] == ("volumes",):
         return FieldChange(keys, obstacle="a later commit may mount the volume")
     contents = dict(_descendants(before, keys))

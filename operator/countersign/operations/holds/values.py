@@ -49,7 +49,10 @@ def text_at(body: JsonObject, path: str) -> str | None:
 
 
 def text_of(value: Any) -> str | None:
-    """None if the policy cannot compare the value. A map is written as its keys, in braces."""
+    """Write a value as the admission policy for holds does; None if that cannot compare it.
+
+    A map, or a list of named elements, is written as its sorted keys in braces.
+    """
     if value is None:
         return ABSENT
     if isinstance(value, str):

@@ -297,7 +297,10 @@ async def _replicas(lists: _Lists, namespace: str, stopping: Sequence[Pod]) -> l
 def _count_pods(
     disruptions: Iterable[Disruption], without_replicas: Collection[str], outdated: Collection[str]
 ) -> list[AffectedWorkload]:
-    """The workloads with the number of their affected pods, the worst first."""
+    """Return each workload with its number of affected pods.
+
+    Workloads that lose all replicas come first, and then those with the most affected pods.
+    """
     counts = Counter[str]()
     for each in disruptions:
         counts[each.workload] += each.pods

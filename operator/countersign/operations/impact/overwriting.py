@@ -191,7 +191,7 @@ def _source(live: JsonObject) -> Workload | None:
 
 
 def _helm(operation: Operation, draft: Draft) -> Iterator[Caution]:
-    """What the next upgrade of a Helm release does. Until then, Helm changes nothing."""
+    """Yield a warning if the next ``helm upgrade`` may undo the change, or fail because of it."""
     live, where = draft.live or {}, operation.one.described
     if not any(entry.get("manager") == HELM for entry in entries_of(live)):
         return

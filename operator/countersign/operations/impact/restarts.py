@@ -74,7 +74,7 @@ class _ChangedKeys:
 
     @classmethod
     def of(cls, draft: Draft) -> _ChangedKeys | None:
-        """Return None if the draft changes no key."""
+        """Return the keys that a draft changes in a ConfigMap or Secret; None if there are none."""
         field = _FIELDS.get(draft.target.kind)
         if field is None or draft.live is None or draft.after is None:
             return None

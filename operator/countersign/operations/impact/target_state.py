@@ -94,7 +94,7 @@ def _autoscaler(live: JsonObject) -> Iterator[str]:
 
 
 def _other(live: JsonObject) -> Iterator[str]:
-    """What many kinds report in the same way: a phase, a Ready condition, and ``spec.suspend``."""
+    """Yield clauses about an object of any kind: its phase, its readiness, and a suspension."""
     if phase := part(live, "status").get("phase"):
         yield f"its phase is {_word(phase)}"
     if ready := _condition(live, "Ready"):

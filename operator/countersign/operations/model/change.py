@@ -105,7 +105,7 @@ def texts(changes: Iterable[Change]) -> list[tuple[str, str | None, str | None]]
 
 
 def keys_of(field: str) -> tuple[str, ...]:
-    """The parts of the path of a change. ``labels[app]`` and ``labels.app`` have the same."""
+    """Split a change's path into keys: ``labels[app]`` and ``labels.app`` give the same two."""
     return tuple(
         json.loads(entry) if _STRING.fullmatch(entry) else entry or name
         for entry, name in _KEY.findall(field)

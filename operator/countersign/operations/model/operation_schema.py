@@ -77,7 +77,7 @@ def _parameter_rule(definition: type[Definition]) -> dict[str, str]:
 
 
 def _kind_rules(definitions: Definitions) -> list[dict[str, str]]:
-    """One rule for all operations that work on the same kinds."""
+    """Return CEL rules that limit the kinds of targets; operations with equal kinds share one."""
     by_kinds: dict[tuple[tuple[str, ...], bool], list[str]] = {}
     for each in _sorted(definitions):
         if each.kinds is not None:

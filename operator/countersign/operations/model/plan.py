@@ -252,7 +252,7 @@ class PlanStep(Model):
 
     @property
     def in_full(self) -> tuple[Change, ...]:
-        """All changes; those of old or very large plans can be shortened."""
+        """The step's changes without shortening, except in old or very large plans."""
         return self.all_changes or self.changes
 
     @property

@@ -199,7 +199,10 @@ class ObjectReference(Model):
 
     @property
     def key(self) -> tuple[str, str]:
-        """Its API group and name, which an object that replaces it has too."""
+        """The API group and ``Kind namespace/name``, such as ``("apps", "Deployment shop/web")``.
+
+        The key has no UID, so it stays the same if the object is deleted and created again.
+        """
         return self.api_version.rpartition("/")[0], self.described
 
     @property

@@ -150,7 +150,10 @@ def _in_order(key: str, merged: list[Any], patch: list[Any], old: list[Any]) -> 
 
 
 def ordered(wanted: list[_Key], others: list[_Key], live: list[_Key]) -> list[_Key]:
-    """The order of a patch or manifest. Other elements stay ahead of those that they preceded."""
+    """Merge the keys of a list: ``wanted`` in the order of a patch or manifest, and ``others``.
+
+    Each of the others stays ahead of the wanted keys that it preceded in the ``live`` list.
+    """
     position = {key: index for index, key in enumerate(live)}
     result, waiting = [], others[::-1]
     for key in wanted:

@@ -58,13 +58,13 @@ class ArgoRollout:
 
     @property
     def current_step(self) -> JsonObject:
-        """Empty if there is none."""
+        """The canary step that the Rollout is at; empty if there is none."""
         at = self.step
         return self.steps[at] if at is not None and 0 <= at < len(self.steps) else {}
 
     @property
     def position(self) -> str:
-        """For example ``revision 3, step 2 of 4``."""
+        """The Rollout's revision and step in words, such as ``revision 3, step 2 of 4``."""
         if not self.current_step:
             return f"revision {self.revision}"
         return f"revision {self.revision}, step {(self.step or 0) + 1} of {len(self.steps)}"
@@ -83,7 +83,10 @@ class ArgoRollout:
 
     @property
     def is_paused_by_user(self) -> bool:
-        """If so, the controller neither scales a canary nor switches a blue-green Service."""
+        """Whether ``spec.paused`` is set.
+
+        The controller then neither scales a canary nor switches a blue-green Service.
+        """
         return bool(part(self.live, "spec").get("paused"))
 
     @property

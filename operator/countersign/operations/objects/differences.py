@@ -66,7 +66,7 @@ def compare(before: Any, after: Any, path: Path = ()) -> Iterator[Difference]:
 
 
 def _both(type_: type, before: Any, after: Any) -> bool:
-    """Whether both are of this type, or one is and the other is missing; not if all are empty."""
+    """Whether the values that are present all have this type, and at least one is not empty."""
     present = [each for each in (before, after) if each is not ABSENT]
     return all(isinstance(each, type_) for each in present) and any(present)
 
@@ -101,7 +101,10 @@ def _named_by_path(path: Path, was: Any, will: Any) -> set[str]:
 
 
 def _by_name(elements: list[Any]) -> dict[str, Any] | None:
-    """Return None if an element has no name. Repeated names are prefixed with a number."""
+    """Return the elements of a list by their ``name``; None if one has no name.
+
+    A repeated name is prefixed with a number, as in ``2:web``.
+    """
     named: dict[str, Any] = {}
     times: Counter[str] = Counter()
     for each in elements:

@@ -21,7 +21,7 @@ _DEFAULT_KEYS = {"protocol": "TCP"}
 
 
 def all_fields(live: JsonObject) -> JsonObject:
-    """The fields that have a manager."""
+    """Return one ``fieldsV1`` tree with every field of an object that any manager owns."""
     return _union(entries_of(live))
 
 

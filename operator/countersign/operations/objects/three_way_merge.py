@@ -99,7 +99,10 @@ def _patch(previous: Any, wanted: JsonObject, live: Any, owned: JsonObject) -> J
 
 
 def _exclusive(patch: JsonObject, live: JsonObject) -> JsonObject:
-    """Also remove all other fields, for a map whose fields exclude each other."""
+    """Return a merge patch that also removes every field of ``live`` that it does not set.
+
+    This is for maps whose fields exclude each other.
+    """
     return dict.fromkeys(live) | patch
 
 

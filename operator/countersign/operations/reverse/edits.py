@@ -82,7 +82,7 @@ def _identify(keys: Sequence[str], *versions: list[Any]) -> bool:
 
 
 def _keyed(keys: Sequence[str], elements: list[Any]) -> dict[str, Any]:
-    """The elements by their selectors, in JSON."""
+    """Return the elements of a list by their values for ``keys``, written as a JSON object."""
     return {compact({key: element[key] for key in keys}): element for element in elements}
 
 
@@ -107,7 +107,10 @@ def _by_keys(
 
 
 def _by_value(before: list[Any], after: list[Any], path: Path) -> Iterator[Edit]:
-    """The edits between the first and the last element that differ."""
+    """Yield the edits that turn the list ``after`` back into ``before``, for a list without keys.
+
+    The edits cover only the range from the first to the last element that differs.
+    """
     start = _common(before, after)
     end = _common(before[start:][::-1], after[start:][::-1])
     old, new = before[start : len(before) - end], after[start : len(after) - end]
@@ -132,7 +135,10 @@ def _common(first: list[Any], second: list[Any]) -> int:
 
 
 def _selector(before: list[Any], after: list[Any], index: int) -> JsonObject | None:
-    """The simple members that a map has kept, if no other element has them as well."""
+    """Return the unchanged simple fields that identify the element at ``index`` in both lists.
+
+    Returns None if the element is not a map, if another one matches too, or if the list is long.
+    """
     old, new = before[index], after[index]
     if not (isinstance(old, dict) and isinstance(new, dict)) or len(before) > _MOST_COMPARED:
         return None

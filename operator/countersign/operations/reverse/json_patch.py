@@ -16,7 +16,11 @@ _FIELD_LIMIT = 200
 
 
 def json_patch_of(target: Target, live: JsonObject, edits: Sequence[Edit]) -> list[JsonObject]:
-    """The steps of the patch. Raises ``RejectedError``."""
+    """Convert the edits of a reverse patch to a JSON patch for the object ``live``.
+
+    Raises ``RejectedError`` if an edited field has changed since, if a saved value is missing, or
+    if an edit would test the data of a Secret.
+    """
     if any("saved" in edit and "value" not in edit for edit in edits):
         raise RejectedError("Invalid", "Only kubectl countersign undo can restore saved values.")
     if target.kind == "Secret" and any(map(_reaches_content, edits)):
@@ -39,7 +43,10 @@ def _reaches_content(edit: Edit) -> bool:
 
 
 def _steps(live: JsonObject, wanted: JsonObject, pointer: str) -> Iterator[JsonObject]:
-    """Lists are replaced, so the patch needs the object's version as a precondition."""
+    """Yield the steps of a JSON patch that turns ``live`` into ``wanted``, below ``pointer``.
+
+    Lists are replaced as a whole, so the patch needs the object's version as a precondition.
+    """
     for key in {**live, **wanted}:
         path = f"{pointer}/{key.replace('~', '~0').replace('/', '~1')}"
         if key not in wanted:

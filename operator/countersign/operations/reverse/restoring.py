@@ -183,7 +183,7 @@ def _spliced(live: Any, edit: Edit) -> Any:
 
 
 def _starts_of(sequence: list[Any], elements: list[Any], starts: Iterable[int]) -> list[int]:
-    """Up to two of the indexes at which the elements continue with a sequence."""
+    """Return the first two of the indexes ``starts`` at which ``sequence`` occurs in a list."""
     first, last = sequence[0], len(elements) - len(sequence)
     candidates = (start for start in starts if start <= last and elements[start] == first)
     parts = ((start, elements[start : start + len(sequence)]) for start in candidates)

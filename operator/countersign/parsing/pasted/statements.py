@@ -76,7 +76,10 @@ def errors_at(place: str) -> Iterator[None]:
 
 
 def statements_in(text: str, first_line: int = 1) -> Iterator[Statement | LeftOut]:
-    """Account for every line, except for blank ones and a code fence. Raises ``ParseError``."""
+    """Yield the statements of a pasted text, and a ``LeftOut`` for each comment or line of output.
+
+    Blank lines and a code fence are skipped. Raises ``ParseError``.
+    """
     text = text.removeprefix("\ufeff").replace("\r\n", "\n")
     if block := _CODE_BLOCK.fullmatch(text):
         text = block[1] + block[2]

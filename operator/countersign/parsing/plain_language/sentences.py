@@ -146,7 +146,7 @@ def _fields(tree: Tree[Token]) -> dict[str, str]:
 
 
 def _check_direction(fields: Mapping[str, str]) -> None:
-    """Reject scaling up from 5 to 3."""
+    """Raise ``ProseError`` if a sentence contradicts its numbers, as in "scale up from 5 to 3"."""
     if "direction" in fields and "current" in fields:
         before, after, way = int(fields["current"]), int(fields["replicas"]), fields["direction"]
         if not (before < after if way == "up" else before >= after):

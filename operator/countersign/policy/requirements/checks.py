@@ -57,7 +57,7 @@ class TimeRange(NamedTuple):
         return schema(validations=[rule(within, f"The time must be from {least} to {most}.")])
 
     def checked(self, time: timedelta | None) -> timedelta | None:
-        """Return the time. Raises ``ValueError``."""
+        """Return a duration unchanged. Raises ``ValueError`` if it is outside this range."""
         if time is not None and not parse_duration(self.least) <= time <= parse_duration(self.most):
             raise ValueError(f"the time must be from {self.least} to {self.most}")
         return time
@@ -228,5 +228,5 @@ def _replaced(token: str, values: Mapping[str, str], *, is_regex: bool) -> str:
 
 
 def _escape_sequence(character: re.Match[str]) -> str:
-    """Go's syntax, which is the same in single and double quotes."""
+    """Return the matched character as a Go escape, which is valid in single and double quotes."""
     return "\\\\" if character[0] == "\\" else f"\\U{ord(character[0]):08x}"

@@ -61,7 +61,10 @@ def _is_under(url: str, prefix: str) -> bool:
 
 
 def _origin_and_path(url: str) -> tuple[str, str]:
-    """The origin has the whole authority, so that nothing can be hidden around the host."""
+    """Split a URL into its origin, in lowercase and without a default port, and its path.
+
+    The origin has the whole authority, so that nothing can be hidden around the host.
+    """
     parts = urlsplit(url)
     authority = parts.netloc.lower().removesuffix(_DEFAULT_PORTS[parts.scheme])
     return f"{parts.scheme}://{authority}", parts.path or "/"

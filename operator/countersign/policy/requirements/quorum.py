@@ -202,7 +202,7 @@ class Quorum:
 
     @property
     def signed(self) -> str:
-        """Like ``1/2``; complete only if all thresholds are met."""
+        """Counted and required approvals, as in ``1/2``; equal only if every threshold is met."""
         return f"{self.required - self.to_come}/{self.required}"
 
     @property

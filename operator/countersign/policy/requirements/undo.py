@@ -60,7 +60,7 @@ class UndoAlone(Requirement):
         return next(_objections(self.undo_alone.within, review, review.undone), None)
 
     def history(self, age: timedelta = MAX_HISTORY) -> timedelta:
-        """Long enough to know whether the same was undone before."""
+        """Return how far back approvals are needed to know whether a request was undone before."""
         del age
         return self.undo_alone.within if self.undo_alone is not None else timedelta()
 
@@ -144,7 +144,10 @@ def _steps_undone(other: ApprovalRequest, undo: ApprovalRequest) -> set[int]:
 
 
 def _covered(request: ApprovalRequest, step: Step, undo: Operation) -> set[int]:
-    """Deleting a created object undoes all steps on it. A restart undoes only a restart."""
+    """Return the indexes of the request's steps that ``undo``, an undo of ``step``, reverses.
+
+    Deleting a created object undoes all steps on that object. A restart undoes only a restart.
+    """
     if is_created(step.planned):
         return _steps_on([step.planned.target], request)
     return {step.index} if undo.is_restart == step.planned.operation.is_restart else set()
@@ -190,7 +193,10 @@ def recorded_undo(other: ApprovalRequest) -> list[tuple[str, PlanStep]]:
 
 
 def _undos(request: ApprovalRequest) -> Iterator[list[tuple[str, PlanStep]]]:
-    """The whole undo and what is left of it, also as plugins of 0.3.0 and earlier propose them."""
+    """Yield each list of operations that counts as the undo of a request, as keys with steps.
+
+    These are the whole undo and what is left of it, also as plugins up to 0.3.0 propose them.
+    """
     last_first, namespace = request.changed_steps[::-1], request.metadata.namespace
     plain = [(s, s.planned.undo.in_namespace(namespace)) for s in last_first if s.planned.undo]
     for undo in (

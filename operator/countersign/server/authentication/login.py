@@ -162,7 +162,7 @@ class OidcLogin:
         return answer
 
     def _browser(self, request: web.Request) -> str | None:
-        """What only the browser that has begun a login knows."""
+        """Return the secret in the login cookie, which ties a login to one browser."""
         return (self.cookies.read(request, _LOGIN, _LOGIN_SECONDS) or {}).get("browser")
 
     async def _without_scopes(
@@ -195,7 +195,7 @@ class OidcLogin:
             )
 
     async def _person(self, identity: Identity) -> Person:
-        """Who that is for the API server. Raises ``LoginError``."""
+        """Return the Kubernetes user and groups for a login. Raises ``LoginError``."""
         known = await self._known(identity.access_token or identity.token)
         if known is None and identity.access_token:
             raise LoginError(
@@ -221,7 +221,7 @@ class OidcLogin:
         return person
 
     async def _known(self, token: str) -> Person | None:
-        """Whom the API server takes the owner of the token for; None if it does not accept it."""
+        """Ask the API server which user a token belongs to; None if it rejects the token."""
         try:
             return await Client(self.connection.acting_as(token=token), _NAMESPACE).who()
         except ApiError as error:
@@ -242,7 +242,10 @@ class OidcLogin:
             ) from error
 
     def _mapped(self, identity: Identity) -> Person:
-        """Whom the claims name. The API server reads its own tokens in the same way."""
+        """Build the user and groups from the claims of an ID token, as the API server would.
+
+        Raises ``LoginError`` if the user name is missing or unverified, or if a name is reserved.
+        """
         settings, claims = self.settings, identity.claims
         name = claims.get(settings.username_claim or "")
         if not isinstance(name, str) or not name:
@@ -278,7 +281,7 @@ class OidcLogin:
 
 
 def _page_of(request: web.Request) -> str:
-    """The page with the button that was pressed, or the first one."""
+    """Return the path of the request's page if one of its buttons was pressed; otherwise ``/``."""
     parts = request.match_info
     if not {"namespace", "name", "action"} <= parts.keys():
         return "/"
@@ -292,7 +295,10 @@ def _is_opened(request: web.Request) -> bool:
 
 
 def _check_groups(claims: Mapping[str, Any], claim: str) -> None:
-    """Raise ``LoginError`` if they are elsewhere, as Entra ID does if there are more than 200."""
+    """Raise ``LoginError`` if an ID token only points to the user's groups, without listing them.
+
+    Entra ID issues such tokens for users in more than 200 groups.
+    """
     if claim not in claims and claim in (claims.get("_claim_names") or ()):
         raise LoginError(
             "You are in too many groups for an ID token. Ask an administrator to configure the "
@@ -301,7 +307,11 @@ def _check_groups(claims: Mapping[str, Any], claim: str) -> None:
 
 
 def _stored(token: str) -> dict[str, Any]:
-    """The fields of a session for a token. An access token can have any format."""
+    """Return the fields that store a token in a session cookie.
+
+    A JWT becomes ``{"token": [header, claims, signature]}``, which is shorter. An access token can
+    have any other format, and then becomes ``{"opaque": token}``.
+    """
     with suppress(ValueError):
         if _joined(parts := _split(token)) == token:
             return {"token": parts}
@@ -309,7 +319,10 @@ def _stored(token: str) -> dict[str, Any]:
 
 
 def _split(token: str) -> list[str]:
-    """The parts of a token, with its claims as text, which takes less space in a cookie."""
+    """Split a JWT into header, claims and signature. Raises ``ValueError`` for other tokens.
+
+    The claims are decoded, because they take less space in a cookie as text than in base64.
+    """
     header, claims, signature = token.split(".")
     return [header, base64url_decode(claims).decode("latin-1"), signature]
 

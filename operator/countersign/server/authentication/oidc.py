@@ -185,7 +185,10 @@ class Provider:
     def _with_secret(
         self, form: Mapping[str, str], method: str
     ) -> tuple[Mapping[str, str], Mapping[str, str]]:
-        """The form and the headers."""
+        """Return the form and the headers of a token request, with the client's secret in one.
+
+        The secret is in the form for the method ``client_secret_post``, and otherwise in a header.
+        """
         secret = self._settings.client_secret
         client, value = self._settings.client_id, secret.get_secret_value() if secret else ""
         if method == "client_secret_post":

@@ -82,6 +82,9 @@ class Cookies:
             response.del_cookie(each, path="/", secure=self._secure, httponly=True)
 
     def _names(self, name: str) -> list[str]:
-        """With the prefix, no other host and no connection without TLS can set the cookies."""
+        """Return the names of the cookies that can hold the parts of one value.
+
+        With the prefix ``__Host-``, no other host and no connection without TLS can set them.
+        """
         first = f"__Host-countersign-{name}" if self._secure else f"countersign-{name}"
         return [first, *(f"{first}-{number}" for number in range(1, _PARTS))]

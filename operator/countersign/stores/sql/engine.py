@@ -127,7 +127,10 @@ class _Connection(psycopg.AsyncConnection[Any]):
 
 
 def _postgresql(parameters: Mapping[str, str]) -> AsyncEngine:
-    """Pass the parameters to psycopg only, so that SQLAlchemy cannot log them."""
+    """Create the engine for PostgreSQL from connection parameters.
+
+    The parameters go only to psycopg, so that SQLAlchemy cannot log them.
+    """
     defaults: dict[str, Any] = {
         "connect_timeout": _CONNECT_SECONDS,
         **_KEEPALIVES,
@@ -144,7 +147,10 @@ def _postgresql(parameters: Mapping[str, str]) -> AsyncEngine:
 
 
 def _sqlite(path: str) -> AsyncEngine:
-    """Begin transactions ourselves: those of the driver do not cover all statements."""
+    """Create the engine for a SQLite file.
+
+    The engine begins transactions itself, because the driver's do not cover all statements.
+    """
     engine = create_async_engine(
         f"sqlite+aiosqlite:///{path}",
         connect_args={"timeout": _CONNECT_SECONDS},

@@ -57,7 +57,7 @@ async def selected(
 
 
 async def _documents(connection: AsyncConnection, numbers: Sequence[int]) -> Sequence[str]:
-    """Return the documents of entries in the order of their numbers."""
+    """Return the stored documents of the entries with these numbers, in the order given."""
     by_number = select(KNOWLEDGE.c.number, KNOWLEDGE.c.document)
     rows = await connection.execute(by_number.where(KNOWLEDGE.c.number.in_(numbers)))
     found = {row.number: row.document for row in rows}

@@ -81,7 +81,10 @@ def revealed(step: PlanStep, change: Change, old_values: Mapping[str, str]) -> C
 
 
 def _summary(step: PlanStep, language: Language) -> str:
-    """The stored summary of a patch lists paths that its rows have, so this only counts them."""
+    """Return a step's translated summary, or for a free-form change one that counts its fields.
+
+    The stored summary of a patch lists paths, which the rows already show.
+    """
     operation = step.operation
     if not (operation.is_free_form and step.changes and step.target.uid):
         return language.translate(step.summary)
@@ -127,7 +130,7 @@ def has_several_lines(before: str | None, after: str | None) -> bool:
 
 
 def _path(fields: list[str]) -> str:
-    """The container or the pod template that all fields belong to; otherwise empty."""
+    """Return the path of the container or pod template that has all these fields; empty if none."""
     for pattern in _PATHS:
         found = {match and match[0] for match in (re.match(pattern, each) for each in fields)}
         if len(found) == 1 and (path := found.pop()):
@@ -150,7 +153,7 @@ def _row(change: Change, label: str, language: Language, *, in_words: bool) -> R
 
 
 def _deleted_row(content: str, language: Language) -> Row:
-    """What an object contains now; the beginning is enough to recognize a long one."""
+    """Return the row with the beginning of the content of an object that is to be deleted."""
     texts = content.split("\n")
     lines = [
         DiffLine("before", text if len(text) <= _DELETED_WIDTH else f"{text[:_DELETED_WIDTH]}…")
@@ -172,7 +175,11 @@ def unless_hidden(value: str | None, language: Language) -> str | None:
 def _pieces(
     before: str | None, after: str | None, *, compare: bool
 ) -> tuple[tuple[Piece, ...] | None, tuple[Piece, ...] | None]:
-    """Highlight what differs, so that approvers notice a single changed letter."""
+    """Split the old and the new value into pieces, and mark the pieces that differ.
+
+    Approvers then notice a single changed letter. Values that are very short, very long or too
+    different stay in one piece, as do all values without ``compare``.
+    """
     if compare and before and after and _MARKED < len(before) + len(after) < _LONG:
         matcher = SequenceMatcher(None, before, after, autojunk=False)
         if matcher.ratio() >= _ALIKE:

@@ -75,7 +75,10 @@ async def _confirmed_use(screen: Screen, client: Client, created: ChatLink) -> C
 
 
 async def _keep_only(screen: Screen, client: Client, confirmed: ChatLink) -> None:
-    """Earlier links of the same account stay, because pending approvals name them."""
+    """Delete the user's links to other accounts of the same chat service, and report the result.
+
+    Earlier links of the confirmed account stay, because pending approvals name them.
+    """
     from countersign.client.chat_links import delete_links, own_links
 
     links = await own_links(client, confirmed.spec.service)

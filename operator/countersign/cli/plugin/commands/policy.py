@@ -78,7 +78,10 @@ async def replay_file(
 
 
 def _lines(found: ReplayReport, most: int | None) -> Iterator[Line]:
-    """What changes, and how far that can be relied on; at most so many requests of each kind."""
+    """Yield the report of a replay: warnings, what would have gone differently, and its limits.
+
+    At most ``most`` requests are listed for each kind of difference; None lists all.
+    """
     for each in found.policies:
         if each.selector and each.namespaces == 0:
             yield _warning(f"Policy {each.name} matches no namespace: none has {each.selector}.")
@@ -105,7 +108,7 @@ def _warning(text: str) -> Line:
 
 
 def _kinds(found: ReplayReport) -> Iterator[tuple[str, list[tuple[ReplayedRequest, str]]]]:
-    """What would have gone differently: each kind with its requests, and a text about each."""
+    """Yield a heading for each kind of difference, with its requests and a text about each."""
     automatic, signed = found.without_people, found.more_signatures
     if automatic:
         yield "would have been approved automatically", [(each, each.summary) for each in automatic]
@@ -153,7 +156,7 @@ def _requests(number: int) -> str:
 
 
 def _limits(found: ReplayReport) -> Iterator[str]:
-    """What the replay does not know."""
+    """Yield a sentence for each reason why the result of a replay may be incomplete or inexact."""
     if found.oldest is not None and found.oldest > found.since:
         yield f"The oldest existing request is from {found.oldest:%Y-%m-%d}."
     if found.other_policies:

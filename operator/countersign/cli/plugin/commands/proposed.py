@@ -66,7 +66,7 @@ def _suggest_show(screen: Screen, request: ApprovalRequest) -> None:
 
 
 def warn_of_others(screen: Screen, proposal: Proposal) -> None:
-    """Name other requests that propose the same, or have done so and were denied."""
+    """Warn if another open request proposes the same action, or else if a denied one did."""
     from countersign.client.api import command_name, read
 
     other, denied = proposal.other, proposal.denied

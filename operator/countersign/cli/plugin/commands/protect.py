@@ -271,7 +271,7 @@ def _section(heading: str, lines: Iterable[Line]) -> list[Line]:
 
 
 def _naming(plan: ProtectionPlan, access: WriteAccess) -> str:
-    """The same command, with the programs that are not writers yet."""
+    """Return the ``protect`` command that also names each program in use as a ``--writer``."""
     from countersign.client.protection.namespaces import named_writers
     from countersign.client.protection.writers import writer_for
 

@@ -51,7 +51,10 @@ async def status(
 
 
 def _lines(found: Installation, options: str) -> Iterator[Line]:
-    """The problems, each with its command, and then what is known; ``options`` are the user's."""
+    """Yield the output of ``status``: each problem with its command, and then what is known.
+
+    ``options`` are the user's connection options, which are appended to each command.
+    """
     for each in found.problems:
         yield indented(("! ", "bold red"), each.message)
         programs = each.command.split(" | ") if each.command == INSTALL_COMMAND else [each.command]
@@ -79,7 +82,7 @@ def _lines(found: Installation, options: str) -> Iterator[Line]:
 
 
 def _protected(found: Installation) -> str:
-    """Like ``shop; test (warn only)``."""
+    """Describe the protected namespaces by their mode, as in ``shop; test (warn only)``."""
     text = "; ".join(
         f"{_shortened(names)}{'' if mode == 'refuse' else f' ({mode} only)'}"
         for mode, names in found.protected.items()
@@ -98,7 +101,7 @@ def _versions(found: Versions) -> str:
 
 
 def _approvers(found: Installation) -> str:
-    """Like ``low and medium: group sre; high: group leads``."""
+    """Describe who can approve each risk, as in ``low and medium: group sre; high: user dave``."""
     risks: dict[tuple[str, ...], list[str]] = {}
     for risk, names in found.approvers.items():
         risks.setdefault(names, []).append(risk)

@@ -205,7 +205,7 @@ class ActionSource:
         return bool(self.file) or self.kustomize is not None
 
     def _with(self, command: ApplyCommand) -> ActionSource:
-        """These options together with those of a proposed command."""
+        """Return the options for files, merged with those of a proposed ``kubectl apply``."""
         return ActionSource(
             file=[*command.files, *(self.file or ())],
             recursive=command.recursive or self.recursive,

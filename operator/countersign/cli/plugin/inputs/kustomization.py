@@ -64,7 +64,10 @@ def _check_directory(directory: Path, seen: set[tuple[Path, bool]], *, has_plugi
 
 
 def _checked_fields(file: Path, inline: str | None = None) -> list[tuple[str, str]]:
-    """The strings of a file, or of a text in it, each with the name of its field."""
+    """Return the field name and value of each string in a YAML file, or in its ``inline`` text.
+
+    Raises ``ClientError`` if the YAML is invalid, or if a field that names files has a URL.
+    """
     try:
         fields = list(_strings(read_yaml(inline or read_text(file)), ""))
     except ConfigError as error:
@@ -89,7 +92,10 @@ def _strings(value: Any, field: str) -> Iterator[tuple[str, str]]:
 
 
 def _not_local(file: Path, field: str) -> ClientError:
-    """The error does not quote the entry, because a URL can contain credentials."""
+    """Return the error for a kustomization with an entry that is not a local file or directory.
+
+    The error does not quote the entry, because a URL can contain credentials.
+    """
     return ClientError(
         f"An entry of {field} in {file} is not a local file or directory. To use remote files, "
         "build it yourself: kubectl kustomize DIRECTORY | kubectl countersign propose -f -"

@@ -143,7 +143,10 @@ def _paragraph(lines: Iterable[Line]) -> list[Line]:
 
 
 def _top(request: ApprovalRequest, view: RequestView, now: datetime) -> Iterator[Line]:
-    """The title, the net change, the result or the headline, and what keeps it from starting."""
+    """Yield the first lines about a request: its name, state and title, and what it changes.
+
+    They also include what blocks it, its result or headline, and any message that adds to these.
+    """
     level, color = risk(request) if is_only_planned(request) else ("", "")
     result = result_of(request)
     # The result has the colors, and says what has become of the request.
@@ -192,7 +195,11 @@ def _risk(request: ApprovalRequest, view: RequestView, label: str) -> Iterator[L
 def _facts(
     request: ApprovalRequest, view: RequestView, now: datetime, links: Links | None, *, wide: bool
 ) -> Iterator[Line]:
-    """Yield what is unusual about a request, then its plan. With ``wide``, also what is usual."""
+    """Yield a request's links, incident, playbook and unusual terms, and then its plan.
+
+    The action is included if there is no plan. With ``wide``, so are the outcome, the targets'
+    states, the usual terms and the plan's digest.
+    """
     spec, plan = request.spec, request.status.plan
     if wide or plan is None:
         yield from _action(request, view)
@@ -214,7 +221,10 @@ def _facts(
 
 
 def _terms(request: ApprovalRequest, view: RequestView, *, wide: bool) -> Iterator[Line]:
-    """Yield as whom a request runs, its risk, when it may run, and the impact that it claims."""
+    """Yield a request's service account, risk, start time and claimed impact, if unusual.
+
+    With ``wide``, the account and the risk are always included, and so is the expiry.
+    """
     spec, expires_at = request.spec, request.status.expires_at
     has_other_account = spec.service_account_name != EXECUTOR
     if wide or has_other_account:
@@ -230,7 +240,7 @@ def _terms(request: ApprovalRequest, view: RequestView, *, wide: bool) -> Iterat
 
 
 def _expected(claim: BlastRadius) -> str:
-    """What the requester claims about the impact, without the values that are only defaults."""
+    """Describe the impact that the requester claims, leaving out values that are only defaults."""
     blank = BlastRadius()
     parts = (
         f"{claim.affected_pods} pods" if claim.affected_pods else "",
@@ -251,7 +261,7 @@ def notice(text: str | None) -> Iterator[Line]:
 
 
 def _asked(request: ApprovalRequest, reason: str, now: datetime) -> Iterator[Line]:
-    """Yield the reason for a request, who proposed it, and who has canceled it."""
+    """Yield a request's reason, its requester with age and confidence, and any cancellation."""
     yield from field("Reason", reason or ("none given", "dim"))
     spec, ago = request.spec, age(request.metadata.creation_timestamp, now)
     sure = "" if spec.confidence is None else f", confidence {spec.confidence:.0%}"
@@ -261,7 +271,7 @@ def _asked(request: ApprovalRequest, reason: str, now: datetime) -> Iterator[Lin
 
 
 def link_fields(links: Links, now: datetime) -> list[tuple[str, Span]]:
-    """Labels and texts for the incident and the playbook of a request."""
+    """Return a label and a text for the request's incident and its playbook, if it has them."""
     found = []
     if links.incident_name is not None:
         found.append(("Incident", _incident(links.incident_name, links.incident)))
@@ -305,7 +315,7 @@ def _action(request: ApprovalRequest, view: RequestView) -> Iterator[Line]:
 
 
 def signatures(request: ApprovalRequest) -> Iterator[Line]:
-    """All signatures, and why some do not count."""
+    """Yield a heading and a line for each signature of a request; nothing if it has none."""
     if not request.spec.signatures:
         return
     yield line()

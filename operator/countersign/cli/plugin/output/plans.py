@@ -50,7 +50,7 @@ def plan_lines(view: RequestView, *, wide: bool = False) -> Iterator[Line]:
 
 
 def _step(step: StepView, *, has_fields: bool) -> Iterator[Line]:
-    """Yield a step with its status, changes and waits."""
+    """Yield the lines of a step: waits, state, summary, errors, rollback, and perhaps fields."""
     status, label = step.status, (step.label, "bold")
     state = (f" ({status.label})", TONES[status.tone]) if status and step.label else ""
     yield from (line("  ", text, hang=4) for text in step.waits_before)

@@ -235,7 +235,10 @@ def _write_sentences(console: Console, text: Text) -> None:
 
 
 def _between_words(text: Text, width: int) -> Iterator[Text]:
-    """Unlike rich, leave longer words whole, so that paths and digests can be copied."""
+    """Wrap a text at spaces, and yield its lines.
+
+    Unlike rich, this leaves a word whole that exceeds the width, so that paths can be copied.
+    """
     from rich.cells import cell_len
 
     start = 0

@@ -145,7 +145,10 @@ class Table:
 
 
 def _about(item: JsonObject, *, is_inbox: bool) -> Iterator[Line]:
-    """What a request does, and what it waits for, unless that is only signatures."""
+    """Yield the lines below a request's row: what it does, and its blocks or status message.
+
+    The message is left out if the request only waits for approvals.
+    """
     status, approved = part(item, "status"), _condition(item, "Approved")
     is_counted = approved.get("observedGeneration") == item["metadata"].get("generation")
     is_known = phase_of(item) != "Pending" or is_counted
@@ -177,7 +180,7 @@ def _block_lines(item: JsonObject) -> list[Line]:
 
 
 def _inbox_lines(item: JsonObject) -> list[Line]:
-    """The title and the dangers, as in the web UI; empty if the request cannot be read."""
+    """Return lines with a request's title, dangers and number of warnings; none if unreadable."""
     from countersign.cli.plugin.output.plans import warning_count
     from countersign.client.api import read_or_none
     from countersign.view.request import view_of

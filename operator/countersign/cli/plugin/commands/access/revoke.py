@@ -110,7 +110,10 @@ def _check_is_granted(granted: Granted, name: str) -> None:
 
 
 async def _resource(client: Client, granted: Granted, word: str) -> str:
-    """A full name needs no discovery, so you can still revoke a kind whose CRD is gone."""
+    """Return the full name of the granted kind or object that ``word`` names, or raise an error.
+
+    A full name needs no discovery, so you can still revoke a kind whose CRD is gone.
+    """
     if word in granted.resources:
         return word
     kind, slash, name = word.partition("/")
@@ -133,7 +136,10 @@ def _not_granted(granted: Granted, why: str) -> ClientError:
 
 
 async def _carry_out(screen: Screen, client: Client, changes: Revocation) -> None:
-    """The operations go first, so that you can repeat the command after an interruption."""
+    """Shorten the lists of allowed operations, delete the revoked objects, and print each change.
+
+    The operations go first, so that you can repeat the command after an interruption.
+    """
     from countersign.client.api import MANAGER
     from countersign.cluster.connection import Call
 
@@ -152,7 +158,10 @@ async def _carry_out(screen: Screen, client: Client, changes: Revocation) -> Non
 
 
 def _with_annotations(live: JsonObject, annotations: dict[str, str]) -> JsonObject:
-    """An apply has to repeat the fields that ``setup`` owns, or it would remove them."""
+    """Return the body of a server-side apply that sets these annotations on an object.
+
+    The body repeats the fields that ``setup`` owns, because the apply would remove them otherwise.
+    """
     fields = ("apiVersion", "kind", "automountServiceAccountToken", "roleRef", "subjects")
     identity = ("name", "namespace", "resourceVersion")
     metadata = {key: value for key, value in live["metadata"].items() if key in identity}
