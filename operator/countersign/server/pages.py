@@ -19,6 +19,7 @@ from countersign.client.namespaces import GRANT_INDEX, PermissionCache, Permitte
 from countersign.client.permitted import PermittedReader
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.policy.approval_policy import ParsedPolicy
+from countersign.schema.notices import sentence
 from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL
 from countersign.server import states, words
 from countersign.text.untrusted import visible
@@ -61,6 +62,7 @@ _templates.globals |= {
 }
 _templates.filters |= {
     "_": words.page_text,
+    "sentence": sentence,
     "told": words.with_times,
     "timed": words.mark_times,
     "translated": words.translate,
@@ -126,7 +128,7 @@ async def menu(user: User) -> Menu:
 
 
 async def _has_incidents(reader: PermittedReader, namespaces: Collection[str | None]) -> bool:
-    """Look where the user can list requests: the roles that allow that also include incidents."""
+    """Whether the user can list at least one incident in these namespaces (None means all)."""
     paths = (ObjectPath(API_VERSION, INCIDENT_PLURAL, namespace) for namespace in namespaces)
     lists = await gather(*(reader.get(path, limit="1") for path in paths))
     return any(incidents and incidents.get("items") for incidents in lists)

@@ -14,13 +14,14 @@ from datetime import timedelta
 import pytest
 
 from countersign.api.url_progress import Round, UrlProgress
+from countersign.cli.plugin.output.tables import Table
 from countersign.evidence.urls import result_of as judged
 from countersign.i18n.language import Language, Locale
 from countersign.mcp.answers import details
 from countersign.notifications.message import message_of
 from countersign.notifications.text import payload
 from countersign.policy.facts import past_approval
-from countersign.server.pod_chart import pod_charts
+from countersign.server.charts import draw_charts
 from countersign.view.headline import headline
 from countersign.view.request import view_of
 from countersign.view.state import state_of
@@ -29,6 +30,7 @@ from tests.support.fakes.commands import TOOLBOX
 from tests.support.fakes.pages import CART, HANGS, pages, served_by_pods
 from tests.support.harnesses.incidents import KEPT, ROLLED_BACK, UNVERIFIED, VERIFIED
 from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.harnesses.terminals import plain
 from tests.support.harnesses.timelines import NEW_IMAGE, OK, Timeline, Workload, proposed, result_of
 from tests.support.objects.builders import policy, under
 from tests.support.objects.workloads import config_map
@@ -128,6 +130,13 @@ async def test_a_change_that_fails_40_percent_of_requests_is_rolled_back(seed):
 async def test_without_a_rollback_a_worse_url_fails_the_request():
     verdict, harness = await result_of(RELEASE.having(url=page(200, 502), rollback=None))
     assert (verdict, harness.condition("Verified")) == (KEPT, "False/CheckFailed")
+
+
+@in_virtual_time
+async def test_the_list_of_requests_reports_a_failing_url():
+    _, harness = await result_of(RELEASE.having(url=lambda _: 404))
+    listed = plain(Table().add([harness.request.to_json()], harness.clock.now()))
+    assert "Succeeded, URL failing" in listed
 
 
 @in_virtual_time
@@ -408,7 +417,7 @@ async def test_the_result_is_translated_and_drawn():
         "有網址的狀況變差。cart：變更前 20 個請求中有 20 個成功，變更後 20 個中有 0 個成功；"
         "錯誤：HTTP 狀態碼 502。"
     )
-    [chart] = pod_charts(request, harness.clock.now()).urls
+    [chart] = draw_charts(request, harness.clock.now()).urls
     assert (chart.name, chart.first, chart.lowest, chart.last) == ("cart", 100, 0, 100)
     assert chart.gaps.count("M") == 2  # During the step, and during the rollback.
 
