@@ -80,7 +80,7 @@ class ApprovalRequest(Model):
         return self.status.blocks if is_waiting else ()
 
     @property
-    def is_restored(self) -> bool:
+    def is_copy(self) -> bool:
         """Whether the request is a copy of an earlier one, for example from a backup.
 
         Admission rejects the status of another request, and an approval that names a plan before
@@ -223,7 +223,7 @@ class ApprovalRequest(Model):
         return bool(progress and progress.observed_since and progress.failure is None)
 
     @property
-    def kept_by(self) -> str | None:
+    def finished_early_by(self) -> str | None:
         """The approver who finished the request early with ``--keep``; None if no one did."""
         return self.status.progress.kept_by if self.status.progress else None
 
@@ -234,7 +234,7 @@ class ApprovalRequest(Model):
         An example is ``Kept by alice (Looks good.)``.
         """
         text = self.spec.cancellation if self.spec.cancelled else ""
-        return text.replace("Cancelled", "Kept", 1) if self.kept_by else text
+        return text.replace("Cancelled", "Kept", 1) if self.finished_early_by else text
 
     @property
     def is_rolling_back(self) -> bool:
@@ -366,7 +366,9 @@ class ApprovalRequest(Model):
     def successful(self) -> bool:
         """Whether the request succeeded, and was not later found reverted or unhelpful."""
         reverted = self.status.condition(ConditionType.REVERTED)
-        return self.phase is Phase.SUCCEEDED and reverted is None and self.why_no_help is None
+        return (
+            self.phase is Phase.SUCCEEDED and reverted is None and self.why_it_did_not_help is None
+        )
 
     @property
     def ended_failing(self) -> bool:
@@ -382,7 +384,7 @@ class ApprovalRequest(Model):
         failure = self.progress.failure if self.progress else None
         if failure is not None and (failure.cause != Cause.LATER_REQUEST or failure.roll_back):
             return None
-        if self.why_no_help is not None or (failure is not None and failure.harm):
+        if self.why_it_did_not_help is not None or (failure is not None and failure.harm):
             return None
         steps = self.status.overwritten_steps
         return next((step.request for step in steps if step.request and not step.is_undo), None)
@@ -414,7 +416,7 @@ class ApprovalRequest(Model):
         return hold is not None and hold.losses > 0 and self.successful
 
     @property
-    def why_no_help(self) -> str | None:
+    def why_it_did_not_help(self) -> str | None:
         """The message on why the request did not help; None unless that was determined."""
         helped = self.status.helped
         return helped.message if helped is not None and helped.answer == "No" else None
@@ -429,7 +431,7 @@ class ApprovalRequest(Model):
         """Whether the request counts as neither a success nor a failure for trust, so far."""
         if self.rollback_outcome is not None:
             return False  # A request that was rolled back has failed, whatever the cause.
-        if self.kept_by:
+        if self.finished_early_by:
             return True  # An approver has decided, not the evidence.
         if self.later_request is not None or (self.successful and self.ended_failing):
             return True

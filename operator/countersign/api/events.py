@@ -32,14 +32,14 @@ class EventDraft:
     """
 
 
-class Noted(Protocol):
+class HasMetadata(Protocol):
     """Anything with a request's metadata, which is all that an Event about the request needs."""
 
     @property
     def metadata(self) -> Metadata: ...
 
 
-def event_name(request: Noted, event_draft: EventDraft) -> str:
+def event_name(request: HasMetadata, event_draft: EventDraft) -> str:
     """Return an Event's name: ``<request>-<first 8 characters of its UID>[-<time>]-<step>``.
 
     ``kubectl describe`` sorts by ``lastTimestamp``, which this API does not allow, and so lists
@@ -51,7 +51,7 @@ def event_name(request: Noted, event_draft: EventDraft) -> str:
 
 
 def event_object(
-    request: Noted, event_draft: EventDraft, *, now: datetime, instance: str
+    request: HasMetadata, event_draft: EventDraft, *, now: datetime, instance: str
 ) -> dict[str, Any]:
     """Build the Kubernetes Event about a request. ``instance`` names the operator's replica."""
     regarding = {

@@ -17,7 +17,7 @@ from countersign.api.conditions import (
     phase_of,
     with_condition,
 )
-from countersign.api.timeline import happened
+from countersign.api.timeline import with_event
 from countersign.text.untrusted import clip_words
 
 
@@ -52,8 +52,8 @@ class StatusDraft:
         self.conditions = tuple(each for each in self.conditions if each.type is not kind)
 
     def add_event(self, *args: Any, **kwargs: Any) -> None:
-        """Add an event to the timeline. The arguments are those of ``timeline.happened``."""
-        self.fields["timeline"] = happened(self.fields["timeline"], *args, now=self.now, **kwargs)
+        """Add an event to the timeline. The arguments are those of ``timeline.with_event``."""
+        self.fields["timeline"] = with_event(self.fields["timeline"], *args, now=self.now, **kwargs)
 
     def done(self, message: str) -> ApprovalRequestStatus:
         """Return the finished status with this message, and derive its phase and completion day.

@@ -12,7 +12,7 @@ from countersign.text.untrusted import clip
 MAX_EVENTS = 20
 
 
-def happened(
+def with_event(
     timeline: Sequence[TimelineEvent],
     type_: EventType,
     status: EventStatus,

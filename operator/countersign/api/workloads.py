@@ -230,7 +230,7 @@ class WorkloadRecord(PodCounts):
         return timedelta() if self.short_since is None else earlier + (now - self.short_since)
 
     @property
-    def compared(self) -> str:
+    def comparison_sentence(self) -> str:
         """A sentence, without a period, on the workload's ready pods now and before the request."""
         state = self if self.ready < self.desired else self.model_copy(update={"fault": None})
         baseline = self.baseline

@@ -192,7 +192,7 @@ def _result(count: _Count, record: WorkloadRecord, steady: int) -> Result:
 
 def _message(result: Result, count: _Count, record: WorkloadRecord) -> str:
     """Describe the result of a comparison in a sentence or two, usually with the pod counts."""
-    period, counts = count.period, f"{record.compared}."
+    period, counts = count.period, f"{record.comparison_sentence}."
     if result == "stopped":
         return f"{record.name} has no pods, as planned."
     if result == "untried" and not record.fault:

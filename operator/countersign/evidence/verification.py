@@ -158,7 +158,7 @@ class Verifier:
             snapshot = await evidence.snapshot(workload, (), now, began) if baseline else None
         if snapshot is None or baseline is None:
             return failure
-        counts = with_snapshot(evidence.records[step.described], snapshot).compared
+        counts = with_snapshot(evidence.records[step.described], snapshot).comparison_sentence
         is_replaced = has_only_updated_pods(live) and len(snapshot.pods) >= snapshot.desired
         is_no_worse = 0 < baseline.ready <= snapshot.ready - baseline.starting
         resizes = step.replicas or selects_nodes(step)

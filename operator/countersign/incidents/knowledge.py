@@ -205,7 +205,7 @@ def execution_record(
         anomaly=anomaly_key(incident.spec) if incident is not None else None,
         success=success,
         inconclusive=request.is_inconclusive or None,
-        error=None if success else request.why_no_help or clip(result_text(request)),
+        error=None if success else request.why_it_did_not_help or clip(result_text(request)),
         disposition=disposition_of(request),
         duration_seconds=status.result.duration_milliseconds / 1000 if status.result else 0.0,
         finished_at=finished_at(request) or now,

@@ -237,7 +237,7 @@ class Reconciler:
         An approved request is executed only if the caller passes a ``stop``, or if it was canceled
         or deleted and has to be wound up.
         """
-        if request.is_restored and not request.phase.terminal:
+        if request.is_copy and not request.phase.terminal:
             return await self._approval.step(request, _RESTORED)
         if request.phase in MOVING and phase_of(request.status.conditions) is Phase.PENDING:
             status = transitions.set_by_hand(request, self._clock.now())

@@ -7,7 +7,7 @@ from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
-from countersign.api.events import EventDraft, Noted, event_object
+from countersign.api.events import EventDraft, HasMetadata, event_object
 from countersign.api.status_updates import original_mark, precondition, read_as
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
@@ -38,7 +38,7 @@ class KubernetesStatusWriter:
         self._completed: dict[str, JsonObject] = {}
         """The last requests that we have completed, by resource version."""
 
-    async def post(self, request: Noted, event_draft: EventDraft) -> None:
+    async def post(self, request: HasMetadata, event_draft: EventDraft) -> None:
         """Post an Event about a request, unless one with the same name already exists."""
         body = event_object(request, event_draft, now=self._clock.now(), instance=self._instance)
         path = ObjectPath("events.k8s.io/v1", "events", request.metadata.namespace, "")

@@ -24,9 +24,9 @@ def later_warnings(request: ApprovalRequest) -> Iterator[EventDraft]:
     status = request.status
     if (reverted := status.condition(ConditionType.REVERTED)) is not None:
         yield EventDraft("reverted", "Warning", "Reverted", reverted.message)
-    elif request.why_no_help is not None and is_withdrawn(request):
+    elif request.why_it_did_not_help is not None and is_withdrawn(request):
         # An undo or a score writes the answer elsewhere, but the same task follows each No.
-        yield EventDraft("did-not-help", "Warning", "DidNotHelp", request.why_no_help)
+        yield EventDraft("did-not-help", "Warning", "DidNotHelp", request.why_it_did_not_help)
     if status.hold is not None:
         yield from _hold_warnings(status.hold)
 

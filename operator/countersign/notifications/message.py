@@ -205,7 +205,7 @@ def message_about(item: News, request: ApprovalRequest, action: str, now: dateti
             update={**result, "message": hold.message, "expires_at": hold.until}
         )
     if item.kind is NewsKind.DID_NOT_HELP:
-        error = one_line(request.why_no_help or "")
+        error = one_line(request.why_it_did_not_help or "")
         return message.model_copy(update={"status": NotificationStatus.FAILED, "error": error})
     return message
 

@@ -133,7 +133,7 @@ def _after_decision(request: ApprovalRequest) -> Iterator[News]:
     # A failure stays the latest item, so that bots keep showing its cause.
     yield from (*of_hold, result) if has_failed else (result, *of_hold)
     # An undo or a score writes the answer elsewhere, but the same task follows each No.
-    if request.why_no_help is not None and is_withdrawn(request):
+    if request.why_it_did_not_help is not None and is_withdrawn(request):
         yield News(NewsKind.DID_NOT_HELP, reply="failed")
 
 

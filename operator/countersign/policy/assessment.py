@@ -383,7 +383,7 @@ class Assessment:
         return () if all(each.partial for each in deciding) else tuple(deciding)
 
     @cached_property
-    def emergency(self) -> Signature | None:
+    def break_glass_signature(self) -> Signature | None:
         """The first signature that is a valid break-glass approval; None if there is none."""
         approvals = self.quorum.approvals
         return next((each for each in approvals if not self._against_break_glass(each)), None)
@@ -429,7 +429,7 @@ class Assessment:
         if not self.objections:
             reason = clip(self._automatic_approval_reason(), VALUE_LIMIT)
             return Approval(mode=ApprovalMode.AUTOMATIC, signers=signers, reason=reason)
-        if (one := self.emergency) is not None:
+        if (one := self.break_glass_signature) is not None:
             mode = ApprovalMode.BREAK_GLASS
             return Approval(mode=mode, signers=(one.signer,), reason=one.comment)
         return None

@@ -48,7 +48,7 @@ def is_only_planned(request: ApprovalRequest) -> bool:
 
 def no_help(request: ApprovalRequest, language: Language = ENGLISH) -> str:
     """Report the evidence that a request did not help; empty if there is none."""
-    if request.why_no_help is None:
+    if request.why_it_did_not_help is None:
         return ""
-    evidence = language.translate(request.why_no_help)
+    evidence = language.translate(request.why_it_did_not_help)
     return language.word(Phrase("It did not help. {evidence}").of(evidence=evidence))

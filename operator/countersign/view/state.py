@@ -83,14 +83,14 @@ def aftermath_of(request: ApprovalRequest) -> Aftermath | None:
 
 
 def _after_success(request: ApprovalRequest) -> Aftermath | None:
-    if request.why_no_help is not None:
+    if request.why_it_did_not_help is not None:
         return Aftermath.DID_NOT_HELP
     if request.progress and request.progress.still_failing_urls:
         return Aftermath.URL_FAILING
     if (hold := request.status.hold) is not None:
         is_partly_lost = hold.state == "Held" and request.has_lost_hold
         return Aftermath.HOLD_PARTLY_LOST if is_partly_lost else _OF_HOLD[hold.state]
-    return Aftermath.KEPT_EARLY if request.kept_by else None
+    return Aftermath.KEPT_EARLY if request.finished_early_by else None
 
 
 def _after_failure(request: ApprovalRequest) -> Aftermath | None:

@@ -156,7 +156,7 @@ def _execution(request: ApprovalRequest) -> tuple[str | None, ...]:
 
 def _cancellation(request: ApprovalRequest) -> str:
     """Who canceled or kept a request, and what keeping it has cut short."""
-    if request.kept_by and request.progress:
+    if request.finished_early_by and request.progress:
         return " ".join(filter(None, (request.progress.observation, request.spec.cancel_comment)))
     return request.cancellation
 

@@ -125,7 +125,7 @@ class ApprovalStage:
                 request = request.with_status(status)
             wanted = list(zip(operations, undone, strict=True))
             plan, risk, context = await self._permitted_plan(request, wanted, revision, now)
-            _check_meaning(request.status.plan, plan)
+            _check_same_revision(request.status.plan, plan)
         except RejectedError as error:
             return self._reject(request, error.reason, str(error), operation)
         except ApiError as error:
@@ -290,7 +290,7 @@ class ApprovalStage:
         )
 
 
-def _check_meaning(before: Plan | None, plan: Plan) -> None:
+def _check_same_revision(before: Plan | None, plan: Plan) -> None:
     """Raise ``RejectedError`` if a new plan of ``rollout undo`` would go to another revision.
 
     After another user's rollback, it would restore the revision that they have just removed.

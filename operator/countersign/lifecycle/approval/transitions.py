@@ -16,7 +16,7 @@ from countersign.api.events import EventDraft
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode, Approvers
 from countersign.api.status_draft import StatusDraft
-from countersign.api.timeline import happened
+from countersign.api.timeline import with_event
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.risk import Risk
@@ -113,7 +113,7 @@ def planned(
     )
     draft.set(ConditionType.APPROVED, "False", SIGNATURES_MISSING, waits)
     if plan.revision == 1:
-        draft.fields["timeline"] = happened(
+        draft.fields["timeline"] = with_event(
             draft.fields["timeline"],
             "propose",
             "success",

@@ -42,7 +42,7 @@ _ENDED_FAILING = Finding(
 
 
 @dataclass(frozen=True)
-class EarlierLooks:
+class EarlierPreviews:
     """What earlier previews of a request's check have found, so that it is not read again."""
 
     overwriters: LaterRequests
@@ -78,7 +78,7 @@ def task_result(finding: Finding, now: datetime, state: TaskState) -> TaskResult
     return TaskResult(state, message, helped=helped)
 
 
-async def preview_helped(executed: ExecutedRequest, earlier: EarlierLooks) -> TaskResult:
+async def preview_helped(executed: ExecutedRequest, earlier: EarlierPreviews) -> TaskResult:
     """Inspect the cluster before the check whether a request helped is due.
 
     The check ends early only if a workload is worse, a change was reverted, or later requests have
@@ -107,7 +107,7 @@ async def check_helped(executed: ExecutedRequest) -> TaskResult:
 
     The result sets ``status.helped``. Raises ``ApiError`` if a retry may help.
     """
-    inspection = await _inspect(executed, EarlierLooks(LaterRequests(executed.repository)))
+    inspection = await _inspect(executed, EarlierPreviews(LaterRequests(executed.repository)))
     evidence, findings = inspection.evidence, list(inspection.findings)
     plan, progress = executed.request.status.plan, executed.request.progress
     try:
@@ -137,7 +137,7 @@ async def check_helped(executed: ExecutedRequest) -> TaskResult:
     return inspection.recorded_in(task_result(finding, executed.now, state))
 
 
-async def _inspect(executed: ExecutedRequest, earlier: EarlierLooks) -> _Inspection:
+async def _inspect(executed: ExecutedRequest, earlier: EarlierPreviews) -> _Inspection:
     """Read a finished request's targets and workloads, and find steps that were overwritten."""
     request, now = executed.request, executed.now
     api = executed.cluster.acting_as(request.service_account)

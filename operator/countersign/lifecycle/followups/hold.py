@@ -32,7 +32,9 @@ def hold_needed(request: ApprovalRequest) -> TaskResult | None:
     return TaskResult(TaskState.PENDING) if request.hold_until is not None else None
 
 
-def next_look(request: ApprovalRequest, now: datetime, interval: timedelta) -> datetime | None:
+def next_hold_check(
+    request: ApprovalRequest, now: datetime, interval: timedelta
+) -> datetime | None:
     """Return when to check a request's hold again; None if the hold has ended.
 
     That is after ``interval``, or earlier if the expiry warning or the deadline comes first.

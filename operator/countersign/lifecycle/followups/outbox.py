@@ -15,7 +15,7 @@ import structlog
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
-from countersign.api.events import EventDraft, Noted
+from countersign.api.events import EventDraft, HasMetadata
 from countersign.api.tasks import KNOWLEDGE, REVERT_CHECK, TaskResult, TaskState, pending
 from countersign.api.timeline import translated
 from countersign.errors import ApiError, CountersignError
@@ -24,8 +24,13 @@ from countersign.evidence.verdicts import Finding
 from countersign.incidents.backends import Backends
 from countersign.incidents.repair import ExecutedRequest, retry_conflicts
 from countersign.lifecycle.execution.later_requests import LaterRequests
-from countersign.lifecycle.followups.helped import EarlierLooks, preview_helped, task_result
-from countersign.lifecycle.followups.hold import LOOK_EVERY, as_deleted, follow_hold, next_look
+from countersign.lifecycle.followups.helped import EarlierPreviews, preview_helped, task_result
+from countersign.lifecycle.followups.hold import (
+    LOOK_EVERY,
+    as_deleted,
+    follow_hold,
+    next_hold_check,
+)
 from countersign.lifecycle.followups.task_status import with_message, with_results
 from countersign.lifecycle.followups.tasks import TASKS, Task, with_check, with_tasks
 from countersign.notifications.events import warnings_since
@@ -60,7 +65,7 @@ class StatusWriter(Protocol):
     ) -> ApprovalRequest:
         """Write a status. Raises ``ApiError`` 409 if the request has changed since it was read."""
 
-    async def post(self, request: Noted, event_draft: EventDraft) -> None:
+    async def post(self, request: HasMetadata, event_draft: EventDraft) -> None:
         """Create an Event, if it does not exist yet."""
 
 
@@ -88,7 +93,7 @@ class Outbox:
         self._backoff = Backoff()
         self._previewed: dict[str, datetime] = {}
         """When the workloads of a request were last looked at before its delayed check."""
-        self._looks: dict[str, EarlierLooks] = {}
+        self._looks: dict[str, EarlierPreviews] = {}
         self._deleted: dict[str, asyncio.Task[None]] = {}
         self._releases: set[asyncio.Task[None]] = set()
         self._unposted: set[asyncio.Task[None]] = set()
@@ -148,7 +153,9 @@ class Outbox:
         """Return when to call ``run_tasks`` again, or None if nothing has to be done later."""
         now = self._clock.now()
         retry_at = now + timedelta(seconds=FIRST_RETRY) if self.messages.unsent(request) else None
-        look_at = next_look(request, now, min(LOOK_EVERY, self._revert_check_delay or LOOK_EVERY))
+        look_at = next_hold_check(
+            request, now, min(LOOK_EVERY, self._revert_check_delay or LOOK_EVERY)
+        )
         due = (self._due(task, request) for task in _pending(request))
         return earliest((retry_at, look_at, self._next_preview(request), *due))
 
@@ -172,7 +179,7 @@ class Outbox:
         if due is None or due - now > _TIMER_TOLERANCE:
             return request
         self._previewed[request.metadata.uid] = now
-        new = EarlierLooks(LaterRequests(self._backends.repository))
+        new = EarlierPreviews(LaterRequests(self._backends.repository))
         earlier = self._looks.setdefault(request.metadata.uid, new)
         try:
             async with asyncio.timeout(_TASK_TIMEOUT):
@@ -269,7 +276,7 @@ class Outbox:
             status = with_message(request, status, name, self._clock.now())
         return status
 
-    async def post_events(self, request: Noted, *events: EventDraft) -> None:
+    async def post_events(self, request: HasMetadata, *events: EventDraft) -> None:
         """Post Events. Failures are not retried."""
         for event_draft in events:
             try:

@@ -204,7 +204,7 @@ def result_lines(
         yield from undo_line(message, language)
     elif request.phase in MOVING and request.progress is not None:
         yield from step_lines(message, view, language)
-    elif message.step is NotificationStep.EXECUTED and request.why_no_help is None:
+    elif message.step is NotificationStep.EXECUTED and request.why_it_did_not_help is None:
         yield from step_lines(message, view, language)
         yield from sections(view, language, is_result=True)
         yield from undo_line(message, language)

@@ -126,7 +126,7 @@ def _from_text(facts: Facts, result: ResultView, change: ChangeClause | None) ->
     note = status.result.note if status.result else None
     told = translate(note.state if note else status.message or "")
     details = tuple(translate(text) for text in (note.happened, note.cause) if text) if note else ()
-    if facts.has_later_news or facts.request.why_no_help or facts.request.has_lost_hold:
+    if facts.has_later_news or facts.request.why_it_did_not_help or facts.request.has_lost_hold:
         told = ""
     news = facts.language.sentences(_later_news(facts))
     account = facts.language.sentences((told or _alone(facts, change), news))
@@ -214,7 +214,7 @@ def _later_news(facts: Facts) -> Iterator[str]:
     if request.undone_by:
         return
     reverted = status.condition(ConditionType.REVERTED)
-    if evidence := reverted.message if reverted else request.why_no_help:
+    if evidence := reverted.message if reverted else request.why_it_did_not_help:
         yield facts.language.translate(evidence)
     elif status.hold is not None and request.successful:
         yield facts.language.translate(status.hold.message)

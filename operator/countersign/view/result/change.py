@@ -156,7 +156,7 @@ def alarms_of(facts: Facts) -> Iterator[Phrase]:
     yield from _unfinished_rollback(facts)
     yield from _overwritten(facts)
     yield from _stayed(facts)
-    if facts.request.why_no_help is not None and not _is_reverted_later(facts):
+    if facts.request.why_it_did_not_help is not None and not _is_reverted_later(facts):
         yield Phrase("The change did not help.")
 
 

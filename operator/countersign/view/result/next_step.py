@@ -59,7 +59,7 @@ def is_left_by_failure(facts: Facts) -> bool:
     has_failed = facts.failure is not None and request.later_request is None
     return (
         has_failed and not facts.progress.changes_stay_on_purpose
-    ) or request.why_no_help is not None
+    ) or request.why_it_did_not_help is not None
 
 
 def _can_be_undone(facts: Facts) -> bool:

@@ -73,7 +73,7 @@ def is_translated(harness):
 async def test_a_healthy_change_succeeds_and_names_the_approver_and_the_checks():
     harness = await kept(RELEASE.having(url=page(200, 200), metric=[0], rollback="required"))
     assert (harness.phase, harness.condition("Verified")) == ("Succeeded", None)
-    assert (harness.request.kept_by, state_of(harness.request)) == (
+    assert (harness.request.finished_early_by, state_of(harness.request)) == (
         "alice",
         ("Succeeded, kept early", "good"),
     )
@@ -150,7 +150,7 @@ async def test_a_check_that_fails_at_the_same_moment_is_harm():
     harness.status_writer.save_if_unchanged = save_slowly
     await harness.approve()
     await harness.reconciler.execute(harness.request, stop)
-    assert (harness.phase, harness.request.kept_by) == ("Failed", None)
+    assert (harness.phase, harness.request.finished_early_by) == ("Failed", None)
     assert "The metric check errors failed" in harness.message
     assert "It is not known to be healthy. Check errors has failed." in harness.details
 
@@ -164,21 +164,21 @@ async def test_a_url_that_was_failing_before_is_no_harm_but_is_reported():
 @in_virtual_time
 async def test_a_rollout_that_is_not_complete_is_no_success():
     harness = await kept(RELEASE, when=lambda request: request.progress, wait=0)
-    assert (harness.phase, harness.request.kept_by) == ("Failed", None)
+    assert (harness.phase, harness.request.finished_early_by) == ("Failed", None)
 
 
 @in_virtual_time
 async def test_an_unknown_outcome_is_no_success():
     timeline = RELEASE.having(then=smoke("example/missing"))
     harness = await kept(timeline, when=lambda r: r.progress and r.progress.observed_since)
-    assert (harness.phase, harness.request.kept_by) == ("Failed", None)
+    assert (harness.phase, harness.request.finished_early_by) == ("Failed", None)
 
 
 @pytest.mark.parametrize("admission", [False, unavailable()])
 @in_virtual_time
 async def test_the_field_counts_only_if_admission_is_known_to_have_checked_it(admission):
     harness = await kept(RELEASE, admission=admission)
-    assert (harness.phase, harness.request.kept_by) == ("Failed", None)
+    assert (harness.phase, harness.request.finished_early_by) == ("Failed", None)
     assert "countersign-keeping" in harness.message
 
 

@@ -196,7 +196,7 @@ async def test_one_warning_event_is_posted_after_helped_is_written_as_no() -> No
     repair.store.error = None  # The tasks that have failed write the status again.
     await repair.pass_time(600)
     assert repair.request.status.tasks["withdrawal"].state == "Done"
-    assert warnings(repair) == [("DidNotHelp", repair.request.why_no_help)]
+    assert warnings(repair) == [("DidNotHelp", repair.request.why_it_did_not_help)]
 
 
 @pytest.mark.parametrize(("replicas", "reasons"), [(3, ["Reverted"]), (4, []), (5, [])])

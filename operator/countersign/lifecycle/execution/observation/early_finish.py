@@ -47,7 +47,7 @@ async def finish_early(execution: Execution, seen: TargetPoll, period: timedelta
     seen.record_evidence()
     user = execution.stop.finished_early_by
     sentences = (f"Kept by {user}, so it is not verified.", *_cut_short(journal, period))
-    counts = (f"{record.compared}." for record in journal.workloads[:1])
+    counts = (f"{record.comparison_sentence}." for record in journal.workloads[:1])
     urls = (
         url.model_copy(update={"result": "StillFailing"})
         if url.was_requested_again and CheckedUrl("", url).is_down
