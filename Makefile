@@ -18,6 +18,8 @@ SYNCED := .venv/.synced
 NPM := .tools/npm/.synced
 # Workers for two cores. The tests wait for the cluster a quarter of the time.
 WORKERS ?= 3
+# `make test` tries a twentieth of the generated examples. CI sets "thorough", which tries all.
+EXAMPLES ?= brief
 IN_PARALLEL = -n $(WORKERS) --dist loadfile --no-loadscope-reorder
 .DEFAULT_GOAL := help
 # Use the system's certificates, as every other program here does.
@@ -33,9 +35,9 @@ help: ## Show this help
 demo: $(SYNCED) ## Run the demo on a temporary control plane (FULL=1 has all chapters; KEEP=1; LOCALE=zh-TW)
 	@$(RUN)/python -m devcluster.demo $(if $(FULL),--full) $(if $(KEEP),--keep) $(if $(LOCALE),--locale=$(LOCALE))
 
-test: $(SYNCED) ## Run the unit tests, and the core tests on a real control plane
+test: $(SYNCED) ## Run the unit tests, and the core tests on a real control plane (EXAMPLES=thorough)
 	@$(RUN)/python -m devcluster build
-	@$(RUN)/pytest $(IN_PARALLEL) -m core
+	@$(RUN)/pytest $(IN_PARALLEL) -m core --hypothesis-profile $(EXAMPLES)
 
 test-rest: $(SYNCED) ## Run the integration and end-to-end tests that `make test` leaves out
 	@$(RUN)/python -m devcluster build
@@ -66,7 +68,7 @@ test-oldest-short: $(SYNCED) ## Run only those of them that are also core tests
 	@$(RUN)/python -m devcluster build
 	@$(RUN)/pytest tests/e2e -m "oldest and core"
 
-test-unit: $(SYNCED) ## Run only the unit tests (property tests use a twentieth of their examples)
+test-unit: $(SYNCED) ## Run only the unit tests (with a twentieth of the generated examples)
 	@$(MAKE) --no-print-directory --jobs=2 $(filter --output-sync,$(.FEATURES:%=--%)) unit-a-o unit-p-z
 
 # Each job runs half of the folders. That takes a fifth less time than pytest workers, each of

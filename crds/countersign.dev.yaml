@@ -6181,7 +6181,8 @@ spec:
                 format: date
               undo:
                 type: object
-                description: The operation that reverts the change, if there is one.
+                description: The operation that reverts a single action, if there is one. Absent if the
+                  plan has steps or safeguards.
                 properties:
                   type:
                     type: string

@@ -224,6 +224,10 @@ class Cluster:
         """Start the API server again on the same port, and wait until it is ready."""
         self._own_plane().start_apiserver()
 
+    def logs_of_ended_processes(self) -> dict[str, str]:
+        """Return the last lines of each server that has ended while the cluster should run."""
+        return self._plane.logs_of_ended_processes() if self._plane and not self._stopped else {}
+
     def stop(self) -> None:
         """Stop all processes and remove all files. Can be called repeatedly."""
         if self._stopped:

@@ -105,6 +105,10 @@ class ControlPlane:
         if self._apiserver.alive():
             self._apiserver.kill()
 
+    def logs_of_ended_processes(self) -> dict[str, str]:
+        """Return the last lines of etcd and of the API server, for those that no longer run."""
+        return {p.name: p.tail() for p in (self._etcd, self._apiserver) if not p.alive()}
+
     def _wait_until_ready(self) -> None:
         def ready() -> bool:
             self._etcd.check()

@@ -27,7 +27,7 @@ _UNTIMED = settings(
     derandomize=True,
 )
 settings.register_profile("thorough", _UNTIMED)
-settings.register_profile("brief", _UNTIMED, max_examples=5)  # ``make test-unit``
+settings.register_profile("brief", _UNTIMED, max_examples=5)  # ``make test`` outside of CI
 settings.register_profile("random", _UNTIMED, max_examples=1000, derandomize=False)
 settings.load_profile("thorough")
 OPERATOR_ENV = {"COUNTERSIGN_SWEEP_SECONDS": "5", "COUNTERSIGN_REVERT_CHECK_SECONDS": "10"}

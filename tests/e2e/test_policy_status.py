@@ -13,8 +13,6 @@ from tests.support.cluster.policies import apply_policy, delete_policies, name_o
 from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import eventually
 
-pytestmark = pytest.mark.core
-
 WEEKEND = {"days": ["Saturday", "Sunday"], "from": "00:00", "to": "24:00"}
 
 

@@ -3,24 +3,55 @@
 from __future__ import annotations
 
 import os
+import re
 import subprocess
 import sys
 from pathlib import Path
+
+DYING_SERVER = """
+import pytest
+from devcluster import Options, start
+
+@pytest.fixture
+def cluster():
+    with start(Options(install=False)) as running:
+        yield running
+
+def test_other_failure(cluster):
+    assert 0
+
+def test_dying_server(cluster):
+    cluster.kill_apiserver()
+    cluster.kubectl("get", "namespaces")
+"""
+
+
+def output_of_pytest(folder, *options, **variables):
+    env = {"PYTHONPATH": str(Path(__file__).parents[2]), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
+    return subprocess.run(
+        [sys.executable, "-m", "pytest", "-p", "tests.support.failures", *options],
+        cwd=folder,
+        env=os.environ | env | variables,
+        capture_output=True,
+        text=True,
+        check=False,
+    ).stdout
+
+
+def test_a_failure_shows_the_log_of_an_api_server_that_has_died(tmp_path):
+    (tmp_path / "test_a.py").write_text(DYING_SERVER)
+    output = output_of_pytest(tmp_path)
+    before, _, after = output.partition(" kube-apiserver is not running. The end of its log ")
+    assert "_ test_dying_server _" in before, output
+    assert "is not running" not in before
+    assert re.search(r"^[IWE]\d{4} .* \w+\.go:\d+\] ", after, re.MULTILINE), output
 
 
 def test_a_failure_is_named_before_the_end_with_the_files_of_its_worker(tmp_path):
     (tmp_path / "test_a.py").write_text("def test_good(): pass\n")
     (tmp_path / "test_b.py").write_text("def test_bad(): assert 0\ndef test_unset(missing): pass\n")
-    options = ("-p", "tests.support.failures", "-p", "xdist.plugin", "-n", "1", "-m", "not other")
-    env = {"PYTHONPATH": str(Path(__file__).parents[2]), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
-    output = subprocess.run(
-        [sys.executable, "-m", "pytest", *options],
-        cwd=tmp_path,
-        env=os.environ | env | {"COUNTERSIGN_KUBERNETES": "1.31"},
-        capture_output=True,
-        text=True,
-        check=False,
-    ).stdout
+    options = ("-p", "xdist.plugin", "-n", "1", "-m", "not other")
+    output = output_of_pytest(tmp_path, *options, COUNTERSIGN_KUBERNETES="1.31")
     during, _, after = output.partition("= ERRORS =")
     assert [line for line in during.splitlines() if line.startswith("Failed test: ")] == [
         "Failed test: test_b.py::test_bad",

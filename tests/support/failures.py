@@ -1,4 +1,4 @@
-"""A pytest plugin that names each failed test immediately, and shows how to repeat the failure."""
+"""A pytest plugin that names each failed test immediately, and adds what helps to find the cause."""
 
 from __future__ import annotations
 
@@ -7,6 +7,8 @@ import shlex
 from collections.abc import Generator
 
 import pytest
+
+from devcluster import Cluster
 
 _FILES = pytest.StashKey[dict[str, None]]()
 """The files whose tests this process has run, in order."""
@@ -39,8 +41,23 @@ def pytest_configure(config: pytest.Config) -> None:
 def pytest_runtest_makereport(
     item: pytest.Item,
 ) -> Generator[None, pytest.TestReport, pytest.TestReport]:
-    """Timing decides which files a worker gets, and all of those share its control plane."""
     report = yield
+    _add_command_to_repeat(item, report)
+    if report.failed:
+        _add_logs_of_ended_servers(item, report)
+    return report
+
+
+def _add_logs_of_ended_servers(item: pytest.Item, report: pytest.TestReport) -> None:
+    """If an API server has crashed, the test's own error is only "connection refused"."""
+    for fixture in (getattr(item, "funcargs", None) or {}).values():
+        if isinstance(fixture, Cluster):
+            for name, log in fixture.logs_of_ended_processes().items():
+                report.sections.append((f"{name} is not running. The end of its log", log))
+
+
+def _add_command_to_repeat(item: pytest.Item, report: pytest.TestReport) -> None:
+    """Timing decides which files a worker gets, and all of those share its control plane."""
     config, file = item.config, item.nodeid.partition("::")[0]
     if hasattr(config, "workerinput") and not file.startswith("tests/unit/"):
         config.stash[_FILES][file] = None
@@ -51,4 +68,3 @@ def pytest_runtest_makereport(
             if version := os.environ.get("COUNTERSIGN_KUBERNETES"):
                 command.insert(0, f"COUNTERSIGN_KUBERNETES={version}")
             report.sections.append(("To repeat what this worker has run", shlex.join(command)))
-    return report

@@ -1,13 +1,23 @@
-"""How many examples a property is tried with."""
+"""How many generated examples a test is tried with.
+
+A Hypothesis profile's ``max_examples`` is a percentage here. See ``tests/conftest.py``.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+from typing import TypeVar
+
 from hypothesis import settings
+
+T = TypeVar("T")
 
 
 def examples(count: int) -> settings:
-    """As many examples as that where everything is tested; a tenth in ``make test-unit``.
-
-    ``tests/conftest.py`` explains what a profile's ``max_examples`` means: percent of ``count``.
-    """
+    """Try this many examples in CI, and a twentieth of them with the profile "brief"."""
     return settings(max_examples=max(1, count * settings.default.max_examples // 100))
+
+
+def sampled(cases: Iterable[T]) -> list[T]:
+    """Return all cases in CI, and every twentieth with the profile "brief"."""
+    return list(cases)[:: max(1, 100 // settings.default.max_examples)]

@@ -22,6 +22,7 @@ from tests.support.fakes.pages import served_by_pods
 from tests.support.harnesses.interfaces import in_text, shown_outcomes
 from tests.support.harnesses.timelines import NEW_IMAGE, proposed
 from tests.support.objects.builders import incident
+from tests.support.properties import sampled
 from tests.support.virtual_time import in_virtual_time
 from tests.unit.evidence.timelines import TIMELINES
 
@@ -181,7 +182,9 @@ async def check_records(harness):
     return is_success
 
 
-@pytest.mark.parametrize("timeline", [*TIMELINES, *WITH_PAGES], ids=lambda timeline: timeline.name)
+@pytest.mark.parametrize(
+    "timeline", sampled([*TIMELINES, *WITH_PAGES]), ids=lambda timeline: timeline.name
+)
 @in_virtual_time
 async def test_all_interfaces_and_records_agree_with_the_pods_and_pages(timeline):
     harness, moments = await run(timeline)

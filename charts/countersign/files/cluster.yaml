@@ -7543,7 +7543,8 @@ spec:
                 maxLength: 64
                 type: string
               undo:
-                description: The operation that reverts the change, if there is one.
+                description: The operation that reverts a single action, if there
+                  is one. Absent if the plan has steps or safeguards.
                 properties:
                   annotate:
                     description: Parameters of Annotate.

@@ -9,7 +9,7 @@ from typing import Any
 
 from pydantic import ConfigDict, Field
 
-from countersign.api.approval_request_spec import ApprovalRequestSpec, Verify
+from countersign.api.approval_request_spec import ApprovalRequestSpec, Verify, cancelled
 from countersign.api.approval_request_status import ApprovalRequestStatus, Block
 from countersign.api.causes import Cause, response_to
 from countersign.api.command_output import CommandOutput
@@ -233,8 +233,10 @@ class ApprovalRequest(Model):
 
         An example is ``Kept by alice (Looks good.)``.
         """
-        text = self.spec.cancellation if self.spec.cancelled else ""
-        return text.replace("Cancelled", "Kept", 1) if self.finished_early_by else text
+        spec = self.spec
+        if self.finished_early_by:
+            return cancelled(spec.cancelled_by, spec.cancel_comment, verb="Kept")
+        return spec.cancellation if spec.cancelled else ""
 
     @property
     def is_rolling_back(self) -> bool:

@@ -245,10 +245,10 @@ def _add_rules(json_schema: dict[str, Any]) -> None:
     json_schema.update(schema(validations=rules))
 
 
-def cancelled(user: str | None, comment: str | None) -> str:
+def cancelled(user: str | None, comment: str | None, *, verb: str = "cancelled") -> str:
     """Describe a cancellation, as in ``cancelled by alice (Not needed any more.)``."""
     by = f" by {user}" if user else ""
-    return f"cancelled{by}" + (f" ({comment})" if comment else "")
+    return f"{verb}{by}" + (f" ({comment})" if comment else "")
 
 
 class ApprovalRequestSpec(Model):

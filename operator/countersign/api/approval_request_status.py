@@ -272,7 +272,9 @@ class ApprovalRequestStatus(Model):
         "`kubectl get approvals --field-selector status.completedOn=` lists all others.",
     )
     undo: Operation | None = Field(
-        default=None, description="The operation that reverts the change, if there is one."
+        default=None,
+        description="The operation that reverts a single action, if there is one. Absent if the "
+        "plan has steps or safeguards.",
     )
     undone_operation: str | None = Field(
         default=None,

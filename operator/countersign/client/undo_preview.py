@@ -21,14 +21,13 @@ from countersign.evidence.drift import Drift, drift
 from countersign.evidence.net_change import watched_steps
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
-from countersign.operations.model.change import Change
+from countersign.operations.model.change import HIDDEN, Change
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import NO_SAFEGUARDS
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.objects.differences import EMPTIED
-from countersign.operations.objects.secrets import HIDDEN
 from countersign.operations.reverse.outlook import undo_outlook
 from countersign.policy.assessment import Assessment, assess
 from countersign.policy.decide import delay_notice

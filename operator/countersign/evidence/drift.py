@@ -10,14 +10,20 @@ from typing import Any, Literal
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.errors import RejectedError
-from countersign.operations.model.change import APPROVAL_TIME, Change, compact, is_path, keys_of
+from countersign.operations.model.change import (
+    APPROVAL_TIME,
+    HIDDEN,
+    Change,
+    compact,
+    is_path,
+    keys_of,
+)
 from countersign.operations.model.first_format import NEW_OBJECT, is_shortened
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.differences import ABSENT, EMPTIED, text_of
 from countersign.operations.objects.fields import value_at
 from countersign.operations.objects.revisions import TEMPLATE_GENERATION
-from countersign.operations.objects.secrets import HIDDEN
 
 UID = "metadata.uid"
 _CONTAINER = re.compile(r"spec\.[\w.]*[cC]ontainers\[[^\]]+\]")

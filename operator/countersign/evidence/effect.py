@@ -13,13 +13,12 @@ from countersign.evidence.drift import Drift, How, compared_fields, drift
 from countersign.operations.bases.stamp import stamps_on
 from countersign.operations.holds.exclusions import cannot_last
 from countersign.operations.holds.marks import record_on
-from countersign.operations.model.change import REPLICAS, Change, keys_of
+from countersign.operations.model.change import HIDDEN, REPLICAS, Change, keys_of
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.differences import ABSENT
 from countersign.operations.objects.fields import managers, value_at
 from countersign.operations.objects.gitops import gitops_managers, is_applied_by_helm
 from countersign.operations.objects.managed_fields import is_autoscaled
-from countersign.operations.objects.secrets import HIDDEN
 
 _SHORT_LIVED = (("v1", "Pod"), ("batch/v1", "Job"))
 

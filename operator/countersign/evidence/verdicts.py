@@ -17,9 +17,9 @@ from countersign.evidence.changed_workloads import ChangedWorkload, workloads_of
 from countersign.evidence.comparison import Comparison, Result
 from countersign.evidence.effect import Effect, State
 from countersign.evidence.urls import CheckedUrl, counts_of, proving_urls
+from countersign.operations.model.change import HIDDEN
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep
-from countersign.operations.objects.secrets import HIDDEN
 from countersign.schema.notices import CHECK_TARGET, Notice
 from countersign.text.untrusted import clip
 

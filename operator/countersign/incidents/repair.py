@@ -28,7 +28,7 @@ from countersign.incidents.links import LINK_POLICY, locate_incident
 from countersign.incidents.playbooks import extended_playbook, extract_playbook, with_outcome
 from countersign.incidents.status import NO_INCIDENT, incident_name, resolved, without_repair
 from countersign.incidents.trust import follows, is_part_of
-from countersign.operations.objects.secrets import HIDDEN
+from countersign.operations.model.change import HIDDEN
 from countersign.parsing.render import action_text
 from countersign.parsing.request_secrets import public_action, public_request
 

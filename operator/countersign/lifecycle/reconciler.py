@@ -265,7 +265,9 @@ class Reconciler:
     async def _after_internal_error(self, request: ApprovalRequest, error: Exception) -> Transition:
         """Return the next status after a bug: a running request fails, and any other is retried."""
         now = self._clock.now()
-        if request.phase in MOVING:  # It is unknown what was executed.
+        # The engine handles bugs within an attempt, because it has the newer status. This is for
+        # those before or after one. It is unknown what was executed.
+        if request.phase in MOVING:
             return await self._engine.finish(request, execution_status.broken(error, now))
         if request.phase is Phase.PENDING and request.status.plan is None:
             message = f"{type(error).__name__}: {error}"

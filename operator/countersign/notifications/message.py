@@ -23,8 +23,9 @@ from countersign.i18n.language import ENGLISH, Language
 from countersign.incidents.status import incident_name, is_automatic
 from countersign.notifications.request_updates import News, NewsKind, named_news
 from countersign.notifications.summary import RequestSummary
+from countersign.operations.model.change import HIDDEN
 from countersign.operations.model.plan import MeasuredRadius
-from countersign.operations.objects.secrets import HIDDEN, without_secrets
+from countersign.operations.objects.secrets import without_secrets
 from countersign.parsing.request_secrets import public_request
 from countersign.schema.models import Model, Time
 from countersign.text.untrusted import clip, one_line

@@ -19,7 +19,7 @@ from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.model.affected_pods import NO_PODS, AffectedPods, single_pod, that_use
-from countersign.operations.model.change import Change
+from countersign.operations.model.change import HIDDEN, Change
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Operation, register
 from countersign.operations.model.outcome import Progress
@@ -41,7 +41,7 @@ from countersign.operations.model.risk import Reason, Risk, highest, sensitivity
 from countersign.operations.model.roles import OBJECTS
 from countersign.operations.model.target import with_article
 from countersign.operations.objects.differences import LAST_APPLIED, entry_path
-from countersign.operations.objects.secrets import HIDDEN, contains_secret
+from countersign.operations.objects.secrets import contains_secret
 from countersign.schema.models import is_our_group, is_our_key
 from countersign.text.untrusted import clip, odd_character
 

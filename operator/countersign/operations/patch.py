@@ -18,7 +18,7 @@ from countersign.errors import ApiError, RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.dry_run_operation import DryRunOperation, name_fields
 from countersign.operations.bases.stamp import STAMP
-from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.change import HIDDEN, Change, keys_of
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Operation, register
 from countersign.operations.model.parameters import MANIFEST_LIMIT, CopyReference, Flag, Parameters
@@ -26,7 +26,6 @@ from countersign.operations.model.roles import OBJECTS
 from countersign.operations.objects.differences import differences, is_data
 from countersign.operations.objects.documents import DocumentError, document
 from countersign.operations.objects.patch_rules import checked_merge, checked_step, is_step
-from countersign.operations.objects.secrets import HIDDEN
 from countersign.operations.reverse.edits import Edit
 from countersign.operations.reverse.json_patch import json_patch_of
 from countersign.operations.reverse.restoring import is_edit

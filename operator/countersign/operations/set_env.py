@@ -24,7 +24,7 @@ from countersign.operations.bases.pod_template import (
     scope_described,
 )
 from countersign.operations.model import phrases
-from countersign.operations.model.change import Change, compact
+from countersign.operations.model.change import HIDDEN, Change, compact
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Operation, register
 from countersign.operations.model.parameters import (
@@ -38,7 +38,7 @@ from countersign.operations.model.parameters import (
     write_pairs,
 )
 from countersign.operations.model.planned_change import PlannedChange
-from countersign.operations.objects.secrets import HIDDEN, contains_secret
+from countersign.operations.objects.secrets import contains_secret
 from countersign.text.untrusted import clip
 
 _NAME_PATTERN = r"^[-._a-zA-Z][-._a-zA-Z0-9]*$"

@@ -13,10 +13,9 @@ from typing import Any
 from pydantic import BaseModel
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.operations.model.change import keys_of
+from countersign.operations.model.change import HIDDEN, keys_of
 from countersign.operations.model.operation import Operation
 from countersign.operations.objects.secrets import (
-    HIDDEN,
     PRIVATE_KEY,
     Password,
     comments_in,

@@ -267,10 +267,13 @@ class ParsedPolicy:
         """Whether it depends on the labels of namespaces."""
         return self.namespace_selector is not None
 
-    @property
-    def names_operations(self) -> bool:
-        """Whether it selects operations by name. Only then can it delay a listed command."""
-        return self.match is not None and bool(self.match.operations)
+    def can_delay(self, *, is_listed_command: bool) -> bool:
+        """Whether the policy's freeze windows and limits apply to a request that it matches.
+
+        They apply to a listed command only if the policy selects operations by name.
+        """
+        names_operations = self.match is not None and bool(self.match.operations)
+        return names_operations or not is_listed_command
 
     def matches(self, facts: RequestFacts, namespaces: NamespaceLabels) -> bool:
         """Whether it matches at least one object of a request."""

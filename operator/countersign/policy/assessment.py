@@ -215,7 +215,7 @@ class Assessment:
         return [
             policy
             for policy in self.policies
-            if policy.names_operations or not self.is_listed_command
+            if policy.can_delay(is_listed_command=self.is_listed_command)
         ]
 
     @cached_property

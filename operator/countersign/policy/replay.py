@@ -354,11 +354,9 @@ class ApprovalIndex:
         for target in () if approval.is_listed_command else _targets(approval.facts):
             insort(self._of_target[target], approval, key=_LAST_ACTIVE)
         for limit in self._limits:
-            if limit.automatic and not approval.automatic:
+            if limit.automatic and (approval.is_listed_command or not approval.automatic):
                 continue
-            if approval.is_listed_command and (
-                limit.automatic or not limit.policy.names_operations
-            ):
+            if not limit.policy.can_delay(is_listed_command=approval.is_listed_command):
                 continue
             if limit.policy.matches(approval.facts, self._namespaces):
                 insort(limit.approvals, approval, key=_APPROVED_AT)

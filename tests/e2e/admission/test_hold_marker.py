@@ -22,8 +22,6 @@ from tests.support.cluster.holds import (
 from tests.support.cluster.team import Team
 from tests.support.objects.workloads import config_map
 
-pytestmark = pytest.mark.core
-
 MAIN = "spec/template/spec/containers/main"
 REPLICAS, IMAGE = "spec/replicas\t1\t0", f'{MAIN}/image\t"example/web:1"\t"example/web:2"'
 

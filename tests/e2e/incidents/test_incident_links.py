@@ -13,8 +13,6 @@ from tests.support.cluster.users import RBAC
 from tests.support.eventually import eventually
 from tests.support.objects.linked_incidents import BINDINGS, report
 
-pytestmark = pytest.mark.core
-
 RESTART = "kubectl rollout restart deployment/web"
 
 
@@ -62,6 +60,7 @@ def effects(team: Team) -> dict[str, Any]:
     return dict(status["effects"])
 
 
+@pytest.mark.core
 @pytest.mark.oldest
 @pytest.mark.parametrize(("first", "second"), [("get", "update"), ("update", "get")])
 def test_a_link_requires_permission_to_read_and_update_the_incident(

@@ -115,7 +115,6 @@ def status_writer(cluster: Cluster) -> StatusWriter:
     return StatusWriter(cluster, name)
 
 
-@pytest.mark.core
 class TestIncidents:
     def test_a_requester_can_create_and_update_an_incident(
         self, status_writer: StatusWriter
@@ -199,7 +198,6 @@ class TestIncidents:
                 refused(answer, "Create a new Incident")
 
 
-@pytest.mark.core
 class TestPlaybooks:
     def test_a_requester_can_create_a_draft(self, status_writer: StatusWriter) -> None:
         what = status_writer.drafted()
@@ -320,7 +318,6 @@ class TestPlaybooks:
         assert "status" not in status_writer.get(what)
 
 
-@pytest.mark.core
 class TestStatus:
     @pytest.mark.parametrize(
         ("kind", "an"), [("incident", "an incident"), ("playbook", "a playbook")]

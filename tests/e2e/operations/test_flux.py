@@ -95,7 +95,6 @@ def gitops(cluster: Cluster, operator: OperatorProcess, flux: None) -> Team:
     return team
 
 
-@pytest.mark.core
 def test_a_kustomization_is_suspended_and_resumed_by_the_undo(gitops: Team) -> None:
     action = f"flux suspend kustomization app -n {gitops.namespace}"
     status = gitops.executed("suspend", action=action)
@@ -112,7 +111,6 @@ def test_a_kustomization_is_suspended_and_resumed_by_the_undo(gitops: Team) -> N
     assert REVISION in detailed_result(gitops, "resume")
 
 
-@pytest.mark.core
 def test_a_reconciliation_has_ended_once_the_fetched_revision_is_applied(gitops: Team) -> None:
     action = f"flux reconcile kustomization app --with-source -n {gitops.namespace}"
     gitops.propose("reconcile", action=action)

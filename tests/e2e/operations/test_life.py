@@ -12,8 +12,6 @@ from countersign.view.changes.net import net_change
 from tests.support.cases import CASES, Case, state_of
 from tests.support.cluster.team import JsonObject, Team, condition
 
-pytestmark = pytest.mark.core
-
 REQUEST, UNDO = "do-it", "undo-it"
 
 

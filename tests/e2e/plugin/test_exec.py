@@ -37,7 +37,6 @@ def people(team):
     delete_policies(team)
 
 
-@pytest.mark.core
 def test_a_listed_command_prints_its_output_and_stays_out_of_the_history(people):
     plain, long, errors = (people.run("agent", "exec", "deploy/web", "--", *c) for c in LISTED)
 

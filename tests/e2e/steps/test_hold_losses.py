@@ -114,7 +114,6 @@ def test_the_status_names_the_fields_that_are_left_to_merge(team):
     team.when("fix", lambda status: status["hold"]["objects"][0]["fields"] == [IMAGE])
 
 
-@pytest.mark.core
 def test_each_field_that_loses_its_hold_is_announced_once(team):
     def reported(losses):
         look(team, "fix")
@@ -208,7 +207,6 @@ ENDS = {
 }
 
 
-@pytest.mark.core
 @pytest.mark.parametrize("end", ENDS)
 def test_the_loss_of_one_object_is_announced_with_its_cause_while_another_is_held(team, end):
     lose, cause = ENDS[end]
@@ -267,7 +265,6 @@ def test_a_change_that_the_rollback_spares_stays_held(team):
     assert '"cpu": "10m"' in json.dumps(sync(team, git)["spec"])
 
 
-@pytest.mark.core
 def test_a_value_that_an_earlier_step_wrote_is_not_taken_for_the_one_in_git(team):
     def set_size(size):
         return f"""kubectl patch configmap/settings -p '{{"data": {{"app.size": "{size}"}}}}'"""

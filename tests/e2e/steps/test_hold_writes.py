@@ -92,7 +92,6 @@ def test_a_rollback_by_a_user_is_accepted_and_brings_no_marks_back(team: Team):
     assert (values(live), lines(live)) == ((2, "example/web:bad"), [])
 
 
-@pytest.mark.core
 def test_a_field_that_git_has_merged_can_be_reverted_while_another_is_held(team: Team):
     sync(team)
     held(team, "fix", scale(3), "kubectl set image deployment/web main=example/web:2")
@@ -100,7 +99,6 @@ def test_a_field_that_git_has_merged_can_be_reverted_while_another_is_held(team:
     assert values(sync(team)) == (3, "example/web:1")
 
 
-@pytest.mark.core
 def test_a_merge_is_noticed_although_it_takes_a_field_from_a_user(team: Team):
     sync(team, config_map(a="1", b="1"))
     held(team, "fix", """kubectl patch configmap/settings -p '{"data": {"a": "2"}}'""")
@@ -113,7 +111,6 @@ def test_a_merge_is_noticed_although_it_takes_a_field_from_a_user(team: Team):
     assert lines(sync(team, config_map(a="2", b="3"))) == []
 
 
-@pytest.mark.core
 def test_a_merge_is_noticed_although_it_changes_only_a_label_that_a_user_has_set(team: Team):
     def labeled(tier, **data):
         return {**config_map(**data), "metadata": {"name": "settings", "labels": {"tier": tier}}}
@@ -124,7 +121,6 @@ def test_a_merge_is_noticed_although_it_changes_only_a_label_that_a_user_has_set
     assert lines(sync(team, labeled("git", a="2", b="1"))) == []
 
 
-@pytest.mark.core
 def test_a_patch_that_only_tidies_up_managed_fields_is_not_taken_for_a_merge(team: Team):
     sync(team)
     held(team, "fix", scale(2))
@@ -137,7 +133,6 @@ def test_a_patch_that_only_tidies_up_managed_fields_is_not_taken_for_a_merge(tea
     assert lines(tidied.accepted()) == [["spec/replicas", "1", "2"]]
 
 
-@pytest.mark.core
 def test_a_changed_version_of_a_removed_map_arrives(team: Team):
     sync(team, with_main(livenessProbe=PROBE))
     held(team, "fix", patch_of_main(livenessProbe=None))
@@ -147,7 +142,6 @@ def test_a_changed_version_of_a_removed_map_arrives(team: Team):
     assert outcome(team, "fix") == "Superseded"
 
 
-@pytest.mark.core
 def test_a_map_that_an_earlier_release_removed_stays_removed(team: Team):
     git = with_main(securityContext={"runAsUser": 1})
     sync(team, git)
@@ -157,7 +151,6 @@ def test_a_map_that_an_earlier_release_removed_stays_removed(team: Team):
     assert "securityContext" not in main(sync(team, git))
 
 
-@pytest.mark.core
 def test_a_commit_ends_the_hold_of_a_bound_only_if_the_pair_would_be_invalid(team: Team):
     def memory(request, limit):
         return with_main(resources={"requests": {"memory": request}, "limits": {"memory": limit}})
@@ -196,7 +189,6 @@ def test_a_new_image_ends_a_held_rollback(team: Team):
     assert main(sync(team, in_git(2, "example/web:2", MODE="new")))["env"][0]["value"] == "new"
 
 
-@pytest.mark.core
 def test_a_hold_yields_if_its_marks_no_longer_fit(team: Team):
     def annotated(size):
         body = config_map(text="a" * 20_000)

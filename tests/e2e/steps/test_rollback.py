@@ -15,8 +15,6 @@ from tests.support.cluster.team import Team, condition
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import config_map, workload
 
-pytestmark = pytest.mark.core
-
 OLD = "old-value-of-the-pool"
 CONFIGURE = """kubectl patch configmap/settings -p '{"data": {"pool": "9"}}'"""
 RESTART = "kubectl rollout restart deployment/web"
@@ -65,6 +63,7 @@ def settings(team):
     return team.get("ConfigMap", "settings")["data"]
 
 
+@pytest.mark.core
 @pytest.mark.oldest
 def test_the_old_data_comes_back_from_a_copy_and_never_appears_in_the_request(team):
     original = config_map(pool=OLD)
@@ -253,6 +252,7 @@ def test_the_stuck_pod_of_a_stateful_set_is_deleted_as_planned(team):
     assert status["progress"]["recovery"][0]["deletedPods"] == ["db-0"]
 
 
+@pytest.mark.core
 @pytest.mark.oldest
 def test_the_api_server_accepts_roll_back_only_with_a_cancellation_and_a_rollback(team):
     team.add(workload("Deployment"))
@@ -271,6 +271,7 @@ def test_the_api_server_accepts_roll_back_only_with_a_cancellation_and_a_rollbac
     assert not team.ended("fix")["progress"].get("rollback")
 
 
+@pytest.mark.core
 @pytest.mark.oldest
 @pytest.mark.parametrize(("user", "stays"), [("agent", False), ("alice", True)])
 def test_the_requester_cannot_avoid_a_required_rollback_by_canceling(team, user, stays):

@@ -24,6 +24,7 @@ from tests.support.noise.generator import (
     any_incident_of,
     noise_of,
 )
+from tests.support.properties import sampled
 
 FIRST, COUNT = int(os.environ.get("SEED") or 1), int(os.environ.get("COUNT") or 36)
 
@@ -38,7 +39,7 @@ def totals(pytestconfig):
             print("", *(f"{n:6} {what}" for what, n in sorted(counts.items())), sep="\n")
 
 
-@pytest.mark.parametrize("seed", range(FIRST, FIRST + COUNT))
+@pytest.mark.parametrize("seed", sampled(range(FIRST, FIRST + COUNT)))
 def test_an_incident_with_noise_keeps_the_four_rules_and_both_properties(seed, totals):
     found = check(any_incident_of(seed), noise_of(seed))
     totals.update({"seeds": 1, "seeds with a violation": int(bool(found.violations))})

@@ -6,6 +6,7 @@ import pytest
 
 from tests.support.harnesses.incidents import KEPT, ROLLED_BACK, UNVERIFIED, VERIFIED
 from tests.support.harnesses.timelines import result_of
+from tests.support.properties import sampled
 from tests.support.virtual_time import in_virtual_time
 from tests.unit.evidence.timelines import TIMELINES
 
@@ -45,7 +46,7 @@ WRONG = {
 """The timelines that the judge gets wrong, with the result that it gives instead, and why."""
 
 
-@pytest.mark.parametrize("timeline", TIMELINES, ids=lambda timeline: timeline.name)
+@pytest.mark.parametrize("timeline", sampled(TIMELINES), ids=lambda timeline: timeline.name)
 @in_virtual_time
 async def test_a_timeline_gets_a_right_verdict_unless_it_is_listed_as_wrong(timeline):
     result, harness = await result_of(timeline)

@@ -17,7 +17,7 @@ from countersign.i18n.language import ENGLISH, Language, Locale
 from countersign.incidents.backends import Backends
 from countersign.incidents.matching import differences
 from countersign.incidents.responder import RESPONDER, Responder
-from countersign.operations.objects.secrets import HIDDEN
+from countersign.operations.model.change import HIDDEN
 from countersign.policy.facts import PastApproval, facts_of
 from countersign.schema.resources import API_VERSION
 from tests.support.fakes.api_server import LostResponse, forbidden, unavailable

@@ -10,7 +10,7 @@ from countersign.notifications.channels.webhook import cloud_event
 from countersign.notifications.message import message_about, message_of
 from countersign.notifications.request_updates import News, NewsKind
 from countersign.notifications.text.payload import headline
-from countersign.operations.objects.secrets import HIDDEN
+from countersign.operations.model.change import HIDDEN
 from tests.support.for_each import for_each
 from tests.support.harnesses.reconciler import SCALE
 from tests.support.objects.aftermath import afterward, answered_no, overwritten, scaled

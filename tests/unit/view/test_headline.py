@@ -5,8 +5,8 @@ from datetime import UTC, datetime
 
 from countersign.api.tasks import REVERT_CHECK
 from countersign.notifications.message import message_of
+from countersign.operations.model.change import HIDDEN
 from countersign.operations.objects.differences import differences
-from countersign.operations.objects.secrets import HIDDEN
 from countersign.view.headline import headline
 from countersign.view.request import view_of
 from countersign.view.result.build import result_of

@@ -3,8 +3,8 @@
 from countersign.cli.plugin.output.details import confirmation, details
 from countersign.mcp import answers
 from countersign.notifications.message import message_of
+from countersign.operations.model.change import HIDDEN
 from countersign.operations.objects.differences import differences
-from countersign.operations.objects.secrets import HIDDEN
 from countersign.view.changes.fields import field_name
 from countersign.view.request import view_of
 from tests.support.for_each import for_each

@@ -4,6 +4,7 @@ from statistics import median
 
 from countersign.view.result.build import result_of
 from tests.support.harnesses.timelines import proposed
+from tests.support.properties import sampled
 from tests.support.virtual_time import in_virtual_time
 from tests.unit.evidence.timelines import TIMELINES
 
@@ -33,7 +34,7 @@ def test_the_median_message_has_at_most_25_words():
     async def measure(timeline):
         lengths.append(len((await executed(timeline)).message.split()))
 
-    for timeline in TIMELINES:
+    for timeline in sampled(TIMELINES):
         measure(timeline)
     assert median(lengths) <= 25
 

@@ -12,12 +12,11 @@ from countersign.client.api import Client, gather
 from countersign.client.targets import live_objects
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings
-from countersign.operations.model.change import digest_of
+from countersign.operations.model.change import HIDDEN, digest_of
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.objects.differences import differences, field_path
 from countersign.operations.objects.fields import value_at
-from countersign.operations.objects.secrets import HIDDEN
 from countersign.operations.reverse.saved_values import SavedValues
 from countersign.view.changes.rows import DELETED_CONTENT, saved_key
 from countersign.view.request import OldValues

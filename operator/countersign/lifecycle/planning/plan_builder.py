@@ -34,11 +34,10 @@ from countersign.operations.bases.simulation import Simulation
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.impact.assessment import Assessor
 from countersign.operations.model.affected_pods import POD_CONTROLLERS
-from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.change import HIDDEN, Change, keys_of
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan import MAX_STEPS, STEPS_FORMAT, VALUE_LIMIT, Danger, PlanStep
 from countersign.operations.model.target import FUTURE_UID
-from countersign.operations.objects.secrets import HIDDEN
 from countersign.operations.reverse.secret_owners import why_secret_could_be_deleted
 from countersign.schema.notices import VERIFIED_TOGETHER, Notice
 from countersign.text.untrusted import clip, clip_before

@@ -12,8 +12,8 @@ from countersign.notifications.message import Notification
 from countersign.notifications.summary import diff_lines
 from countersign.notifications.text import content
 from countersign.notifications.text.layout import ChatMessage, heading, room_in
+from countersign.operations.model.change import HIDDEN
 from countersign.operations.model.first_format import is_shortened
-from countersign.operations.objects.secrets import HIDDEN
 from countersign.policy.assessment import Assessment
 from countersign.text.untrusted import escape, one_line
 from countersign.view.model import NetChange, RequestView

@@ -33,14 +33,13 @@ from countersign.operations.bases.stamp import (
 )
 from countersign.operations.model import affected_pods, risk
 from countersign.operations.model.affected_pods import AffectedPods
-from countersign.operations.model.change import APPROVAL_TIME, Change, texts
+from countersign.operations.model.change import APPROVAL_TIME, HIDDEN, Change, texts
 from countersign.operations.model.operation import OPERATIONS, Draft, Operation
 from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.objects.rollout_status import change_progress, replaced_pods
-from countersign.operations.objects.secrets import HIDDEN
 from countersign.operations.reverse.reverse_patch import reverse_of
 from countersign.text.untrusted import clip_before
 

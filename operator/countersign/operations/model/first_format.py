@@ -14,7 +14,7 @@ import re
 from collections.abc import Sequence
 from itertools import takewhile
 
-from countersign.operations.model.change import Change, digest_of
+from countersign.operations.model.change import HIDDEN, Change, digest_of
 from countersign.text.untrusted import clip
 
 MAX_CHANGES = 64
@@ -25,7 +25,6 @@ MORE_CHANGES = "…"
 """The field of the last change in a plan that is too large to list them all."""
 _SHORTENED_AS_A_WHOLE = {"Annotate", "SetEnv"}
 """Operations whose texts are not reduced to the lines that change."""
-_HIDDEN = "(hidden)"
 _ENDS_WITH_DIGEST = re.compile(r" \(sha256:[0-9a-f]+\)$")
 
 
@@ -45,8 +44,8 @@ def is_shortened(text: str | None) -> bool:
 
 def _written(change: Change, *, by_lines: bool) -> Change:
     before, after = change.before, change.after
-    if (change.signed or ())[2:] == (_HIDDEN,):  # Later versions show what the requester wrote.
-        after = _HIDDEN
+    if (change.signed or ())[2:] == (HIDDEN,):  # Later versions show what the requester wrote.
+        after = HIDDEN
     if by_lines and before is not None and after is not None and "\n" in before + after:
         before, after = _changed_lines(before, after)
     return Change(

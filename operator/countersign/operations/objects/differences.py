@@ -16,8 +16,8 @@ from typing import Any
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
-from countersign.operations.model.change import Change, compact
-from countersign.operations.objects.secrets import HIDDEN, contains_secret
+from countersign.operations.model.change import HIDDEN, Change, compact
+from countersign.operations.objects.secrets import contains_secret
 from countersign.schema.models import is_our_key
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"

@@ -16,10 +16,9 @@ from contextlib import suppress
 from itertools import takewhile
 from typing import Any, NamedTuple
 
+from countersign.operations.model.change import HIDDEN
 from countersign.operations.objects.documents import DocumentError, documents
 
-HIDDEN = "(hidden)"
-"""Replaces a secret value."""
 PRIVATE_KEY = "a private key"
 """The name of a ``Password`` that is recognized by its form, wherever it is."""
 

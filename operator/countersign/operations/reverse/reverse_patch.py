@@ -7,7 +7,7 @@ from typing import Any
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings
-from countersign.operations.model.change import compact, digest_of
+from countersign.operations.model.change import HIDDEN, compact, digest_of
 from countersign.operations.model.operation import Operation
 from countersign.operations.objects.differences import (
     LAST_APPLIED,
@@ -18,7 +18,7 @@ from countersign.operations.objects.differences import (
 )
 from countersign.operations.objects.fields import SET_BY_SERVER
 from countersign.operations.objects.revisions import NUMBER, TEMPLATE_GENERATION
-from countersign.operations.objects.secrets import HIDDEN, contains_secret
+from countersign.operations.objects.secrets import contains_secret
 from countersign.operations.reverse.edits import (
     APPLIED_MANIFEST,
     Edit,

@@ -18,12 +18,11 @@ from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode, UndoneStep
 from countersign.api.step_states import Step
 from countersign.operations.bases.dry_run_changes import without_record
-from countersign.operations.model.change import Change, digest_of
+from countersign.operations.model.change import HIDDEN, Change, digest_of
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.target import ObjectReference, Target
 from countersign.operations.objects.differences import EMPTIED
-from countersign.operations.objects.secrets import HIDDEN
 from countersign.operations.reverse.dependencies import is_created
 from countersign.policy.facts import TargetRef
 from countersign.policy.requirement import MAX_HISTORY, Requirement, Review, Undone

@@ -15,9 +15,9 @@ from os.path import commonprefix
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import DangerousChange
+from countersign.operations.model.change import HIDDEN
 from countersign.operations.model.field_labels import CONTAINER, label_of, short_path
 from countersign.operations.objects.quantities import amount
-from countersign.operations.objects.secrets import HIDDEN
 from countersign.text.untrusted import clip_words, escape
 from countersign.view.changes.rows import compare_lines, has_several_lines, unless_hidden
 from countersign.view.model import NetLine, Rank

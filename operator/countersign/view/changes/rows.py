@@ -12,10 +12,9 @@ from typing import Literal
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import dangers_of_step
-from countersign.operations.model.change import SCALED_REPLICAS, Change, keys_of
+from countersign.operations.model.change import HIDDEN, SCALED_REPLICAS, Change, keys_of
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.differences import is_data, unquoted
-from countersign.operations.objects.secrets import HIDDEN
 from countersign.view.model import DiffLine, Piece, Row, StepView
 
 _MARKED, _LONG = 16, 600

@@ -30,7 +30,7 @@ from countersign.view.result.change import (
 from countersign.view.result.facts import Facts
 from countersign.view.result.model import ResultView
 from countersign.view.result.next_step import NO_ACTION, advice_as_next_step, next_step_of
-from countersign.view.result.state import state_of_production
+from countersign.view.result.state import state_of_production, was_failing_before
 from countersign.view.result.table import table_of
 
 _PARTIAL = Phrase("Only part of the change is in place.")
@@ -179,6 +179,8 @@ def _outlook(facts: Facts) -> Phrase | None:
         # The pods and pages of a planned stop are meant to go down, which rolls nothing back.
         may_roll_back = request.has_rollback_left and facts.outcome.health is not None
         return Phrase("If it fails, it is rolled back.") if may_roll_back else None
+    if request.has_rollback_left and facts.plan.may_spare_steps and was_failing_before(facts):
+        return Phrase("If it keeps failing, it is rolled back, unless it has helped.")
     if request.has_rollback_left:
         return Phrase("If it keeps failing, it is rolled back automatically.")
     return Phrase("It has no automatic rollback. To reverse it, stop it first.")
