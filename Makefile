@@ -37,7 +37,7 @@ demo: $(SYNCED) ## Run the demo on a temporary control plane (FULL=1 has all cha
 
 test: $(SYNCED) ## Run the unit tests, and the core tests on a real control plane (EXAMPLES=thorough)
 	@$(RUN)/python -m devcluster build
-	@$(RUN)/pytest $(IN_PARALLEL) -m core --hypothesis-profile $(EXAMPLES)
+	@$(RUN)/pytest $(IN_PARALLEL) -m core --hypothesis-profile $(EXAMPLES) tests/e2e tests/unit
 
 test-rest: $(SYNCED) ## Run the integration and end-to-end tests that `make test` leaves out
 	@$(RUN)/python -m devcluster build

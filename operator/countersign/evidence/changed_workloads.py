@@ -6,8 +6,10 @@ that it sends traffic to.
 
 from __future__ import annotations
 
+import json
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import lru_cache
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.metadata import Workload
@@ -136,7 +138,13 @@ def _without_reloader(container: JsonObject) -> JsonObject:
 
 def _digest(spec: JsonObject) -> str:
     """Return a short digest of a pod spec, without the values that a plan would hide."""
-    return digest_of_changes(differences({}, spec))[-16:]
+    return _digest_of_json(json.dumps(spec))
+
+
+@lru_cache(maxsize=128)
+def _digest_of_json(spec: str) -> str:
+    """Cache the digest: each poll needs it, and searching a spec for passwords is slow."""
+    return digest_of_changes(differences({}, json.loads(spec)))[-16:]
 
 
 def affected_by(plan: Plan, index: int) -> tuple[Affected, ...]:
