@@ -62,6 +62,7 @@ async def test_events_older_than_our_last_write_are_ignored() -> None:
     harness.kopf.deliver("MODIFIED", body_of(harness.request))  # The approval starts the daemon.
     await settle(100)
     assert harness.phase is Phase.SUCCEEDED
+    await harness.outbox.until_posted()
     harness.journal.clear()
     for kind, body in seen[:-1]:
         harness.kopf.deliver(kind, body)
@@ -346,7 +347,7 @@ async def test_a_complete_request_does_not_count_as_deleted(fails: bool) -> None
     harness.cluster.faults["patch"].append(forbidden() if fails else None)
     await harness.carried_out()
     assert harness.request.status.completed_on is not None
-    assert [step for step, _, _ in harness.events()] == ["planned-1", "approved-1", "end"]
+    assert [step for step, _, _ in harness.events()] == ["planned-1", "end", "approved-1"]
     [earlier] = harness.policy_cache.snapshot().past
     assert earlier.failed == fails
     assert earlier.last_active == after(0)  # A cooldown begins at the end.
@@ -398,7 +399,9 @@ async def test_the_outcome_of_a_request_deleted_during_its_execution_is_recorded
     assert harness.replicas == 5
     assert (await harness.entry()) is not None
     assert [message.step for message in notifier.messages][-1] == "executed"
-    assert harness.events()[2:] == [("end", "Normal", "Succeeded")]
+    assert [event for event in harness.events() if event[0] == "end"] == [
+        ("end", "Normal", "Succeeded")
+    ]
     assert harness.controller._entries == {}
 
 

@@ -7,6 +7,7 @@ logged and retried here: they cannot change the outcome of a request.
 from __future__ import annotations
 
 import asyncio
+from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Protocol
@@ -16,6 +17,7 @@ import structlog
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.events import EventDraft, HasMetadata
+from countersign.api.phase import MOVING
 from countersign.api.tasks import KNOWLEDGE, REVERT_CHECK, TaskResult, TaskState, pending
 from countersign.api.timeline import translated
 from countersign.errors import ApiError, CountersignError
@@ -55,6 +57,8 @@ MAX_UNPOSTED = 1000
 """Maximum number of Events that wait in the background. Each keeps its request in memory."""
 PARALLEL_POSTS = 8
 """Events in the background leave most connections to the API server to executions."""
+POST_DELAY = 1.0
+"""Seconds for which such an Event lets the execution go first, unless that completes sooner."""
 
 
 class StatusWriter(Protocol):
@@ -98,6 +102,8 @@ class Outbox:
         self._releases: set[asyncio.Task[None]] = set()
         self._unposted: set[asyncio.Task[None]] = set()
         self._post_slots = asyncio.Semaphore(PARALLEL_POSTS)
+        self._may_post: dict[str, asyncio.Event] = {}
+        """Ends the delay of a request's Events in the background, by its UID."""
 
     # --- Tasks after an execution -------------------------------------------------------------
 
@@ -294,17 +300,26 @@ class Outbox:
             self._meter.failed_task("event")
             log.warning("too many events are waiting; one is dropped", step=event.step)
             return
-        task = asyncio.create_task(self._post_in_turn(request, event), name=f"event {event.step}")
+        may_post = self._may_post.setdefault(request.metadata.uid, asyncio.Event())
+        posting = self._post_in_turn(request, event, may_post)
+        task = asyncio.create_task(posting, name=f"event {event.step}")
         self._unposted.add(task)
         task.add_done_callback(self._unposted.discard)
 
-    async def _post_in_turn(self, request: ApprovalRequest, event: EventDraft) -> None:
-        """Post an Event once one of the slots for background Events is free."""
+    async def _post_in_turn(
+        self, request: ApprovalRequest, event: EventDraft, may_post: asyncio.Event
+    ) -> None:
+        """Post an Event when a slot is free. An approved request gets a head start."""
+        if request.phase in MOVING:
+            with suppress(TimeoutError):
+                await asyncio.wait_for(may_post.wait(), POST_DELAY)
         async with self._post_slots:
             await self.post_events(request, event)
 
     async def until_posted(self, seconds: float | None = None) -> None:
         """Wait for the Events in the background. After ``seconds``, the rest is dropped."""
+        while self._may_post:
+            self._may_post.popitem()[1].set()
         if not self._unposted:
             return
         _, late = await asyncio.wait(self._unposted, timeout=seconds)
@@ -320,6 +335,8 @@ class Outbox:
         self._backoff.forget(uid)
         self._previewed.pop(uid, None)
         self._looks.pop(uid, None)
+        if may_post := self._may_post.pop(uid, None):
+            may_post.set()
 
     async def flush(self, seconds: float) -> None:
         """At shutdown, post the waiting Events and record which notifications were delivered.

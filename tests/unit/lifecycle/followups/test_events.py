@@ -12,7 +12,7 @@ from countersign.api.events import EventDraft
 from countersign.api.phase import Phase
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
-from countersign.lifecycle.followups.outbox import MAX_UNPOSTED, PARALLEL_POSTS
+from countersign.lifecycle.followups.outbox import MAX_UNPOSTED, PARALLEL_POSTS, POST_DELAY
 from countersign.schema.models import format_time
 from tests.support.fakes.api_server import conflict, unavailable
 from tests.support.harnesses.reconciler import UNWATCHED, OperatorHarness, ReconcilerHarness
@@ -109,6 +109,22 @@ async def test_slow_events_delay_nothing_and_keep_the_time_of_their_transition()
         ("Planned", format_time(planned_at)),
         ("Approved", format_time(approved_at)),
     ]
+
+
+@pytest.mark.parametrize("is_complete", [True, False])
+@in_virtual_time
+async def test_the_event_of_an_approval_lets_the_execution_go_first(is_complete: bool) -> None:
+    harness = ReconcilerHarness(clock=LoopClock(), **UNWATCHED)
+    await harness.reconcile()
+    await asyncio.sleep(1)
+    harness.sign("alice")
+    await harness.reconciler.reconcile(harness.request)
+    await asyncio.sleep(POST_DELAY / 2)
+    assert (harness.phase, reasons(harness)) == (Phase.APPROVED, ["Planned"])
+    if is_complete:
+        harness.reconciler.forget(harness.request.metadata.uid)
+    await asyncio.sleep(0.01 if is_complete else POST_DELAY)
+    assert reasons(harness) == ["Planned", "Approved"]
 
 
 @in_virtual_time
