@@ -273,7 +273,11 @@ def without_trouble(record: WorkloadRecord) -> WorkloadRecord:
 
 
 def bounded(records: Iterable[WorkloadRecord]) -> tuple[WorkloadRecord, ...]:
-    """Shorten records to what the status can hold, by dropping ready counts from the middle."""
+    """Shorten the workloads' records to what the status can hold.
+
+    Only the first ``MAX_NAMES`` records stay. If their histories of ready counts are too long in
+    total, entries are dropped from the middle of the longest.
+    """
     kept = list(records)[:MAX_NAMES]
     while sum(len(record.ready_changes) for record in kept) > MAX_READY_CHANGES:
         index = max(range(len(kept)), key=lambda at: len(kept[at].ready_changes))

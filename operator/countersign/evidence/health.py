@@ -93,7 +93,11 @@ def objections_to_finishing_early(request: ApprovalRequest) -> Iterator[str]:
 
 
 def final_pod_counts(request: ApprovalRequest) -> tuple[FinalPodCounts, ...]:
-    """Return the pod counts of a request that has just ended, without those that are outdated."""
+    """Return the pod counts that are known to be current for a request that has just ended.
+
+    Those are the counts from a poll after the workload's steps or after its rollback, and those of
+    a workload whose failure has ended the request without a rollback.
+    """
     if (progress := request.progress) is None:
         return ()
     recoveries = {recovery.workload: recovery for recovery in progress.recovery or ()}
@@ -239,7 +243,11 @@ class _Measurements:
         return Health.UNKNOWN if record.untried or not record.desired else Health.HEALTHY
 
     def _of_starting_pods(self, record: WorkloadRecord) -> Health:
-        """Judge a workload that lacks only pods that still have time to start."""
+        """Judge a workload that lacks only pods that still have time to start.
+
+        It is Progressing while the request runs. At the end, it is Failing if it is down or its
+        faults have failed the request, Healthy if it has only grown, and otherwise Unknown.
+        """
         if not self.request.phase.terminal:
             return Health.PROGRESSING
         is_down = not record.ready and not self.request.status.overwritten_steps

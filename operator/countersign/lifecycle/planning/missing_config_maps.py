@@ -64,7 +64,7 @@ def _added_references(old: JsonObject | None, new: JsonObject | None) -> Iterato
 
 
 async def _exists(api: Api, namespace: str | None, name: str) -> bool | None:
-    """Whether a ConfigMap exists; None if the executor service account cannot find that out."""
+    """Whether a ConfigMap exists; None if reading it is forbidden. Raises transient errors."""
     try:
         await api.get(ObjectPath("v1", "configmaps", namespace, name))
     except ApiError as error:

@@ -115,7 +115,11 @@ class Observation:
         return None
 
     async def _record(self, **fields: Any) -> None:
-        """Set fields in the journal, and write to the status until when the request is observed."""
+        """Set fields in the journal, and write to the status until when the request is observed.
+
+        After that write, another operator process could take over the observation. Nothing is
+        written once the observation is over.
+        """
         ends = [check.end(self._since) for check in self._plan.safeguards.checks]
         ends += (url.end(self._since) for url in self._urls)
         end = max((self._since + self._action.period, *ends))

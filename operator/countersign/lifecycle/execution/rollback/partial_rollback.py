@@ -82,8 +82,8 @@ def _worse_urls(journal: Journal) -> list[UrlProgress]:
 def _urls_outweigh(journal: Journal, failure: Failure) -> bool:
     """Whether a URL that has become better would spare all steps after this failure.
 
-    That requires that only pods have failed, that the rollback is optional, and that no other
-    writer has overwritten a step.
+    The failure must be about pods, or be harm that the observation has found. The rollback must be
+    optional, and no other writer may have overwritten a step.
     """
     plan = journal.plan
     has_pods = failure.step is None or plan.steps[failure.step].affects
