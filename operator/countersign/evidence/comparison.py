@@ -43,7 +43,7 @@ MOUNT_DELAY = timedelta(minutes=2)
 """How long pods need to react to a mounted file. The kubelet updates it every 60 to 90 seconds."""
 _LOADING = timedelta(minutes=2)
 """How long a pod with its own data may load it, even during an outage."""
-_SPARE_FROM = 3
+_ONE_IS_TOLERATED_FROM = 3
 _CRASHES_IN_ROLLOUT = 2
 _REPLACEMENT = timedelta(seconds=10)
 """Pods that are created later than this after a step are not its own."""
@@ -147,9 +147,9 @@ def needed_pods(expected: int, *, has_unready_pod: bool, is_required: bool) -> i
 
     Unless a policy requires the rollback, one unready pod of three or more is also tolerated.
     """
-    has_spare = has_unready_pod and expected >= _SPARE_FROM and not is_required
+    tolerates_one = has_unready_pod and expected >= _ONE_IS_TOLERATED_FROM and not is_required
     tenth = expected // 10
-    return expected - (max(tenth, 1) if has_spare else tenth)
+    return expected - (max(tenth, 1) if tolerates_one else tenth)
 
 
 def _has_another_release(

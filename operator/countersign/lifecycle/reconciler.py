@@ -238,7 +238,7 @@ class Reconciler:
         or deleted and has to be wound up.
         """
         if request.is_copy and not request.phase.terminal:
-            return await self._approval.step(request, _RESTORED)
+            return await self._approval.carry_out(request, _RESTORED)
         if request.phase in MOVING and phase_of(request.status.conditions) is Phase.PENDING:
             status = transitions.set_by_hand(request, self._clock.now())
             event = event_draft(
@@ -254,7 +254,7 @@ class Reconciler:
             case Execute() | Done():  # Executions are above, so that they wait for no policy.
                 return Transition()
             case decision:
-                return await self._approval.step(request, decision)
+                return await self._approval.carry_out(request, decision)
 
     async def _follow_up(self, request: ApprovalRequest) -> Transition:
         """Run the due follow-up tasks of a request that has ended, and return its next status."""

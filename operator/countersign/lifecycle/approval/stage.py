@@ -88,7 +88,7 @@ class ApprovalStage:
         self._meter = meter
         self._clock = clock
 
-    async def step(
+    async def carry_out(
         self,
         request: ApprovalRequest,
         decision: MakePlan | Reject | Wait | Approve | Deny | Expire | Cancel | FinishDryRun,

@@ -84,18 +84,18 @@ class Observe:
     """Observe the targets after the last step, and measure the plan's checks.
 
     The periods start together: ``revert_watch`` for a controller that may overwrite the change,
-    ``safeguard`` for the health of the workloads, and ``stay_up`` for a fault of the baseline that
-    takes time to return. Each can be zero.
+    ``health_period`` for the health of the workloads, and ``stay_up`` for a fault of the baseline
+    that takes time to return. Each can be zero.
     """
 
     revert_watch: timedelta
-    safeguard: timedelta
+    health_period: timedelta
     stay_up: timedelta = timedelta()
 
     @property
     def period(self) -> timedelta:
         """How long the observation lasts, which is the longest of its three periods."""
-        return max(self.revert_watch, self.safeguard, self.stay_up)
+        return max(self.revert_watch, self.health_period, self.stay_up)
 
 
 @dataclass(frozen=True)

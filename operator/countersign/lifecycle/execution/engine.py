@@ -141,7 +141,7 @@ class Engine:
         )
         self._sources.running[uid] = journal
         try:
-            transition = await self._outcome(execution, started)
+            transition = await self._run_to_transition(execution, started)
         except TakenOverError as error:
             log.info("leaving the request to another attempt", reason=str(error))
             self._takeovers.failed(uid, _TAKEOVER, self._clock.now())
@@ -155,7 +155,7 @@ class Engine:
             self._sources.running.pop(uid, None)
         return replace(transition, saved=journal.request)
 
-    async def _outcome(self, execution: Execution, started: datetime) -> Transition:
+    async def _run_to_transition(self, execution: Execution, started: datetime) -> Transition:
         """Run the plan, and return the final status or the one that awaits the next attempt."""
         journal = execution.journal
         try:
@@ -170,10 +170,10 @@ class Engine:
         except SuspendedError as error:
             return await self._suspend(journal, error)
         except RetryError as retry:
-            return self._retry(journal, retry, self._attempt(started, retry.error))
+            return self._retry(journal, retry, self._attempt_record(started, retry.error))
         if isinstance(execution.error, StaleError):
             self._meter.decided("Stale")
-        attempt = self._attempt(started, execution.error)
+        attempt = self._attempt_record(started, execution.error)
         warnings = [*await self._defeating_holds(execution), *await release_helm_fields(execution)]
         ending = ending_of(journal, attempt, warnings)
         await journal.checkpoint(ending.message)
@@ -284,7 +284,7 @@ class Engine:
         generation = {"generation": latest["metadata"].get("generation")}
         return request.model_copy(update={"metadata": about.model_copy(update=generation)})
 
-    def _attempt(self, started: datetime, error: Exception | None) -> Attempt:
+    def _attempt_record(self, started: datetime, error: Exception | None) -> Attempt:
         """Return the entry for ``status.attempts`` of an attempt that ends now."""
         attempt = Attempt(started_at=started, finished_at=self._clock.now())
         if error is None:

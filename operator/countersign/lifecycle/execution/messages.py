@@ -4,32 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from countersign.api.causes import Cause, Problem
 from countersign.api.progress import ExecutionProgress
 from countersign.lifecycle.execution.actions import StepRef
-from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.schema.notices import with_period
 
-_CAUSES = {
-    "degraded": Cause.UNHEALTHY,
-    "reverted": Cause.REVERTED,
-    "deleted": Cause.TARGET_DELETED,
-    "superseded": Cause.SUPERSEDED,
-    "overtaken": Cause.OVERTAKEN,
-    "underway": Cause.TIMEOUT,
-    "stopped": Cause.STOPPED,
-    "test-failed": Cause.TEST_FAILED,
-    "untested": Cause.UNTESTED,
-}
-"""By how a verification has ended."""
 COMMAND_FAILED = "CommandFailed"
 NOTHING_LEFT = "Nothing is left to restore"
-
-
-def problem_of(progress: Progress) -> Problem:
-    """Convert the end of a verification that has not succeeded into the report of a failure."""
-    return Problem(_CAUSES[progress.state], progress.message, advice=progress.advice)
 
 
 def starting_message(plan: Plan, ref: StepRef, step: PlanStep) -> str:

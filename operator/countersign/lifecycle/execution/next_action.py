@@ -62,7 +62,7 @@ def next_action(  # noqa: PLR0913 - the record, and what only this attempt knows
     # An earlier step can be overwritten while a later one runs. An observation would notice that,
     # so only a request without one needs the final recheck.
     has_earlier_steps = any(index < len(plan.steps) - 1 for index in progress.in_effect)
-    is_observed = observe.safeguard or progress.observed_since
+    is_observed = observe.health_period or progress.observed_since
     needs_recheck = not (is_rechecked or is_stopped or is_observed)
     if has_earlier_steps and verification.enabled and needs_recheck:
         return Recheck(is_final=True)
@@ -141,6 +141,6 @@ def _periods_to_observe(
     seconds = plan.safeguards.observe_seconds if workloads_of(plan) else None
     return Observe(
         revert_watch=min(revert_watch, verification.timeout) if is_watched else timedelta(),
-        safeguard=timedelta(seconds=seconds or 0),
+        health_period=timedelta(seconds=seconds or 0),
         stay_up=stay_up if verification.enabled else timedelta(),
     )

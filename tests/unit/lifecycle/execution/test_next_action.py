@@ -26,7 +26,7 @@ DEFERRED = plan_of(STEP.model_copy(update={"verified_after": 1}), STEP)
 MANAGED = PLAN.model_copy(update={"managed_by": ("Argo CD",)})
 FIRST, SECOND = StepRef(0), StepRef(1)
 FIRST_BACK, SECOND_BACK = StepRef(0, is_rollback=True), StepRef(1, is_rollback=True)
-WATCH = Observe(revert_watch=timedelta(seconds=20), safeguard=timedelta())
+WATCH = Observe(revert_watch=timedelta(seconds=20), health_period=timedelta())
 
 
 def record(steps="", *, back="", roll_back=None, **fields):
@@ -119,7 +119,7 @@ def test_earlier_steps_are_looked_at_again_after_the_last_one():
         (
             record("Succeeded Succeeded", observed_since=START),
             {"timeout": "10s"},
-            Observe(revert_watch=timedelta(seconds=10), safeguard=timedelta()),
+            Observe(revert_watch=timedelta(seconds=10), health_period=timedelta()),
         ),
     ],
 )

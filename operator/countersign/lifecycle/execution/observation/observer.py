@@ -41,7 +41,7 @@ class Observation:
         self._plan = execution.journal.plan
         self._since = execution.journal.progress.observed_since or execution.clock.now()
         applied = execution.journal.progress.in_effect
-        is_observed = action.safeguard or action.stay_up
+        is_observed = action.health_period or action.stay_up
         changes = changed_workloads(self._plan, applied) if is_observed else ()
         self._workloads = [change for change in changes if change.is_observed]
         self._urls = url_watches(execution)
@@ -103,7 +103,7 @@ class Observation:
         early. The watch for reverts is no safeguard, so a request that only had that still
         succeeds.
         """
-        if self._action.safeguard or self._plan.safeguards.has_checks:
+        if self._action.health_period or self._plan.safeguards.has_checks:
             if self._execution.stop.finished_early_by is None or self._journal.progress.failure:
                 return Problem(Cause.STOPPED, why)
             self._quiet.clear()

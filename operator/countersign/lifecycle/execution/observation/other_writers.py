@@ -9,11 +9,11 @@ from countersign.api.causes import Cause, Problem
 from countersign.cluster.interface import JsonObject
 from countersign.evidence.changed_workloads import pod_spec_digest, workload_of
 from countersign.evidence.effect import Effect
+from countersign.evidence.failure_cause import problem_of
 from countersign.evidence.overwrites import changes_only
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.later_requests import LaterRequests
-from countersign.lifecycle.execution.messages import problem_of
 from countersign.operations.model.outcome import Progress
 
 
