@@ -1,7 +1,9 @@
 """Compares a workload with its baseline, by the number of its serving pods.
 
 The baseline is that number just before the first step. Pods do not show why they fail, so a single
-pod decides only if it is new and keeps crashing. ``verdicts.py`` has the consequences.
+pod decides only if it is new and keeps crashing.
+
+A workload that is ``worse`` fails the request. ``verdicts.py`` has what follows from other results.
 """
 
 from __future__ import annotations
@@ -56,7 +58,7 @@ class Period:
     """The times of a request that a comparison needs, and whether it can be rolled back.
 
     ``began`` is the approval. ``since`` is the end of the last step, or while steps are still
-    running (``is_running``), the start of the present wait for one. ``starts`` has the start of
+    running (``is_running``), the time of this poll. ``starts`` has the start of
     each step, and ``limit`` is the verification timeout.
     """
 

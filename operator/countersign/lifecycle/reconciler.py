@@ -251,7 +251,7 @@ class Reconciler:
         match await self._decider.decide(request):
             case Record():
                 return await self._follow_up(request)
-            case Execute() | Done():  # Executions are above, so that they wait for no policy.
+            case Execute() | Done():  # An approved request has already been handled above.
                 return Transition()
             case decision:
                 return await self._approval.carry_out(request, decision)

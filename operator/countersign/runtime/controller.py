@@ -1,7 +1,8 @@
 """Keeps the newest version of each request in memory, and decides when to reconcile it.
 
 New versions come from watch events and from the responses to our own writes. A work queue takes
-every step except one: it leaves an approved request to Kopf's daemon, which calls ``execute``.
+every transition except one: it leaves an approved request to Kopf's daemon, which calls
+``execute``.
 """
 
 from __future__ import annotations
@@ -174,7 +175,7 @@ class RequestController:
     def _limit(self, entry: TrackedRequest) -> AbstractAsyncContextManager[None]:
         """Limit how many pending requests are processed and in memory as models concurrently."""
         if isinstance(entry.latest, ApprovalRequest):
-            return nullcontext()  # The next step of a request that has just been processed.
+            return nullcontext()  # The request has just made its previous transition.
         status = (entry.latest or {}).get("status") or {}
         if status.get("phase", Phase.PENDING) != Phase.PENDING:
             return nullcontext()

@@ -27,7 +27,7 @@ class TrackedRequest:
     """The object of a DELETED event; empty if it is not known."""
     unwritten: Unwritten | None = None
     lock: asyncio.Lock = field(default_factory=asyncio.Lock)
-    """Held during a step, so that the work queue and the daemon never act at the same time."""
+    """Held during a transition, so that the work queue and the daemon never act together."""
     ready: asyncio.Event = field(default_factory=asyncio.Event)
     """Wakes the daemon: ``latest`` is approved, or the entry is closed."""
     closed: bool = False
@@ -42,7 +42,7 @@ class TrackedRequest:
         return f"{self.namespace}/{self.name}"
 
     def accept(self, request: ApprovalRequest, result: Reconciled) -> bool:
-        """Remember the result of a step; returns whether it has written a new version."""
+        """Remember the result of a transition; returns whether it has written a new version."""
         self.unwritten, saved = result.unwritten, result.saved
         if result.unwritten is not None:
             self.latest = None  # Read it again; a version that came meanwhile is out of date.

@@ -41,9 +41,11 @@ class Stop(asyncio.Event):
 
     @property
     def rolls_back(self) -> bool:
+        """Whether the work has to stop, but its rollback may still run."""
         return self.is_set() and not self.of_rollback.is_set()
 
     def because(self, reason: str, *, roll_back: bool = False) -> None:
+        """Set the signal with a reason. It also stops a rollback, unless one is asked for."""
         for stop in (self,) if roll_back else (self, self.of_rollback):
             stop.reason = clip(reason, _REASON_LIMIT)
             stop.set()

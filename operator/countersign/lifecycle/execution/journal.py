@@ -130,7 +130,9 @@ class Journal(ABC):
         """Return the stamp, the times and the hold that an operation needs for a step."""
         entry, now = self.entry(ref), self.clock.now()
         position, started = None, self.approved_at
-        if self.is_stored:  # The position counts up through the steps and their rollback.
+        if self.is_stored:
+            # The position is part of the stamp, and has to grow with each write. A rollback comes
+            # after all steps and goes backward through them, and the restarts come last.
             position = 2 * MAX_STEPS - ref.index if ref.is_rollback else ref.index
             position = 2 * MAX_STEPS + 1 if ref.is_restart else position
             started = entry.started_at if entry else now

@@ -163,5 +163,5 @@ def awaits_first_record(request: ApprovalRequest) -> bool:
 
 
 def _stores_progress(request: ApprovalRequest) -> bool:
-    """Whether a request stores its journal, as those with steps, safeguards or tests do."""
+    """Whether a request stores its journal: its plan is a sequence, as with a rollback."""
     return request.status.plan is not None and request.status.plan.is_sequence

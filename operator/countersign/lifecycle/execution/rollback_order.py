@@ -1,5 +1,7 @@
 """Chooses the order of a rollback. With few exceptions, it restores everything before it waits.
 
+It first chooses the steps to spare because they have helped. For the other steps, the order is:
+
 1. The reverse of each step, which is the change that undoes it, last step first.
 2. The restart of workloads whose pods have read a ConfigMap that is now restored.
 3. The wait for the workloads, and then for other targets.

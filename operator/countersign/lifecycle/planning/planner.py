@@ -153,7 +153,7 @@ class Planner:
             plan = await with_affected(with_notices(plan, notices), api, builder, impact, rollbacks)
         needs_format_6 = bool(waits.own_timeouts) or any(step.is_test for step in steps)
         if (plan.replaces_stuck_pods or needs_format_6) and not is_sequence:
-            # Only a sequence can have format 5 or 6, and the need for those shows only now.
+            # These features need a format that only a sequence can have. See ``formats.py``.
             return await self.plan(request, wanted, revision, now, safeguards, is_sequence=True)
         plan = with_format(plan, builder, needs_format_6=needs_format_6, has_statement=bool(stated))
         return _within_size_limit(plan), risk

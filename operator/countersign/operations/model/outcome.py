@@ -21,7 +21,8 @@ class StepContext:
 
     ``applied`` means that the request's status already records that. If the annotation is missing
     anyway, the change was reverted, and it is not made again. ``age`` is the time since the
-    approval. ``printed`` gets the output of a command, which has to outlast an interruption.
+    step started, or since the approval if the request does not store that. ``printed`` gets the
+    output of a command, which has to outlast an interruption.
     """
 
     request_uid: str
@@ -30,7 +31,7 @@ class StepContext:
     age: timedelta = timedelta()
     printed: Printed = field(default_factory=Printed, compare=False)
     position: int | None = None
-    """In a plan of format 3, a number that is greater for each later write of the request."""
+    """From plan format 3 on, a number that is greater for each later write of the request."""
     hold_until: datetime | None = None
     """The deadline of the request's hold, if it has one."""
     not_held: tuple[str, ...] = ()
