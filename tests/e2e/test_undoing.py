@@ -9,6 +9,7 @@ from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy
 from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.cluster.users import grant
+from tests.support.eventually import eventually
 
 SCALE = "kubectl scale deployment/web --replicas=2"
 
@@ -114,6 +115,9 @@ def test_an_undo_of_two_operations_is_one_request(web: Team) -> None:
     assert [(s["step"], s["by"]) for s in status["undoneSteps"]] == [(0, "back"), (1, "back")]
     assert (status["outcome"]["change"], status["outcome"]["health"]) == ("Undone", "Unknown")
     assert status["undoneBy"] == "back"
+    uid = web.request("both")["metadata"]["uid"]
+    eventually(lambda: "was undone by back" in web.knowledge(uid)["content"], what="the new entry")
+    assert web.when("both", lambda status: status.get("completedOn"), "to be complete again")
 
 
 @pytest.mark.oldest

@@ -62,6 +62,7 @@ class Cause(StrEnum):
     ROLLBACK_REQUESTED = "RollbackRequested"
 
 
+CANCELLATIONS = (Cause.STOPPED, Cause.CANCELED_BY_REQUESTER, Cause.ROLLBACK_REQUESTED)
 REASONS: dict[str, tuple[Cause, ...]] = {
     "Stale": (Cause.STALE,),
     "Degraded": (Cause.UNHEALTHY, Cause.REVERTED, Cause.TARGET_DELETED),
@@ -77,7 +78,7 @@ REASONS: dict[str, tuple[Cause, ...]] = {
         Cause.UNTRIED,
     ),
     "InternalError": (Cause.INTERNAL_ERROR,),
-    STOPPED: (Cause.STOPPED, Cause.CANCELED_BY_REQUESTER, Cause.ROLLBACK_REQUESTED),
+    STOPPED: CANCELLATIONS,
 }
 """The causes that each reason of a condition stands for. A failed action has its error's reason."""
 _REASON_OF = {cause: reason for reason, causes in REASONS.items() for cause in causes}

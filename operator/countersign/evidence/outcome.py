@@ -58,7 +58,12 @@ def _since_the_end(request: ApprovalRequest) -> tuple[str | None, datetime | Non
         news.append(reverted.last_transition_time)
     if not news:
         return health, ended_at
-    # The look that has found the other writer has counted the pods too.
+    # The poll that has found the other writer has counted the pods too.
+    is_down = any(
+        record.fault and record.desired and not record.ready for record in status.workloads
+    )
+    if reverted and is_down:
+        return health and Health.FAILING, max(news)
     is_whole = all(record.ready >= record.desired for record in status.workloads)
     is_still_healthy = health == Health.HEALTHY and is_whole and bool(status.workloads)
     return health and (Health.HEALTHY if is_still_healthy else Health.UNKNOWN), max(news)

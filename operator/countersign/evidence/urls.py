@@ -64,6 +64,18 @@ class CheckedUrl(NamedTuple):
         return timedelta(seconds=round(seconds))
 
     @property
+    def unmeasured_start(self) -> timedelta:
+        """For how long the URL may have been worse before a round showed it, in whole seconds.
+
+        No rounds are made during the steps. If the first round after them is worse, the outage can
+        have begun at any time since the baseline.
+        """
+        baseline, *later = self.progress.rounds
+        if not later or not is_bad_round(baseline.failures, later[0].failures):
+            return timedelta()
+        return timedelta(seconds=round((later[0].at - baseline.at).total_seconds()))
+
+    @property
     def seems_wrong(self) -> bool:
         """Whether the URL may be mistyped, because it gave the same such error before and after."""
         progress = self.progress

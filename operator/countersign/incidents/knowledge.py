@@ -18,6 +18,7 @@ from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.incidents.anomalies import alert_of, anomaly_key
 from countersign.incidents.status import disposition_of, is_automatic
+from countersign.parsing.render import on_one_line
 from countersign.stores.records import LISTED_COMMAND, NOT_EXECUTED, Execution, KnowledgeEntry
 from countersign.text.untrusted import clip, clip_words, one_line, visible
 from countersign.view.outcome import outcome_sentence
@@ -58,7 +59,7 @@ def knowledge_entry(
         ("Alert name", alert),
         ("Category", category),
         ("Affected services", _services(incident, language)),
-        ("Command", _as_code(action)),
+        ("Command", _as_code(on_one_line(action))),
         ("Result", clip_words(_result(request, language), _RESULT_LIMIT)),
         ("Risk level", translate(str(request.status.risk_level or ""))),
         ("Path", translate(_approval_path(request))),

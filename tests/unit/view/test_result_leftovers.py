@@ -1,8 +1,17 @@
 """A result names what is gone or still runs, and calls nothing healthy that does not exist."""
 
+import asyncio
+
+import pytest
+
+from countersign.api.conditions import ConditionType
 from countersign.api.outcome import OverwrittenStep
+from countersign.api.status_draft import StatusDraft
 from countersign.view.result.build import result_of
+from tests.support.harnesses.incidents import IncidentHarness, incident
+from tests.support.harnesses.timelines import Timeline, Workload
 from tests.support.virtual_time import in_virtual_time
+from tests.unit.evidence.timelines import CRASHING
 from tests.unit.view.test_result_table import executed, named
 
 
@@ -31,3 +40,56 @@ async def test_only_workloads_that_had_lost_pods_are_healthy_again():
     records = (records[0].model_copy(update={"baseline": well}), records[1])
     status = harness.request.status.model_copy(update={"workloads": records})
     assert result_of(harness.request.with_status(status)).state == "web and worker are healthy."
+
+
+REPAIR = "a corrected ConfigMap and a restart end a crash loop"
+
+
+@in_virtual_time
+async def test_a_repair_that_a_user_has_rolled_back_is_not_told_as_one_that_never_worked():
+    repaired = Workload(3, old=CRASHING, kind="Recreate")
+    result = (await executed(Timeline("repair", (), repaired, canceled_at=60))).result
+    assert result.state == "web is down again."
+    assert "With the change, web had more ready pods." in result.caveats
+    assert result.next_step == "Decide whether to propose the change again."
+
+
+@pytest.mark.parametrize(
+    ("fault", "state", "next_step"),
+    [
+        ("crashing: OOMKilled", "web is down again.", "Decide whether"),
+        (None, "The health of web is unknown.", "Check whether it works"),
+    ],
+)
+@in_virtual_time
+async def test_a_later_revert_that_leaves_no_ready_pod_asks_for_action(fault, state, next_step):
+    harness = await executed(named(REPAIR))
+    await asyncio.sleep(60)
+    request, now = harness.request, harness.clock.now()
+    draft = StatusDraft(request, now)
+    draft.set(ConditionType.REVERTED, "True", "Reverted", "It was changed back.")
+    [record] = request.status.workloads
+    draft.fields["workloads"] = (record.model_copy(update={"ready": 0, "fault": fault}),)
+    draft.fields["overwritten_steps"] = (OverwrittenStep(step=0, at=now),)
+    result = result_of(request.with_status(draft.done(request.status.message)))
+    assert (result.state, result.details) == (state, ())
+    assert result.next_step.startswith(next_step)
+
+
+@in_virtual_time
+async def test_a_deletion_that_the_rollback_cannot_reverse_is_named_first():
+    crashing = incident(repair="harmful", new_fault="image")
+    harness = IncidentHarness(crashing, "kubectl delete configmap legacy", *crashing.runbook)
+    legacy = {"name": "legacy", "namespace": "shop", "uid": "legacy"}
+    harness.cluster.put({"apiVersion": "v1", "kind": "ConfigMap", "metadata": legacy, "data": {}})
+    result = (await harness.repaired()).result
+    assert result.heading[0] == "ConfigMap legacy stays deleted."
+    assert result.next_step == "Check whether anything needs what was deleted."
+
+
+@in_virtual_time
+async def test_an_undone_request_points_to_the_undo_for_the_health():
+    request = (await executed(named("old pods stop slowly"))).request
+    result = result_of(request.with_status(request.status.model_copy(update={"undone_by": "back"})))
+    assert result.state == "The change was undone by back."
+    assert result.account == "The result of request back has the health since then."

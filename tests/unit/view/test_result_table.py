@@ -1,9 +1,11 @@
 """The table of a result has what kubectl and the pages have shown, also in between."""
 
+from datetime import timedelta
 from statistics import median
 
+from countersign.api.duration import format_duration
 from countersign.view.result.build import result_of
-from tests.support.harnesses.timelines import proposed
+from tests.support.harnesses.timelines import Behavior, Timeline, Workload, proposed
 from tests.support.properties import sampled
 from tests.support.virtual_time import in_virtual_time
 from tests.unit.evidence.timelines import TIMELINES
@@ -70,3 +72,19 @@ async def test_the_later_check_does_not_change_the_counts_of_the_result():
     grown = record.model_copy(update={"ready": 4, "desired": 5})
     later = harness.request.status.model_copy(update={"workloads": (grown,)})
     assert cells(harness.request.with_status(later)) == at_the_end
+
+
+@in_virtual_time
+async def test_an_outage_that_may_have_begun_during_the_steps_has_a_range():
+    def page(harness):
+        progress = harness.request.progress
+        since = progress and progress.observed_since
+        is_over = since and (harness.clock.now() - since).total_seconds() > 15
+        return 503 if progress and progress.steps and not is_over else 200
+
+    slow = Workload(3, new=Behavior(ready_after=20))
+    request = (await executed(Timeline("slow", (), slow, url=page))).request
+    before, first, *_ = request.progress.url_checks[0].rounds
+    longest = format_duration(timedelta(seconds=round((first.at - before.at).total_seconds()) + 20))
+    assert cells(request)["URL cart"][1] == f"0/20 (for 20s to {longest})"
+    assert f"The URL cart failed for 20s to {longest} in between." in request.status.message

@@ -150,7 +150,7 @@ class ApprovalStage:
         next_decision = decide(planned, context, now)
         if isinstance(next_decision, Deny) and next_decision.by_policy:
             # Also in the same write, so that no one is asked to approve it.
-            return await self.step(planned, next_decision)
+            return await self.carry_out(planned, next_decision)
         if not waits_for_approvers(next_decision):
             return Transition(transitions.deciding(planned, plan, now))
         approvers = await self._decider.approvers.find(next_decision, _PLAN_DELAY_SECONDS)

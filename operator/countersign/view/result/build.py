@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.causes import Cause
+from countersign.api.causes import CANCELLATIONS
 from countersign.api.conditions import ConditionType
 from countersign.api.outcome import ChangeState, Health
 from countersign.evidence.health import is_worse_than_before
@@ -70,7 +70,7 @@ def _without_health(facts: Facts, change: ChangeClause) -> str:
     if failure is None or request.undone_by or request.later_request:
         return _alone(facts, change)
     text = Phrase("The request failed, and {change}.")
-    if failure.may_be(Cause.STOPPED, Cause.CANCELED_BY_REQUESTER, Cause.ROLLBACK_REQUESTED):
+    if failure.may_be(*CANCELLATIONS):
         text = Phrase("The request was stopped, and {change}.")
     return facts.language.word(text.of(change=change.text))
 
@@ -214,6 +214,9 @@ def _later_news(facts: Facts) -> Iterator[str]:
     """Yield the evidence of what has happened since the request ended."""
     request, status = facts.request, facts.request.status
     if request.undone_by:
+        if facts.outcome.health is not None:
+            pointer = Phrase("The result of request {name} has the health since then.")
+            yield facts.language.word(pointer.of(name=request.undone_by[-1]))
         return
     reverted = status.condition(ConditionType.REVERTED)
     if evidence := reverted.message if reverted else request.why_it_did_not_help:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from countersign.api.causes import Cause, Failure, Symptom
+from countersign.api.causes import CANCELLATIONS, Cause, Failure, Symptom
 from countersign.cluster.metadata import Workload
 from countersign.evidence.pod_state import (
     CANNOT_CREATE,
@@ -24,7 +24,7 @@ _FAULTS = {
     CANNOT_CREATE: Phrase("{pods} could not be created"),
 }
 _NOT_OF_A_STEP = (
-    *(Cause.STOPPED, Cause.CANCELED_BY_REQUESTER, Cause.ROLLBACK_REQUESTED),
+    *CANCELLATIONS,
     *(Cause.TEST_FAILED, Cause.UNTESTED, Cause.PRECONDITION_FAILED),
     *(Cause.REVERTED, Cause.OVERTAKEN, Cause.LATER_REQUEST),
 )

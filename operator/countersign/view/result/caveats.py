@@ -130,6 +130,7 @@ def _lost_gain(facts: Facts) -> Iterator[Phrase]:
     # The pods that a scale-up adds to a healthy workload are no repair that could be lost.
     lacked = {record.name for record in facts.request.status.workloads if record.lacked_pods}
     lost = [short_name(s.workload) for s in improved if s.workload in lacked and not s.kept_steps]
+    lost += map(short_name, facts.repaired_until_canceled)
     if lost and not incomplete_rollbacks(facts):
         yield facts.about(Phrase("With the change, {names} had more ready pods."), lost)
 
@@ -183,7 +184,8 @@ def details_of(facts: Facts, *, has_quoted_cause: bool) -> Iterator[str]:
     if not facts.has_ended:
         return
     reports = (entry.message for entry in progress.steps if _is_worth_reporting(facts, entry))
-    yield from map(facts.quoted, filter(None, (*reports, progress.observation)))
+    if not facts.has_later_news:  # These count pods in the present tense.
+        yield from map(facts.quoted, filter(None, (*reports, progress.observation)))
     if needed := set(steps_still_needed(facts.plan, progress)) & set(
         facts.steps_that_are(ChangeState.APPLIED)
     ):

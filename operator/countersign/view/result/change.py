@@ -6,7 +6,6 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from countersign.api.causes import Cause, Failure
-from countersign.api.conditions import ConditionType
 from countersign.api.outcome import ChangeState
 from countersign.evidence.leftovers import (
     command_may_still_run,
@@ -156,7 +155,7 @@ def alarms_of(facts: Facts) -> Iterator[Phrase]:
     yield from _unfinished_rollback(facts)
     yield from _overwritten(facts)
     yield from _stayed(facts)
-    if facts.request.why_it_did_not_help is not None and not _is_reverted_later(facts):
+    if facts.request.why_it_did_not_help is not None and not facts.is_reverted_later:
         yield Phrase("The change did not help.")
 
 
@@ -258,10 +257,6 @@ def incomplete_rollbacks(facts: Facts) -> list[Pods]:
     return [pods for pods in facts.pods if pods.name in broken and pods.ready >= pods.desired > 0]
 
 
-def _is_reverted_later(facts: Facts) -> bool:
-    return facts.request.status.condition(ConditionType.REVERTED) is not None
-
-
 def _overwritten(facts: Facts) -> Iterator[Phrase]:
     """Yield that a writer without a request has replaced values."""
     if facts.request.later_request is not None or facts.request.undone_by:
@@ -271,7 +266,7 @@ def _overwritten(facts: Facts) -> Iterator[Phrase]:
     lost = facts.lost_steps
     if lost and _is_all_overwritten(facts):
         text = Phrase("Another writer has overwritten the change.")
-        is_quoted = failure is not None or _is_reverted_later(facts)  # The quote names the writer.
+        is_quoted = failure is not None or facts.is_reverted_later  # The quote names the writer.
         if facts.outcome.by and not is_quoted:
             text = Phrase("Another writer, {name}, has overwritten the change.")
             text = text.of(name=facts.outcome.by)
@@ -291,14 +286,36 @@ def _stayed(facts: Facts) -> Iterator[Phrase]:
     is_mixed = facts.outcome.change in (ChangeState.PARTIAL, ChangeState.UNKNOWN)
     is_own_failure = facts.failure is not None and facts.request.later_request is None
     stayed = facts.steps_that_are(ChangeState.APPLIED)
-    is_told = all(facts.plan.steps[index].scales_to_zero for index in stayed) and left_stopped(
-        facts
-    )
-    if is_mixed and is_own_failure and stayed and not is_told:
+    if not (is_mixed and is_own_failure):
+        return
+    if deletions := lasting_deletions(facts):
+        targets = (facts.plan.steps[index].target for index in deletions)
+        text = Phrase("{names} stays deleted.", "{names} stay deleted.")
+        yield facts.about(text, (f"{target.kind} {target.name}" for target in targets))
+        stayed = [index for index in stayed if index not in deletions]
+    are_stops = all(facts.plan.steps[index].scales_to_zero for index in stayed)
+    if stayed and not (are_stops and left_stopped(facts)):
         text = Phrase("Step {numbers} is still in place.", "Steps {numbers} are still in place.")
         if set(stayed) <= set(facts.progress.spared_steps):
-            text = Phrase(
-                "Step {numbers} was kept because it may help.",
-                "Steps {numbers} were kept because they may help.",
-            )
+            text = _why_steps_were_kept(facts)
         yield facts.about_steps(text, stayed)
+
+
+def _why_steps_were_kept(facts: Facts) -> Phrase:
+    spared = (workload for workload in facts.progress.improved or () if workload.kept_steps)
+    if any(workload.url_check or workload.ready > workload.ready_before for workload in spared):
+        return Phrase(
+            "Step {numbers} was kept because it has helped.",
+            "Steps {numbers} were kept because they have helped.",
+        )
+    return Phrase(
+        "Step {numbers} was kept because it may help.",
+        "Steps {numbers} were kept because they may help.",
+    )
+
+
+def lasting_deletions(facts: Facts) -> list[int]:
+    """Return the steps of a failed request that have deleted an object for good. Pods return."""
+    steps = facts.plan.steps
+    applied = facts.steps_that_are(ChangeState.APPLIED) if facts.failure else ()
+    return [at for at in applied if steps[at].is_deletion and steps[at].operation.leaves_a_change]

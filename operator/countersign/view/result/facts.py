@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.causes import Cause, Failure, Symptom
+from countersign.api.causes import CANCELLATIONS, Cause, Failure, Symptom
 from countersign.api.conditions import ConditionType
 from countersign.api.outcome import ChangeState, Health, RequestOutcome
 from countersign.api.progress import ExecutionProgress, StepProgress
@@ -85,6 +85,11 @@ class Facts:
         finished = self.request.status.condition(ConditionType.FINISHED)
         return finished is not None and self.outcome.observed_at != finished.last_transition_time
 
+    @property
+    def is_reverted_later(self) -> bool:
+        """Whether another writer has reverted the change after the request had succeeded."""
+        return self.request.status.condition(ConditionType.REVERTED) is not None
+
     @cached_property
     def pods(self) -> Sequence[Pods]:
         """The pods of each workload that was counted at the time of the outcome."""
@@ -150,6 +155,18 @@ class Facts:
         return [entry for entry in self.progress.rollback_entries if entry.step not in gone]
 
     @property
+    def repaired_until_canceled(self) -> list[str]:
+        """The failing workloads whose pods all became ready, until a user rolled that back."""
+        is_canceled = self.failure is not None and self.failure.may_be(*CANCELLATIONS)
+        if not (is_canceled and self.progress.rolled_back):
+            return []
+        return [
+            record.name
+            for record in self.request.status.workloads
+            if record.lacked_pods and record.ready < record.desired <= _most_ready(record)
+        ]
+
+    @property
     def running_undo(self) -> str | None:
         """The undo that had replaced its values, but had not ended, at the operator's last look."""
         if self.request.undone_by:
@@ -198,6 +215,10 @@ class Facts:
     def quoted(self, stored: str) -> str:
         """Return a stored text of the operator, or an error of Kubernetes, as a sentence."""
         return self.language.translate(sentence(stored))
+
+
+def _most_ready(record: WorkloadRecord) -> int:
+    return max((change.ready for change in record.ready_changes), default=0)
 
 
 def short_name(workload: str) -> str:

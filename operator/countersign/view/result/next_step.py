@@ -16,12 +16,13 @@ from countersign.evidence.urls import CheckedUrl
 from countersign.i18n.phrase import Phrase
 from countersign.schema.notices import CHECK_TARGET, Notice
 from countersign.view.model import Tone
-from countersign.view.result.change import incomplete_rollbacks
+from countersign.view.result.change import incomplete_rollbacks, lasting_deletions
 from countersign.view.result.facts import Facts
 from countersign.view.result.state import was_failing_before
 
 NO_ACTION = Phrase("No action is needed now.")
 _CHECK = Phrase("Check whether it works.")
+_PROPOSE_AGAIN = Phrase("Decide whether to propose the change again.")
 _RESTART = Phrase("Restart its pods, so that they read the change.")
 
 
@@ -71,6 +72,8 @@ def _against_outage(facts: Facts) -> Phrase:
     if facts.failure is not None and facts.failure.cause == Cause.UNTRIED:
         again = Phrase("Propose it again with a restart of its pods.")
         return again if facts.progress.rolled_back else _RESTART
+    if facts.repaired_until_canceled or facts.is_reverted_later:
+        return _PROPOSE_AGAIN
     if was_failing_before(facts) or facts.progress.spared_steps:
         return Phrase("It needs another fix.")
     is_to_blame = is_left_by_failure(facts) and _can_be_undone(facts)
@@ -92,11 +95,15 @@ def _decision(facts: Facts) -> Phrase | None:
     """Return what users have to decide about a change that is not as they had planned it."""
     request = facts.request
     if facts.lost_steps and request.later_request is None:
-        return Phrase("Decide whether to propose the change again.")
+        if facts.outcome.health == Health.UNKNOWN:
+            return Phrase("Check whether it works, and decide whether to propose the change again.")
+        return _PROPOSE_AGAIN
     if facts.progress.spared_steps and facts.outcome.change == ChangeState.PARTIAL:
-        return Phrase("Decide whether the other steps are still needed.")
+        return Phrase("Decide whether to propose the rest of the change again.")
     if is_left_by_failure(facts) and _can_be_undone(facts):
         return Phrase("Decide whether to keep or undo the change.")
+    if is_left_by_failure(facts) and lasting_deletions(facts):
+        return Phrase("Check whether anything needs what was deleted.")
     return None
 
 

@@ -97,9 +97,10 @@ def _named_failure(facts: Facts, lacking: list[Pods]) -> Phrase:
     if down := [pods for pods in lacking if not pods.ready_pods]:
         baselines = [facts.baseline(pods.name) for pods in down]
         text = _DOWN
-        if all(
-            baseline and baseline.lacks_pods and not baseline.ready_pods for baseline in baselines
-        ):
+        was_down = all(b and b.lacks_pods and not b.ready_pods for b in baselines)
+        if was_down and (facts.repaired_until_canceled or facts.is_reverted_later):
+            text = Phrase("{names} is down again.", "{names} are down again.")
+        elif was_down:
             text = Phrase("{names} is still down.", "{names} are still down.")
         return facts.about(text, (short_name(pods.name) for pods in down))
     if urls := named_urls(facts):
@@ -113,7 +114,7 @@ def _named_failure(facts: Facts, lacking: list[Pods]) -> Phrase:
         text = Phrase("{names} is partly down.", "{names} are partly down.")
         if all(pods.ready_pods >= pods.desired for pods in lacking):
             text = Phrase("{names} keeps crashing.", "{names} keep crashing.")
-        elif was_failing_before(facts):
+        elif was_failing_before(facts) and not facts.repaired_until_canceled:
             text = Phrase("{names} is still partly down.", "{names} are still partly down.")
         return facts.about(text, (short_name(pods.name) for pods in lacking))
     text = Phrase("{names} is failing.", "{names} are failing.")

@@ -18,6 +18,8 @@ from countersign.view.result.model import Cell, Measure
 
 MEASURABLE = timedelta(seconds=5)
 """Polls cannot measure a shorter time."""
+_BETWEEN_ROUNDS = timedelta(seconds=10)
+"""Any duration of a URL's outage is this inexact."""
 
 
 def table_of(facts: Facts) -> Iterator[Measure]:
@@ -89,7 +91,7 @@ def _of_url(facts: Facts, url: CheckedUrl) -> Measure:
     before = _answers(progress.baseline, _note(facts, progress.baseline_error))
     is_judged = facts.outcome.health is not None  # The pages of a planned stop are not.
     if url.worst_failures is not None and is_judged:
-        worst = _answers(url.worst_failures, _lasting(facts, outage_of(facts, url)), "bad")
+        worst = _answers(url.worst_failures, _lasting_of_url(facts, url), "bad")
     if facts.is_current(url):
         tone: Tone = "warn" if url.seems_wrong else "bad" if url.is_down else "good"
         now = _answers(progress.latest, _note(facts, progress.error), tone if is_judged else "")
@@ -110,6 +112,19 @@ def _lasting(facts: Facts, duration: timedelta) -> str:
     return facts.language.word(text) if duration >= MEASURABLE else ""
 
 
+def _lasting_of_url(facts: Facts, url: CheckedUrl) -> str:
+    """Say for how long a URL was worse: as a range, if that began while it was not requested."""
+    measured = outage_of(facts, url)
+    if url.unmeasured_start <= _BETWEEN_ROUNDS:
+        return _lasting(facts, measured)
+    longest = format_duration(measured + url.unmeasured_start)
+    text = Phrase("for up to {duration}").of(duration=longest)
+    if measured >= MEASURABLE:
+        text = Phrase("for {shortest} to {longest}")
+        text = text.of(shortest=format_duration(measured), longest=longest)
+    return facts.language.word(text)
+
+
 def outage_in_between(facts: Facts) -> Phrase | None:
     """Report the longest outage that is over, for readers who do not get the table."""
     if facts.outcome.health is None:
@@ -117,6 +132,9 @@ def outage_in_between(facts: Facts) -> Phrase | None:
     urls = [url for url in facts.urls if url.worst_failures is not None and not url.is_down]
     if urls:
         url = max(urls, key=lambda url: outage_of(facts, url))
+        if url.unmeasured_start > _BETWEEN_ROUNDS:
+            text = Phrase("The URL {name} failed {lasting} in between.")
+            return text.of(name=url.name, lasting=_lasting_of_url(facts, url))
         text = Phrase("The URL {name} failed for about {duration} in between.")
         return text.of(name=url.name, duration=format_duration(outage_of(facts, url)))
     whole = [pods for pods in facts.pods if pods.ready_pods >= pods.desired]

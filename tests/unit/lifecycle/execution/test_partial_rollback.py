@@ -111,7 +111,7 @@ async def test_a_later_step_that_no_ready_pod_runs_is_rolled_back():
     assert (progress.spared_steps, progress.rolled_back) == ((0,), (1,)), harness.message
     assert harness.workload.serving[-1] == 4
     assert harness.result.heading == (
-        "Step 1 was kept because it may help.",
+        "Step 1 was kept because it has helped.",
         "web is healthy again.",
     )
 
