@@ -231,7 +231,12 @@ NO_HELP = {"answer": "No", "reason": "Unhealthy", "message": "Pods restart.", "a
             "Reverted.",
             "bad",
         ),
-        ({"undoneBy": "undo-it"}, "The change was undone by undo-it.", "", ""),
+        (
+            {"undoneBy": "undo-it"},
+            "The change was undone by undo-it.",
+            "The result of request undo-it has the health since then.",
+            "",
+        ),
         (hold("Held"), "The health of web is unknown.", f"{DONE} Held.", "good"),
         (hold("Expired"), "It is unknown whether the change is in place.", "Expired.", "bad"),
     ],
