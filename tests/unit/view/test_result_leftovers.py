@@ -7,9 +7,10 @@ import pytest
 from countersign.api.conditions import ConditionType
 from countersign.api.outcome import OverwrittenStep
 from countersign.api.status_draft import StatusDraft
+from countersign.timing.stopping import Stop
 from countersign.view.result.build import result_of
 from tests.support.harnesses.incidents import IncidentHarness, incident
-from tests.support.harnesses.timelines import Timeline, Workload
+from tests.support.harnesses.timelines import Timeline, Workload, proposed
 from tests.support.virtual_time import in_virtual_time
 from tests.unit.evidence.timelines import CRASHING
 from tests.unit.view.test_result_table import executed, named
@@ -93,3 +94,28 @@ async def test_an_undone_request_points_to_the_undo_for_the_health():
     result = result_of(request.with_status(request.status.model_copy(update={"undone_by": "back"})))
     assert result.state == "The change was undone by back."
     assert result.account == "The result of request back has the health since then."
+
+
+@in_virtual_time
+async def test_a_planned_stop_says_that_its_url_is_down():
+    def page(harness):
+        return 503 if harness.request.progress and harness.request.progress.steps else 200
+
+    harness = await executed(Timeline("stop", (), Workload(2, change="scale", to=0), url=page))
+    assert harness.result.state == "web is scaled to zero, as planned, and the URL cart is down."
+
+
+@in_virtual_time
+async def test_a_canceled_runbook_names_the_workload_whose_pods_were_not_counted():
+    steps = "kubectl set image deployment/web main=localhost/web:2\nkubectl scale deployment/worker --replicas=2"
+    workloads = Workload(2, new=CRASHING, change="none"), Workload(2, change="scale", to=0)
+    harness = await proposed(Timeline("runbook", (), *workloads, then=steps))
+    await harness.approve()
+    stop = Stop()
+    attempt = asyncio.create_task(harness.reconciler.execute(harness.request, stop))
+    while len(harness.request.progress.steps if harness.request.progress else ()) < 2:
+        await asyncio.wait([attempt], timeout=0.1)
+    stop.because("cancelled")
+    await attempt
+    assert harness.result.heading[0] == "worker was left with 0 replicas."
+    assert "The health of web is unknown." in harness.result.caveats

@@ -88,3 +88,14 @@ async def test_an_outage_that_may_have_begun_during_the_steps_has_a_range():
     longest = format_duration(timedelta(seconds=round((first.at - before.at).total_seconds()) + 20))
     assert cells(request)["URL cart"][1] == f"0/20 (for 20s to {longest})"
     assert f"The URL cart failed for 20s to {longest} in between." in request.status.message
+
+
+@in_virtual_time
+async def test_a_url_is_not_shown_as_working_during_a_rollback_that_does_not_request_it():
+    harness = await executed(
+        Timeline("late", (), Workload(2, new=Behavior(crashes_after=30)), url=lambda _: 200)
+    )
+    requests = map(harness.request.with_status, harness.status_writer.saved)
+    shown = [cells(request)["URL cart"][2] for request in requests if request.is_rolling_back]
+    assert harness.request.progress.observed_since is not None
+    assert (set(shown), cells(harness.request)["URL cart"][2]) == ({None}, "20/20")

@@ -178,7 +178,10 @@ def _outlook(facts: Facts) -> Phrase | None:
     if not is_worse_than_before(request):
         # The pods and pages of a planned stop are meant to go down, which rolls nothing back.
         may_roll_back = request.has_rollback_left and facts.outcome.health is not None
-        return Phrase("If it fails, it is rolled back.") if may_roll_back else None
+        text = Phrase("If it fails, it is rolled back.")
+        if facts.outcome.health == Health.FAILING:  # It already does, but no more than before.
+            text = Phrase("If it gets worse, it is rolled back.")
+        return text if may_roll_back else None
     if request.has_rollback_left and facts.plan.may_spare_steps and was_failing_before(facts):
         return Phrase("If it keeps failing, it is rolled back, unless it has helped.")
     if request.has_rollback_left:

@@ -10,7 +10,7 @@ from countersign.api.outcome import ChangeState, Health
 from countersign.api.phase import Phase
 from countersign.api.progress import Recovery, StepProgress
 from countersign.evidence.baseline import stay_up_time
-from countersign.evidence.changed_workloads import all_affected
+from countersign.evidence.changed_workloads import all_affected, changed_workloads
 from countersign.evidence.leftovers import steps_still_needed, unverified_steps
 from countersign.evidence.verdicts import checks_only_readiness
 from countersign.i18n.phrase import Phrase
@@ -31,6 +31,7 @@ def caveats_of(facts: Facts) -> Iterator[str]:
 
 def _limits(facts: Facts) -> Iterator[Phrase]:
     yield from _doubts(facts) if not facts.has_later_news else ()
+    yield from _uncounted_workloads(facts)
     yield from _failing_extra_pods(facts)
     yield from _lost_gain(facts)
     yield from _spared_secrets(facts)
@@ -116,6 +117,20 @@ def _limits_of_success(facts: Facts) -> Iterator[Phrase]:
     are_seen = (s.planned.affects is not None and s.forward and s.forward.verified for s in drains)
     if not all(are_seen) and not plan.safeguards.observe_seconds and not request.status.helped:
         yield Phrase("Check that the evicted pods run on other nodes.")
+
+
+def _uncounted_workloads(facts: Facts) -> Iterator[Phrase]:
+    """Name the changed workloads that a result about something else that is failing would omit."""
+    if facts.failure is None or facts.outcome.health != Health.FAILING or facts.has_later_news:
+        return
+    counted = {pods.name for pods in facts.pods}
+    changes = changed_workloads(facts.plan, facts.progress.in_effect)
+    others = [
+        c.workload for c in changes if not c.is_stopped and c.workload.described not in counted
+    ]
+    if others and counted:
+        text = Phrase("The health of {names} is unknown.")
+        yield facts.about(text, (workload.name for workload in others))
 
 
 def _failing_extra_pods(facts: Facts) -> Iterator[Phrase]:

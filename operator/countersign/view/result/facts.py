@@ -115,7 +115,9 @@ class Facts:
         """Whether the latest round of a URL shows the present state, and not an earlier one."""
         if self.progress.rollback and self.has_ended:
             return url.is_after_rollback
-        return url.progress.was_requested_again
+        # No rounds are made during a rollback, so a good one is from before the failure.
+        is_outdated = self.request.is_rolling_back and not url.is_down
+        return url.progress.was_requested_again and not is_outdated
 
     @cached_property
     def failing_urls(self) -> list[CheckedUrl]:

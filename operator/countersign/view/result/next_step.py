@@ -23,6 +23,8 @@ from countersign.view.result.state import was_failing_before
 NO_ACTION = Phrase("No action is needed now.")
 _CHECK = Phrase("Check whether it works.")
 _PROPOSE_AGAIN = Phrase("Decide whether to propose the change again.")
+_WAIT_FOR_JOB = Phrase("Wait for the Job, or stop it.")
+_WAIT_FOR_COMMAND = Phrase("Wait for the command, or stop it.")
 _RESTART = Phrase("Restart its pods, so that they read the change.")
 
 
@@ -86,9 +88,14 @@ def _after_leftovers(facts: Facts) -> Phrase | None:
         return Phrase("Check it now.")
     if facts.outcome.change == ChangeState.UNKNOWN:
         if command_may_still_run(facts.plan, facts.progress):
-            return Phrase("Wait for its end, or stop it.")
+            return _WAIT_FOR_JOB if _has_failed_in_a_job(facts) else _WAIT_FOR_COMMAND
         return Phrase("Check the target before you propose the change again.")
     return _decision(facts)
+
+
+def _has_failed_in_a_job(facts: Facts) -> bool:
+    index = facts.failure.step if facts.failure else None
+    return index is not None and facts.plan.steps[index].creates_job
 
 
 def _decision(facts: Facts) -> Phrase | None:

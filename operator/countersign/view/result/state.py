@@ -33,6 +33,11 @@ def _planned_stop(facts: Facts) -> Phrase | None:
     text = Phrase(
         "{names} is scaled to zero, as planned.", "{names} are scaled to zero, as planned."
     )
+    if down := facts.failing_urls:
+        text = Phrase(
+            "{names} is scaled to zero, as planned, and the URL {url} is down.",
+            "{names} are scaled to zero, as planned, and the URL {url} is down.",
+        ).of(url=down[0].name)
     return facts.about(text, map(short_name, stopped))
 
 
