@@ -34,14 +34,15 @@ def in_text(text):
 
 
 _HEALTH = {
-    "Failing": r"(is|are) (still )?(partly )?(down|failing)\.|keeps? crashing\.",
+    "Failing": r"(is|are) (still )?(partly )?(down( again)?|failing)\.|keeps? crashing\.",
     "Progressing": r"may be failing\.|not ready yet\.|not known yet\.",
     "Unknown": r"The health of [^.]* is unknown\.",
     "Healthy": r"(is|are) healthy( again| so far)?\.",
 }
 _CHANGE = {
     "Unknown": r"It is unknown (whether|what) |but what it did is not undone|may still be running",
-    "Partial": r"Steps? [^.]*(still in place|w(as|ere) kept)\.|part of the change|values of step",
+    "Partial": r"Steps? [^.]*(still in place|w(as|ere) kept because [^.]*)\.|part of the change"
+    r"|values of step|stays? deleted",
     "Overwritten": r"has overwritten the change|no longer in place|replaced by request",
     "RolledBack": r"he change was rolled back",
     "Applied": r"he change (is (still )?in place|was (made|kept))|was deleted\.",

@@ -49,9 +49,9 @@ async def choose_spared_steps(execution: Execution) -> None:
     journal, stop = execution.journal, execution.stop
     failure, improved = journal.progress.failure, tuple[Improvement, ...]()
     if failure and _may_spare_steps(journal, failure) and not stop.is_set():
-        weighing = _ChoiceOfSparedSteps(execution, failure)
+        choice = _ChoiceOfSparedSteps(execution, failure)
         try:
-            improved = await unless_stopped(weighing.result(), stop)
+            improved = await unless_stopped(choice.result(), stop)
         except StoppedError:
             improved = ()
         finally:
