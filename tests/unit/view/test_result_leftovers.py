@@ -9,6 +9,7 @@ from countersign.api.outcome import OverwrittenStep
 from countersign.api.status_draft import StatusDraft
 from countersign.timing.stopping import Stop
 from countersign.view.result.build import result_of
+from tests.support.fakes.incident_pods import Behavior
 from tests.support.harnesses.incidents import IncidentHarness, incident
 from tests.support.harnesses.timelines import Timeline, Workload, proposed
 from tests.support.virtual_time import in_virtual_time
@@ -119,3 +120,28 @@ async def test_a_canceled_runbook_names_the_workload_whose_pods_were_not_counted
     await attempt
     assert harness.result.heading[0] == "worker was left with 0 replicas."
     assert "The health of web is unknown." in harness.result.caveats
+
+
+@pytest.mark.parametrize(
+    ("timeline", "outlook"),
+    [
+        (
+            Timeline("useless", (), Workload(2), url=lambda _: 503),
+            "If it gets worse, it is rolled back.",
+        ),
+        (
+            Timeline(
+                "half a repair",
+                (),
+                Workload(2, old=CRASHING, new=[Behavior(), CRASHING], kind="Recreate"),
+            ),
+            "If it keeps failing, it is rolled back, unless it has helped.",
+        ),
+    ],
+)
+@in_virtual_time
+async def test_a_running_repair_promises_no_rollback_that_may_not_come(timeline, outlook):
+    harness = await executed(timeline)
+    messages = [status.message for status in harness.status_writer.saved]
+    assert any(outlook in message for message in messages), messages
+    assert not harness.request.progress.rolled_back
