@@ -133,7 +133,9 @@ async def mark_undone(executed: ExecutedRequest) -> TaskResult:
     if is_undone_repair and not (is_routine(undone) or undone.spec.undoes):
         message = f"It was undone by request {status.undone_by or executed.request.metadata.name}."
         status = withdrawn(undone.with_status(status), "Undone", message, executed.now)
-    if status != undone.status and KNOWLEDGE in status.tasks:  # The entry states the outcome.
+    # The knowledge entry states the outcome. Those of releases before 0.8.0 do not, and stay.
+    states_outcome = status.result is not None and status.result.change is not None
+    if states_outcome and status != undone.status and KNOWLEDGE in status.tasks:
         status = with_results(undone.with_status(status), {KNOWLEDGE: _PENDING}, executed.now)
     await executed.repository.mark_undone(undone, status)
     what = "undone" if status.undone_by else "partly undone"
