@@ -118,22 +118,10 @@ def interruption_of(plan: Plan, step: PlanStep, live: JsonObject) -> Progress | 
     """Return the step's result if another writer has paused its rollout; otherwise None."""
     spec, keeps_pods = part(live, "spec"), touches(step.in_full, "spec.paused", "spec.strategy")
     is_paused = step.target.kind == "Deployment" and spec.get("paused") and not keeps_pods
-    if not (is_paused and _replaces_pods(plan, step)):
+    if not (is_paused and plan.replaces_pods(step)):
         return None
     resumed = rollout_progress("Deployment", {**live, "spec": {**spec, "paused": False}})
     seen = number(part(live, "status"), "observedGeneration")
     if resumed.state == "done" or seen < number(live["metadata"], "generation"):
         return resumed
     return Progress("superseded", "its rollout was paused before it was complete")
-
-
-def _replaces_pods(plan: Plan, step: PlanStep) -> bool:
-    """Whether the plan states that the step starts or resumes a rollout."""
-    radius, target = plan.blast_radius, step.target
-    if radius is None or not target.api_version.startswith("apps/") or not step.starts_rollout:
-        return False
-    if step.pods is not None:
-        return step.pods > 0
-    if len(plan.steps) == 1 and not radius.affected:
-        return radius.pods > 0
-    return any(affected.pods for affected in radius.affected if affected.name == target.described)

@@ -501,6 +501,20 @@ class Plan(Model):
                 steps[index] = step.model_copy(update={"target": target})
         return self.model_copy(update={"steps": tuple(steps)}) if created else self
 
+    def replaces_pods(self, step: PlanStep) -> bool:
+        """Whether one of its steps starts or resumes a rollout that has pods to replace."""
+        radius, target = self.blast_radius, step.target
+        if not step.starts_rollout:
+            return False
+        if step.pods is not None:
+            return step.pods > 0
+        # A plan without steps or safeguards counts pods only in its impact.
+        if radius is None or not target.api_version.startswith("apps/"):
+            return False
+        if len(self.steps) == 1 and not radius.affected:
+            return radius.pods > 0
+        return any(each.pods for each in radius.affected if each.name == target.described)
+
     def awaiting(self, index: int) -> list[int]:
         """The indexes of the earlier steps that are verified after this one."""
         return [at for at, step in enumerate(self.steps) if step.verified_after == index]

@@ -56,7 +56,7 @@ def undo_outlook(plan: Plan, applied: Collection[int] | None = None) -> UndoOutl
     for index in changing:
         step = plan.steps[index]
         if index in undone:
-            if limit := _limit(step):
+            if limit := _limit(plan, step):
                 limits[index] = limit
         elif index in needed:
             lasting[index] = LastingStep("needed")
@@ -78,13 +78,13 @@ def steps_without_rollback(plan: Plan) -> list[int]:
     ]
 
 
-def _limit(step: PlanStep) -> Phrase | None:
+def _limit(plan: Plan, step: PlanStep) -> Phrase | None:
     """Return what the reverse of a step does not restore; None if it restores everything."""
     if step.deletes:
         return Phrase("Deleted data stays lost.")
     if step.target.uid is None and step.target.kind in ("Job", "Pod"):
         return Phrase("An undo deletes the Job or pod, but does not reverse what it did.")
-    if step.pods and step.starts_rollout and not step.changes_template:
+    if plan.replaces_pods(step) and not step.changes_template:
         return Phrase("Pausing the rollout again does not bring back the old pods.")
     if step.undo is not None and step.undo.spares_secret:
         return Phrase(

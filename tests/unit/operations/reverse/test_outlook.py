@@ -15,6 +15,7 @@ STOP = "kubectl scale deployment/web --replicas=0"
 LABEL = "kubectl label deployment/api tier=back"
 DELETE = "kubectl delete deployment/web"
 RESTART = "kubectl rollout restart deployment/api"
+RESUME = "kubectl rollout resume deployment/web"
 
 
 @pytest.mark.parametrize(
@@ -46,16 +47,26 @@ async def test_what_approvers_read_is_what_an_undo_does(actions, extent, sentenc
     assert bool(caveats(request)) == bool(lasting)
 
 
-async def test_pausing_again_does_not_undo_a_rollout_that_was_resumed():
-    harness = ReconcilerHarness(
-        action=None, steps=[{"action": "kubectl rollout resume deployment/web"}]
-    )
+@pytest.mark.parametrize(
+    "spec", [{"action": RESUME}, {"action": None, "steps": [{"action": RESUME}]}]
+)
+@pytest.mark.parametrize(
+    ("updated", "extent", "sentence"),
+    [
+        (1, "part", "Pausing the rollout again does not bring back the old pods."),
+        (3, "all", "Can be undone."),
+    ],
+)
+async def test_pausing_again_does_not_undo_a_rollout_that_was_resumed(
+    spec, updated, extent, sentence
+):
+    harness = ReconcilerHarness(**spec)
     paused = workload(paused=True)
-    paused["status"]["updatedReplicas"] = 1
+    paused["status"]["updatedReplicas"] = updated
     harness.cluster.put(paused)
     await harness.reconcile()
-    assert undo_outlook(harness.request.status.plan).extent == "part"
-    assert "does not bring back the old pods" in view_of(harness.request).undo
+    outlook = undo_outlook(harness.request.status.plan)
+    assert (outlook.extent, view_of(harness.request).undo) == (extent, sentence)
 
 
 async def test_a_restart_counts_as_undone_if_the_undo_repeats_it():
