@@ -133,6 +133,8 @@ def test_the_verb_allows_nothing_but_the_requester_s_own_break_glass(night):
 
     night.propose("agents", team.by("agent"), action=RESTART)
     night.sign("agents").refused("cannot approve resource")
+    alone = ("approve", "agents", "--break-glass", "-m=Down", "--as=olga", "--as-group=on-call")
+    assert "propose the change yourself" in " ".join(People(team).run("admin", *alone).err.split())
 
     # Git and chat record entries for others, and Git also proposes for them.
     night.sign("r", gitops, signer="olga", recordedBy="gitops").refused(NOT_OWN)

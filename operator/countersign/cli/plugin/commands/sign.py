@@ -31,6 +31,7 @@ _QUESTIONS = {
     "BreakGlass": "Approve in an emergency (break-glass), without other approvers?",
 }
 _OWN_QUESTION = "Another approver will review this. Approve your own request alone (break-glass)?"
+_ONLY_OWN = "You can approve only your own requests alone, so propose the change yourself."
 
 
 Message = Annotated[
@@ -157,7 +158,7 @@ async def _check_permission(
 ) -> None:
     """Raise ``ClientError`` if the user lacks permission to approve or deny."""
     from countersign.client import api, signing
-    from countersign.client.approvers import allowed_tiers, missing_role, tier_of
+    from countersign.client.approvers import allowed_tiers, is_on_call, missing_role, tier_of
 
     if request.is_proposed_by(me.name):  # Its own approval needs neither role.
         return
@@ -171,6 +172,9 @@ async def _check_permission(
     else:
         return
     advice = api.add_groups(where.user, where.groups or ())
+    own = request.status.own_approval if is_on_call(request, me) else None
+    if decision is signing.Decision.BREAK_GLASS and own is not None and own.why_not is None:
+        advice = f" {_ONLY_OWN}{advice}"
     raise ClientError(
         f"You ({me.name}) cannot approve or deny {request.key}: {why}. {who}.{advice}"
     )
