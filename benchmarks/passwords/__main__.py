@@ -43,11 +43,15 @@ def _objects(file: Path) -> Iterator[dict[str, Any]]:
         )
     except (yaml.YAMLError, ValueError, TypeError):
         return
-    for each in documents:
-        match each:
-            case {"apiVersion": str(), "kind": str(kind), "metadata": {"name": str()}}:
-                if kind not in _LEFT_OUT:
-                    yield each
+    yield from filter(_is_object, documents)
+
+
+def _is_object(document: Any) -> bool:
+    match document:
+        case {"apiVersion": str(), "kind": str(kind), "metadata": {"name": str()}}:
+            return kind not in _LEFT_OUT
+        case _:
+            return False
 
 
 if __name__ == "__main__":
