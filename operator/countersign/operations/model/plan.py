@@ -502,7 +502,7 @@ class Plan(Model):
         return self.model_copy(update={"steps": tuple(steps)}) if created else self
 
     def replaces_pods(self, step: PlanStep) -> bool:
-        """Whether one of its steps starts or resumes a rollout that has pods to replace."""
+        """Whether ``step`` starts or resumes a rollout in which the plan has counted pods."""
         radius, target = self.blast_radius, step.target
         if not step.starts_rollout:
             return False
