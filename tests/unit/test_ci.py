@@ -17,10 +17,8 @@ import yaml
 from tests.support.eventually import eventually
 from tests.unit.test_make import PROJECT, WITH_A_TARGET
 
-EVERY_COMMIT = {
-    *("lint", "lint-workflows", "site", "release-files", "test", "test-rest", "test-stored"),
-    *("test-chaos", "test-browser"),
-}
+ALWAYS = {"lint", "lint-workflows", "site", "release-files", "test", "test-rest", "test-stored"}
+EVERY_COMMIT = {*ALWAYS, "test-chaos", "test-browser"}
 SHORT = {"test-twin-short", "test-oldest-short"}
 IN_TURN = {
     *("test-image", "test-node", "test-argocd", "test-releases", "test-chart", "test-alerts"),
@@ -44,6 +42,13 @@ class Ci:
 
     def at_commit(self, start_of_hash: str) -> None:
         self.program("git", f"echo {start_of_hash:f<40}")
+
+    def take_minutes(self, suite: str, minutes: int) -> None:
+        """Make the clock advance by that much during the suite, and stand still otherwise."""
+        clock = self.folder / "clock"
+        clock.write_text("1000000\n", "utf-8")
+        self.program("date", f"cat '{clock}'")
+        self.program("make", f"[ $1 != {suite} ] || echo {1_000_000 + minutes * 60} > '{clock}'")
 
     def run(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         command = [self.script, *arguments]
@@ -75,6 +80,43 @@ def test_the_commit_gives_two_suites_the_turn_and_the_others_are_named_as_left_o
             assert f"{suite}: " in left_out
         turns |= turn
     assert turns == IN_TURN
+
+
+@pytest.mark.parametrize(
+    ("minutes", "too_long"),
+    [
+        (45, set()),
+        (46, {"test-argocd"}),
+        (60, {"test-argocd"}),
+        (61, {"test-argocd", "test-twin-short", "test-chaos", "test-browser"}),
+    ],
+)
+def test_a_slow_machine_leaves_out_and_names_the_suites_that_might_not_end_in_time(
+    ci, minutes, too_long
+):
+    ci.at_commit("01")
+    ci.take_minutes("test-rest", minutes)
+    run = ci.run()
+    assert run.returncode == 0
+    chosen = {*EVERY_COMMIT, "test-argocd", "test-twin-short"}
+    assert results(run.stdout) == dict.fromkeys(chosen - too_long, "passed")
+    left_out = run.stdout.partition("Left out:")[2]
+    assert set(re.findall(rf"(\S+): the run had taken {minutes} minutes", left_out)) == too_long
+
+
+def test_time_does_not_limit_all_suites_or_those_that_are_named(ci):
+    ci.take_minutes("lint", 200)
+    assert results(ci.run("--all").stdout).keys() == set(json.loads(ci.run("--list").stdout))
+    ci.take_minutes("lint", 200)
+    assert list(results(ci.run("lint", "test-chaos").stdout)) == ["lint", "test-chaos"]
+
+
+def test_a_suite_that_an_earlier_run_left_out_can_fail_the_next_run(ci):
+    ci.take_minutes("lint", 200)
+    assert results(ci.run().stdout).keys() == ALWAYS
+    ci.program("make", "[ $1 != test-chaos ]")
+    run = ci.run()
+    assert (run.returncode, results(run.stdout)["test-chaos"]) == (1, "FAILED")
 
 
 def test_all_runs_every_suite_once_and_github_has_a_job_for_each(ci):
