@@ -3,10 +3,17 @@
 from __future__ import annotations
 
 import re
+from typing import Any
 
 import pytest
 
-from tests.support.cluster.audit_trail import AuditTrail, assert_cost, now, once_logged
+from tests.support.cluster.audit_trail import (
+    AuditTrail,
+    assert_cost,
+    health_polls,
+    now,
+    once_logged,
+)
 from tests.support.cluster.team import Team, condition
 
 pytestmark = pytest.mark.oldest
@@ -73,22 +80,31 @@ def test_the_knowledge_entry_is_in_a_config_map_under_the_requests_uid(team: Tea
     assert entry["namespace"] == team.namespace
 
 
+RESTART_COST = (
+    "kubectl rollout restart deployment/web",
+    23,  # Six of them list the other workloads, before and after the restart.
+    ["get", "patch", "get", "list", "patch", "watch", "list"],
+)
+
+
 @pytest.mark.parametrize(
-    ("action", "requests", "on_the_target"),
+    ("spec", "action", "requests", "on_the_target"),
     [
-        ("kubectl label deployment/web a=b", 13, ["get", "patch", "get", "patch"]),
-        (
-            "kubectl rollout restart deployment/web",
-            23,  # Six of them list the other workloads, before and after the restart.
-            ["get", "patch", "get", "list", "patch", "watch", "list"],
-        ),
+        ({}, "kubectl label deployment/web a=b", 13, ["get", "patch", "get", "patch"]),
+        ({}, *RESTART_COST),
+        ({"replicas": 1, "minReadySeconds": 3}, *RESTART_COST),
     ],
-    ids=["label", "restart"],
+    ids=["label", "restart", "slow restart"],
 )
 def test_a_successful_request_costs_few_requests_to_the_api_server(
-    team: Team, audit: AuditTrail, action: str, requests: int, on_the_target: list[str]
+    team: Team,
+    audit: AuditTrail,
+    spec: dict[str, Any],
+    action: str,
+    requests: int,
+    on_the_target: list[str],
 ) -> None:
-    team.deploy("web")
+    team.deploy("web", **spec)
     team.settled()
     team.allow("Label", "RestartRollout")
     since = now()
@@ -102,7 +118,7 @@ def test_a_successful_request_costs_few_requests_to_the_api_server(
     targets = [a for a in asked if "/deployments" in a.uri]
     executor = f"system:serviceaccount:{team.namespace}:countersign-executor"
     assert {a.impersonated for a in targets} == {executor}
-    assert [a.verb for a in targets] == on_the_target
+    assert [a.verb for a in targets if a not in health_polls(asked)] == on_the_target
 
 
 def test_each_signature_below_the_quorum_costs_one_status_write(

@@ -14,6 +14,8 @@ from tests.support.eventually import eventually
 
 SYSTEM = "countersign-system"
 OPERATOR = f"system:serviceaccount:{SYSTEM}:countersign-operator"
+# When the operator first checks the health of a rollout, and how often after that.
+FIRST_POLL, INTERVAL = timedelta(seconds=1.5), timedelta(seconds=5)
 OWN = ("/approvalrequests", "/approvalpolicies", "/incidents", "/namespaces")
 
 
@@ -44,13 +46,44 @@ def now() -> str:
     return datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
 
 
+def _time_between(first: Asked, last: Asked) -> timedelta:
+    return datetime.fromisoformat(last.at) - datetime.fromisoformat(first.at)
+
+
+def health_polls(asked: Sequence[Asked]) -> list[Asked]:
+    """Return the reads with which the operator checks a Deployment's health during a long rollout.
+
+    How many there are depends on the speed of the machine. Reads beyond those that the length of
+    the rollout explains are not returned, so that they count as costs.
+    """
+    kinds = [(a.verb, a.resource) for a in asked]
+    if ("watch", "deployments") not in kinds:
+        return []
+    watch = kinds.index(("watch", "deployments"))
+    change = [a for a in asked[:watch] if (a.verb, a.resource) == ("patch", "deployments")][-1]
+    polls = 1 + (_time_between(change, asked[-1]) - FIRST_POLL) // INTERVAL
+    return [
+        read
+        for kind in (("get", "deployments"), ("list", "pods"))
+        for read in [a for a in asked[watch:] if (a.verb, a.resource) == kind][:polls]
+    ]
+
+
 def assert_cost(asked: Sequence[Asked], most: int) -> None:
-    """Assert that one request took at most this many API requests from proposal to end."""
+    """Assert that one request took at most this many API requests from proposal to end.
+
+    The requests that are made only because time passes are allowed in addition.
+    """
     shard_was_new = [a for a in asked if a.verb == "create" and "/configmaps" in a.uri]
-    took = datetime.fromisoformat(asked[-1].at) - datetime.fromisoformat(asked[0].at)
+    took = _time_between(asked[0], asked[-1])
     progress = took // timedelta(seconds=2)  # A busy machine adds progress updates.
+    # After a progress update, the operator reads the request once more, unless its watch has
+    # already reported the end.
+    reread = progress > 0 and any(
+        (a.verb, a.resource) == ("get", "approvalrequests") for a in asked
+    )
     # A shard is created once in the life of an installation.
-    allowed = most + len(shard_was_new) + progress
+    allowed = most + len(shard_was_new) + progress + reread + len(health_polls(asked))
     assert len(asked) <= allowed, "\n".join(f"{a.at} {a.verb} {a.uri} {a.code}" for a in asked)
 
 
