@@ -18,7 +18,7 @@ from tests.support.eventually import eventually
 from tests.unit.test_make import PROJECT, WITH_A_TARGET
 
 ALWAYS = {"lint", "lint-workflows", "site", "release-files", "test", "test-rest", "test-stored"}
-EVERY_COMMIT = {*ALWAYS, "test-chaos", "test-browser"}
+WITHOUT_A_TURN = {*ALWAYS, "test-chaos", "test-browser"}
 SHORT = {"test-twin-short", "test-oldest-short"}
 IN_TURN = {
     *("test-image", "test-node", "test-argocd", "test-releases", "test-chart", "test-alerts"),
@@ -74,7 +74,7 @@ def test_the_commit_gives_two_suites_the_turn_and_the_others_are_named_as_left_o
         assert run.returncode == 0
         turn = results(run.stdout).keys() & IN_TURN
         assert len(turn) == 2
-        assert results(run.stdout) == dict.fromkeys({*EVERY_COMMIT, *turn}, "passed")
+        assert results(run.stdout) == dict.fromkeys({*WITHOUT_A_TURN, *turn}, "passed")
         left_out = run.stdout.partition("Left out:")[2]
         for suite in (*IN_TURN - turn, "test-twin", "test-delivery", "test-kind"):
             assert f"{suite}: " in left_out
@@ -98,7 +98,7 @@ def test_a_slow_machine_leaves_out_and_names_the_suites_that_might_not_end_in_ti
     ci.take_minutes("test-rest", minutes)
     run = ci.run()
     assert run.returncode == 0
-    chosen = {*EVERY_COMMIT, "test-argocd", "test-twin-short"}
+    chosen = {*WITHOUT_A_TURN, "test-argocd", "test-twin-short"}
     assert results(run.stdout) == dict.fromkeys(chosen - too_long, "passed")
     left_out = run.stdout.partition("Left out:")[2]
     assert set(re.findall(rf"(\S+): the run had taken {minutes} minutes", left_out)) == too_long
@@ -122,7 +122,7 @@ def test_a_suite_that_an_earlier_run_left_out_can_fail_the_next_run(ci):
 def test_all_runs_every_suite_once_and_github_has_a_job_for_each(ci):
     started = re.findall(r"(?m)^(\S+): started$", ci.run("--all").stdout)
     targets = itertools.chain(*WITH_A_TARGET.values())
-    assert sorted(started) == sorted({*EVERY_COMMIT, *IN_TURN - SHORT, *targets, "test-oldest"})
+    assert sorted(started) == sorted({*WITHOUT_A_TURN, *IN_TURN - SHORT, *targets, "test-oldest"})
     assert sorted(json.loads(ci.run("--list").stdout)) == sorted(started)
     makefile = (PROJECT / "Makefile").read_text("utf-8")
     assert [suite for suite in (*started, *SHORT) if f"\n{suite}:" not in makefile] == []
@@ -155,7 +155,7 @@ def test_it_continues_after_failures_and_ends_with_their_list(ci):
     run = ci.run()
     assert run.returncode == 1
     table = results(run.stdout)
-    assert table.keys() >= EVERY_COMMIT
+    assert table.keys() >= WITHOUT_A_TURN
     assert [suite for suite, result in table.items() if result != "passed"] == list(failing)
     ending = run.stdout.partition("Left out:")[2]
     assert re.findall(r"FAILED (.*)", ending) == [f"{name}.py::test_a[x y]" for name in failing]

@@ -14,8 +14,9 @@ from tests.support.eventually import eventually
 
 SYSTEM = "countersign-system"
 OPERATOR = f"system:serviceaccount:{SYSTEM}:countersign-operator"
-# When the operator first checks the health of a rollout, and how often after that.
-FIRST_POLL, INTERVAL = timedelta(seconds=1.5), timedelta(seconds=5)
+# When the operator first checks the health of a rollout, and how often after that. These are not
+# imported from it, so that the tests fail if it starts to poll more often.
+FIRST_HEALTH_POLL, HEALTH_POLL_INTERVAL = timedelta(seconds=1.5), timedelta(seconds=5)
 OWN = ("/approvalrequests", "/approvalpolicies", "/incidents", "/namespaces")
 
 
@@ -61,7 +62,7 @@ def health_polls(asked: Sequence[Asked]) -> list[Asked]:
         return []
     watch = kinds.index(("watch", "deployments"))
     change = [a for a in asked[:watch] if (a.verb, a.resource) == ("patch", "deployments")][-1]
-    polls = 1 + (_time_between(change, asked[-1]) - FIRST_POLL) // INTERVAL
+    polls = 1 + (_time_between(change, asked[-1]) - FIRST_HEALTH_POLL) // HEALTH_POLL_INTERVAL
     return [
         read
         for kind in (("get", "deployments"), ("list", "pods"))
