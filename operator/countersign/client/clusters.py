@@ -16,6 +16,7 @@ from typing import Any, TypeVar, cast
 from countersign.client.api import Client, gather
 from countersign.client.errors import ClientError, UnknownClusterError, UnreachableError
 from countersign.client.namespaces import index_object
+from countersign.client.transport.gather import send
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings
@@ -166,19 +167,27 @@ def _unnamed(clusters: dict[str | None, Cluster]) -> list[str]:
 async def naming_cluster(client: Client) -> AsyncIterator[None]:
     """Give the name of the client's cluster to messages and suggested commands, if it is readable.
 
-    It is usually read alongside the first request, so that it takes no round trip of its own.
+    It is usually read alongside the first request, so that it takes no round trip of its own. With
+    a login program, it is read first. The block is then entered while that program still runs, so
+    that the command can load its modules meanwhile.
     """
     direct = Client(client.connection, client.namespace)
     reading = asyncio.create_task(_learn(direct, set_cluster_name("")))
     client.connection = cast("Connection", _AfterName(client.connection, reading))
     try:
-        if direct.connection.runs_login:  # Otherwise, a login that fails would be started twice.
-            await reading
+        if direct.connection.runs_login:
+            await send(reading)
         yield
         await reading
     finally:
         reading.cancel()
         await asyncio.gather(reading, return_exceptions=True)
+
+
+async def wait_for_name(client: Client) -> None:
+    """Wait until ``naming_cluster`` has read the name. Raises ``ApiError`` if the login fails."""
+    if isinstance(client.connection, _AfterName):
+        await asyncio.shield(client.connection.reading)
 
 
 async def _learn(client: Client, name: ClusterName) -> None:
@@ -195,16 +204,18 @@ class _AfterName:
     """A connection whose requests end only when the name is known, so that no message lacks it."""
 
     def __init__(self, connection: Connection, reading: asyncio.Task[None]) -> None:
-        self._connection, self._reading = connection, reading
+        self._connection, self.reading = connection, reading
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self._connection, name)
 
     async def request(self, call: Call) -> JsonObject:
+        if self._connection.runs_login:  # Otherwise, a login that fails would be started twice.
+            await asyncio.shield(self.reading)
         try:
             response = await self._connection.request(call)
         except ApiError:
-            await asyncio.shield(self._reading)
+            await asyncio.shield(self.reading)
             raise
-        await asyncio.shield(self._reading)
+        await asyncio.shield(self.reading)
         return response

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import os
 import subprocess
 import sys
 from pathlib import Path
@@ -19,7 +20,7 @@ from tests.support.objects.store_records import BASE
 
 def run(program: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run(
-        [sys.executable, "-c", program], capture_output=True, text=True, check=True
+        [sys.executable, "-c", program], capture_output=True, text=True, check=True, timeout=60
     )
 
 
@@ -53,33 +54,53 @@ def test_commands_load_only_the_modules_that_they_need(
     assert done.stdout == "5 set()\n5 5 set()\n5 set()\n"
 
 
-_UNANSWERED = """
-import asyncio, contextlib, sys
+_WATCHING_IMPORTS = """
+import os, sys
 from countersign.cli.plugin.app import invoke
-from countersign.client import api, errors
 
 MODELS = "countersign.api.approval_request"
+loaded = os.open(os.environ["LOADED"], os.O_RDWR)
 
-class LoggingIn:
-    runs_login = False
-
-    async def request(self, call):
+def watch(event, arguments):
+    if event == "socket.connect":
         print(MODELS in sys.modules)
-        async with asyncio.timeout(30):
-            while MODELS not in sys.modules:
-                await asyncio.sleep(0)
-        raise errors.UnreachableError("The login failed.")
+    if event == "import" and arguments[0] == MODELS:
+        os.write(loaded, b"\\n" * 10)
 
-api.connect_as_user = lambda *_, **__: contextlib.nullcontext((LoggingIn(), "shop"))
+sys.addaudithook(watch)
 """
-"""Prints whether the models are loaded at each request, which fails only after they are."""
+"""Prints whether the models are loaded at each request, and writes to a pipe when they load."""
 
 
-@pytest.mark.parametrize("command", ["show", "approve", "wait"])
-def test_a_command_loads_the_models_while_its_first_request_is_open(command: str) -> None:
-    done = run(f"{_UNANSWERED}invoke(['{command}', 'r'])")
-    assert done.stdout.startswith("False\n")
-    assert "The login failed." in done.stderr
+@pytest.mark.parametrize(
+    "words",
+    [
+        ["show", "r"],
+        ["approve", "r"],
+        ["wait", "r"],
+        ["propose", "kubectl rollout restart deployment/web"],
+        ["propose", "kubectl edit deployment/web"],
+    ],
+    ids=" ".join,
+)
+def test_a_command_loads_the_models_during_a_slow_login_which_runs_once(
+    words: list[str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The login ends only when the models load, so a command that waits for it never ends."""
+    login = {
+        "apiVersion": "client.authentication.k8s.io/v1",
+        "command": "sh",
+        "args": ["-c", 'read line < "$LOADED"; echo "The login has failed." >&2; exit 1'],
+        "interactiveMode": "Never",
+    }
+    config = render({"server": "https://127.0.0.1:1"}, {"alice": {"exec": login}}, current="alice")
+    (tmp_path / "config").write_text(config)
+    os.mkfifo(tmp_path / "loaded")
+    monkeypatch.setenv("KUBECONFIG", str(tmp_path / "config"))
+    monkeypatch.setenv("LOADED", str(tmp_path / "loaded"))
+    done = run(f"{_WATCHING_IMPORTS}invoke({words!r})")
+    assert done.stdout == "False\n"
+    assert done.stderr.count("The login has failed.") == 1
 
 
 def test_completion_loads_only_the_command_that_was_typed() -> None:

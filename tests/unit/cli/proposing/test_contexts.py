@@ -8,7 +8,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from countersign.cli.plugin.inputs.action_source import ActionSource
+from countersign.cli.plugin.inputs.action_source import ActionSource, context_for, outline_of
 from countersign.cli.plugin.options import ClusterOptions
 from countersign.client.api import Client
 from countersign.client.errors import ClientError
@@ -34,15 +34,19 @@ def client(tmp_path):
     return Client(connection, "shop", read_context=partial(read_context, str(path)))
 
 
-def proposed(text, context=None):
-    return ActionSource().read([text], {}, None, ClusterOptions(context=context))
+def proposed(text):
+    return ActionSource().read(outline_of([text]), {}, None, ClusterOptions())
+
+
+def context_of(text, option=None):
+    return context_for([text], ClusterOptions(context=option))
 
 
 def test_the_context_of_all_commands_is_the_default_for_the_request():
     text = f"{DELETE} --context there; sleep 1"
-    assert (proposed(text).context, proposed(text, "here").context) == ("there", "here")
-    assert proposed(f"{text}; {DELETE}").context is None
-    assert proposed("kubectl exec a -- tool --context there").context is None
+    assert (context_of(text), context_of(text, "here")) == ("there", "here")
+    assert context_of(f"{text}; {DELETE}") is None
+    assert context_of("kubectl exec a -- tool --context there") is None
 
 
 def test_the_flag_is_removed_if_it_names_the_same_cluster(client):

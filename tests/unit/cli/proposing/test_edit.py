@@ -14,7 +14,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from countersign.cli.plugin.inputs import kubectl
-from countersign.cli.plugin.inputs.action_source import ActionSource
+from countersign.cli.plugin.inputs.action_source import ActionSource, outline_of
 from countersign.cli.plugin.inputs.editor import patch_between
 from countersign.cli.plugin.options import ClusterOptions
 from countersign.client.errors import ClientError
@@ -48,7 +48,7 @@ def edited(monkeypatch, tmp_path):
 
     def propose(text, script="s/blue/green/"):
         monkeypatch.setenv("KUBE_EDITOR", shlex.join(["sed", "-i.old", script]))
-        return ActionSource().read([text], {}, None, ClusterOptions()).body["spec"]
+        return ActionSource().read(outline_of([text]), {}, None, ClusterOptions()).body["spec"]
 
     return propose
 

@@ -11,7 +11,7 @@ import pytest
 from countersign.cli.plugin.app import invoke
 from countersign.cli.plugin.commands import proposed
 from countersign.cli.plugin.exits import Exit
-from countersign.cli.plugin.inputs.action_source import ActionSource
+from countersign.cli.plugin.inputs.action_source import ActionSource, outline_of
 from countersign.cli.plugin.inputs.request_options import point_in_time, positive_duration
 from countersign.cli.plugin.options import ClusterOptions
 from countersign.client.errors import ClientError
@@ -34,7 +34,8 @@ def test_times_are_absolute_or_relative_to_now() -> None:
 
 def test_a_quoted_action_is_sent_unchanged_and_several_words_are_quoted() -> None:
     def action(*words: str) -> str:
-        return str(ActionSource().read([*words], {}, None, ClusterOptions()).body["spec"]["action"])
+        proposed = ActionSource().read(outline_of([*words]), {}, None, ClusterOptions())
+        return str(proposed.body["spec"]["action"])
 
     assert action("restart deployment web") == "restart deployment web"
     assert action("kubectl", "label", "pod/x", "a=") == "kubectl label pod/x a="

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from countersign.cli.plugin.commands import propose
-from countersign.cli.plugin.inputs.action_source import ActionSource
+from countersign.cli.plugin.inputs.action_source import ActionSource, outline_of
 from countersign.cli.plugin.options import ClusterOptions
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
@@ -39,9 +39,8 @@ def files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def body(*action: str, namespace: str | None = None, **options: Any) -> Any:
-    return (
-        ActionSource(**options).read([*action], {}, None, ClusterOptions(namespace=namespace)).body
-    )
+    where = ClusterOptions(namespace=namespace)
+    return ActionSource(**options).read(outline_of([*action]), {}, None, where).body
 
 
 def manifest(*action: str, **options: Any) -> str:
@@ -147,7 +146,7 @@ async def test_an_older_crd_gets_a_server_side_apply_and_the_user_a_warning(
     unknown = ApiError('unknown field "spec.operation.apply.clientSide"', code=400)
     nothing: list[Any] = [{"items": []}, {"items": []}]
     server = Server(*nothing, unknown, *nothing, item())
-    proposed = ActionSource(file=["a.yaml"]).read([], {}, None, ClusterOptions())
+    proposed = ActionSource(file=["a.yaml"]).read(None, {}, None, ClusterOptions())
     await propose._propose(server.client, proposed, Screen())
     assert server.calls[-1].body["spec"]["operation"]["apply"] == {"manifest": config("a")}
     assert "server-side apply" in capsys.readouterr().err

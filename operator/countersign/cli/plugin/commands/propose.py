@@ -19,7 +19,13 @@ from countersign.cli.plugin.commands.proposed import (
     warn_of_others,
 )
 from countersign.cli.plugin.commands.wait import wait_for
-from countersign.cli.plugin.inputs.action_source import ActionSource, Proposed
+from countersign.cli.plugin.inputs.action_source import (
+    ActionSource,
+    Proposed,
+    context_for,
+    outline_of,
+    text_of,
+)
 from countersign.cli.plugin.inputs.request_options import PlanWaitOptions, RequestFields
 from countersign.cli.plugin.options import ClusterOptions, OutputOptions, command
 from countersign.cli.plugin.output.screen import Screen
@@ -63,7 +69,7 @@ async def propose(
       kubectl countersign propose --playbook raise-memory --incident inc-42
 
     Without -n, the request is created in the namespace that the action names, or else in the
-    context's. An action that cannot be parsed is rejected before anything is sent.
+    context's. An action that cannot be parsed is rejected, and no request is created.
 
     Several steps share one plan and one approval. They run in order, and a failure stops the rest.
     You can paste a runbook: it has the effect that it has in bash -e, or it is rejected
@@ -84,27 +90,29 @@ async def propose(
     The command waits a few seconds for the plan and prints a summary. With --wait, it waits up to
     --timeout and prints the whole plan. With -o, it waits only if you add --wait.
     """
-    from countersign.cli.plugin.inputs import repairs
-    from countersign.client import playbooks
-
-    screen, seconds = Screen(), until.seconds
+    screen, seconds, words = Screen(), until.seconds, action or []
     if until.goal is Goal.HEALTHY and not until.wait:  # A pipeline would take 0 for an answer.
         raise ClientError("--for healthy requires --wait. Nothing was proposed.")
     source.check(action, terms.incident)
-    await repairs.reject_ssh(action or [], terms.incident, where)
-    spec = terms.spec()
-    repair = source.repair(action, terms.incident)
+    where = replace(where, context=context_for(words, where))
     async with AsyncExitStack() as stack:
         drafts = stack.enter_context(_kept_on_error(screen))
-        proposed = (
-            Proposed({}) if repair else source.read(action or [], spec, terms.name, where, drafts)
-        )
-        for note in proposed.notes:
-            screen.info(note)
-        where = replace(where, context=proposed.context or where.context)
         client = await stack.enter_async_context(where.connect())
+        # These imports and the parser are slow, so they run while kubectl logs in.
+        from countersign.cli.plugin.inputs import repairs
+        from countersign.client import clusters, playbooks
+
+        await repairs.reject_ssh(client, text_of(words), terms.incident)
+        spec, outline = terms.spec(), outline_of(words)
+        repair = source.repair(action, terms.incident)
+        if client.connection.runs_login:  # It must not share the terminal with an editor.
+            await clusters.wait_for_name(client)
         if repair:
             proposed = Proposed(await playbooks.repair_body(client, repair, spec, terms.name))
+        else:
+            proposed = source.read(outline, spec, terms.name, where, drafts)
+        for note in proposed.notes:
+            screen.info(note)
         proposal = await _propose(client, proposed, screen)
         if not until.wait or not output.for_programs:
             show_proposed(screen, proposal.item, output, created=proposal.created)

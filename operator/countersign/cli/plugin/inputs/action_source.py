@@ -37,8 +37,6 @@ class Proposed:
     files: Sequence[ManifestFile] = ()
     notes: Sequence[str] = ()
     commands: Sequence[Command] = ()
-    context: str | None = None
-    """The context to connect to: that of the options, or else the one that all commands name."""
 
 
 @dataclass(frozen=True)
@@ -141,28 +139,28 @@ class ActionSource:
 
     def read(
         self,
-        action: list[str],
+        outline: Outline | None,
         spec: dict[str, Any],
         name: str | None,
         where: ClusterOptions,
         drafts: list[Path] | None = None,
     ) -> Proposed:
-        """Read the action. Edited files are added to ``drafts``. Raises ``ClientError``."""
+        """Read the action: the ``outline`` of a text, or else these options.
+
+        This can read stdin, run kubectl and open an editor. Edited files are added to ``drafts``.
+        Raises ``ClientError``.
+        """
         from countersign.cli.plugin.inputs.local_machine import LocalMachine
-        from countersign.client import actions, proposals, steps
-        from countersign.client.proposing import contexts, left_out
+        from countersign.client import actions, proposals
+        from countersign.client.proposing import left_out
 
         if self.operation is not None:
             self._reject_force_conflicts()
             operation = actions.from_parts(self.operation, self.target or [], self.parameter or [])
             spec = {"operation": operation.to_json(), **spec}
             return Proposed(proposals.request_body(operation, spec, name))
-        if not action:
+        if outline is None:
             return self.read_files(spec, name, where.namespace)
-        # Without quotes around the action, the shell has split it into words.
-        text = action[0] if len(action) == 1 else shlex.join(action)
-        outline = steps.read_outline([text])
-        where = replace(where, context=where.context or contexts.common_context(outline.commands))
         machine = LocalMachine(where, [] if drafts is None else drafts)
         if command := _only_apply(outline):
             if where.namespace and command.namespace not in (None, where.namespace):
@@ -175,7 +173,7 @@ class ActionSource:
         else:
             proposed = self._read_steps(outline, spec, name, machine)
         notes = [*machine.notes, *left_out.notes_of(outline)]
-        return replace(proposed, notes=notes, commands=outline.commands, context=where.context)
+        return replace(proposed, notes=notes, commands=outline.commands)
 
     def _read_steps(
         self, outline: Outline, spec: dict[str, Any], name: str | None, machine: LocalMachine
@@ -231,6 +229,32 @@ class ActionSource:
                 f"The file is for namespace {metadata['namespace']}, but -n specifies {chosen}."
             )
         return Proposed(body, files if actions.has_objects(files) else [])
+
+
+def text_of(action: list[str]) -> str:
+    """Return the text of an action. Without quotes around it, the shell has split it into words."""
+    return action[0] if len(action) == 1 else shlex.join(action)
+
+
+def outline_of(action: list[str]) -> Outline | None:
+    """Parse the text of an action, if there is one. Raises ``ClientError``."""
+    from countersign.client import steps
+
+    return steps.read_outline([text_of(action)]) if action else None
+
+
+def context_for(action: list[str], where: ClusterOptions) -> str | None:
+    """Return the context of the options, or else the one that all commands of the action name.
+
+    Loading the parser takes about as long as a login, so it is loaded only for a text that can
+    name a context. Raises ``ClientError``.
+    """
+    if where.context or "--context" not in text_of(action):
+        return where.context
+    from countersign.client import steps
+    from countersign.client.proposing import contexts
+
+    return contexts.common_context(steps.read_outline([text_of(action)]).commands)
 
 
 def _only_apply(outline: Outline) -> ApplyCommand | None:

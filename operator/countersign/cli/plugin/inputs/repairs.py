@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import shlex
 
-from countersign.cli.plugin.options import ClusterOptions
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.api import Client
+from countersign.client.clusters import wait_for_name
 from countersign.client.errors import ClientError
 from countersign.client.playbooks import missing_incident, ssh_on_bastion
 from countersign.cluster.interface import JsonObject
@@ -15,20 +15,20 @@ from countersign.parsing.bastion import BASTION_NAMESPACE
 from countersign.text.suggestions import suggested
 
 
-async def reject_ssh(action: list[str], incident: str | None, where: ClusterOptions) -> None:
+async def reject_ssh(client: Client, text: str, incident: str | None) -> None:
     """Raise ``ClientError`` for an ssh command, with the command that proposes it on the bastion.
 
     Without ``-n`` and ``--incident``, the action that the parser suggests is enough.
     """
-    if not incident and not where.namespace:
+    if not incident and not client.chosen_namespace:
         return
-    command = ssh_on_bastion(action[0] if len(action) == 1 else shlex.join(action))
+    command = ssh_on_bastion(text)
     if command is None:
         return
     words = ["propose", "-n", BASTION_NAMESPACE, command]
-    async with where.connect() as client:
-        if incident:
-            words += ["--incident", "/".join(locate_incident(incident, client.namespace))]
+    if incident:
+        words += ["--incident", "/".join(locate_incident(incident, client.namespace))]
+    await wait_for_name(client)  # The suggested command names the cluster.
     raise ClientError(
         "Countersign does not run commands on hosts. If you have a bastion pod "
         "(docs/guides/bastion.md), add your other options to this command: "
