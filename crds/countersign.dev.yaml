@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   name: approvalrequests.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.8.0
+    app.kubernetes.io/version: 0.9.0
 spec:
   group: countersign.dev
   scope: Namespaced
@@ -2628,11 +2628,10 @@ spec:
                       properties:
                         operation:
                           type: object
-                          description: The parsed operation for this object.
+                          description: The parsed operation for this object. For its fields, see spec.operation.
                           properties:
                             type:
                               type: string
-                              description: The type of operation.
                               enum:
                               - AbortArgoRollout
                               - Annotate
@@ -2667,38 +2666,27 @@ spec:
                               - UncordonNode
                             target:
                               type: object
-                              description: The object to operate on.
                               properties:
                                 apiVersion:
                                   type: string
-                                  description: API version of the object, for example apps/v1. Required
-                                    for kinds that are not built into Kubernetes.
                                   pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[0-9][a-z0-9]*$
                                   maxLength: 128
                                 kind:
                                   type: string
-                                  description: Kind of the object, for example Deployment.
                                   pattern: ^[A-Z][A-Za-z0-9]{0,62}$
                                   minLength: 1
                                   maxLength: 63
                                 name:
                                   type: string
-                                  description: Name of the object. In a playbook, $(LABEL) is replaced
-                                    by the value of that alert label.
                                   pattern: ^([A-Za-z0-9]([-A-Za-z0-9.:]*[A-Za-z0-9])?|\$\([A-Za-z_][A-Za-z0-9_]*\))$
                                   minLength: 1
                                   maxLength: 253
                                 selector:
                                   type: string
-                                  description: Label selector, for example app=web,tier!=db. Selects the
-                                    objects that match when the plan is made. Mutually exclusive with
-                                    name.
                                   minLength: 1
                                   maxLength: 1024
                                 namespace:
                                   type: string
-                                  description: Namespace of the object. Defaults to the namespace of the
-                                    request.
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                                   minLength: 1
                                   maxLength: 63
@@ -2706,44 +2694,30 @@ spec:
                               - kind
                             targets:
                               type: array
-                              description: Multiple objects to operate on, in order. Mutually exclusive
-                                with target.
                               maxItems: 16
                               items:
                                 type: object
-                                description: The object to operate on, identified by name, or the objects
-                                  that match a label selector.
                                 properties:
                                   apiVersion:
                                     type: string
-                                    description: API version of the object, for example apps/v1. Required
-                                      for kinds that are not built into Kubernetes.
                                     pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[0-9][a-z0-9]*$
                                     maxLength: 128
                                   kind:
                                     type: string
-                                    description: Kind of the object, for example Deployment.
                                     pattern: ^[A-Z][A-Za-z0-9]{0,62}$
                                     minLength: 1
                                     maxLength: 63
                                   name:
                                     type: string
-                                    description: Name of the object. In a playbook, $(LABEL) is replaced
-                                      by the value of that alert label.
                                     pattern: ^([A-Za-z0-9]([-A-Za-z0-9.:]*[A-Za-z0-9])?|\$\([A-Za-z_][A-Za-z0-9_]*\))$
                                     minLength: 1
                                     maxLength: 253
                                   selector:
                                     type: string
-                                    description: Label selector, for example app=web,tier!=db. Selects
-                                      the objects that match when the plan is made. Mutually exclusive
-                                      with name.
                                     minLength: 1
                                     maxLength: 1024
                                   namespace:
                                     type: string
-                                    description: Namespace of the object. Defaults to the namespace of
-                                      the request.
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                                     minLength: 1
                                     maxLength: 63
@@ -2751,18 +2725,15 @@ spec:
                                 - kind
                             annotate:
                               type: object
-                              description: Parameters of Annotate.
                               properties:
                                 set:
                                   type: object
-                                  description: Annotations to set, with their new values.
                                   maxProperties: 32
                                   additionalProperties:
                                     type: string
                                     maxLength: 4096
                                 remove:
                                   type: array
-                                  description: Keys of the annotations to remove.
                                   maxItems: 32
                                   items:
                                     type: string
@@ -2770,57 +2741,38 @@ spec:
                                     maxLength: 317
                                 overwrite:
                                   type: boolean
-                                  description: Allow overwriting an annotation that already has a different
-                                    value.
                                   default: false
                             apply:
                               type: object
-                              description: Parameters of Apply.
                               properties:
                                 manifest:
                                   type: string
-                                  description: The objects to apply, as YAML or JSON. Separate multiple
-                                    documents with ---.
                                   minLength: 2
                                   maxLength: 65536
                                 forceConflicts:
                                   type: boolean
-                                  description: Take ownership of fields that are owned by other field
-                                    managers. Those of kubectl, Helm, Argo CD and Flux are taken without
-                                    it.
                                   default: false
                                 clientSide:
                                   type: boolean
-                                  description: 'Apply like kubectl apply: remove the fields that the previously
-                                    applied manifest had and this one lacks. Has no effect on Secrets.'
                                 createOnly:
                                   type: boolean
-                                  description: 'Like kubectl create: reject the request if an object exists.'
                               required:
                               - manifest
                             deletePod:
                               type: object
-                              description: Parameters of DeletePod.
                               properties:
                                 gracePeriodSeconds:
                                   type: integer
-                                  description: Time in seconds that each pod is given to terminate gracefully.
-                                    Defaults to the pod's own grace period.
                                   minimum: 0
                                   maximum: 86400
                                 force:
                                   type: boolean
-                                  description: Remove the pod from the API immediately, without waiting
-                                    for the kubelet to confirm that it has terminated.
                                   default: false
                             deleteResource:
                               type: object
-                              description: Parameters of DeleteResource.
                               properties:
                                 cascade:
                                   type: string
-                                  description: 'How to handle the object''s dependents: delete them in
-                                    the background or foreground, or orphan them.'
                                   enum:
                                   - background
                                   - foreground
@@ -2828,60 +2780,42 @@ spec:
                                   default: background
                                 gracePeriodSeconds:
                                   type: integer
-                                  description: Time in seconds that each pod is given to terminate gracefully.
-                                    Defaults to the pod's own grace period.
                                   minimum: 0
                                   maximum: 86400
                                 force:
                                   type: boolean
-                                  description: Delete the object immediately, bypassing graceful deletion.
                                   default: false
                             drainNode:
                               type: object
-                              description: Parameters of DrainNode.
                               properties:
                                 ignoreDaemonSets:
                                   type: boolean
-                                  description: Skip pods that are managed by a DaemonSet. If false, such
-                                    a pod prevents the drain.
                                   default: false
                                 deleteEmptyDirData:
                                   type: boolean
-                                  description: Evict pods that use emptyDir volumes, whose data is lost.
-                                    If false, such a pod prevents the drain.
                                   default: false
                                 force:
                                   type: boolean
-                                  description: Evict pods that have no controller to recreate them. If
-                                    false, such a pod prevents the drain.
                                   default: false
                                 gracePeriodSeconds:
                                   type: integer
-                                  description: Time in seconds that each pod is given to terminate gracefully.
-                                    Defaults to the pod's own grace period.
                                   minimum: 0
                                   maximum: 86400
                                 podSelector:
                                   type: string
-                                  description: Label selector that limits which pods are evicted.
                                   maxLength: 1024
                             evictPod:
                               type: object
-                              description: Parameters of EvictPod.
                               properties:
                                 gracePeriodSeconds:
                                   type: integer
-                                  description: Time in seconds that each pod is given to terminate gracefully.
-                                    Defaults to the pod's own grace period.
                                   minimum: 0
                                   maximum: 86400
                             exec:
                               type: object
-                              description: Parameters of Exec.
                               properties:
                                 command:
                                   type: array
-                                  description: The command and its arguments. It is not run in a shell.
                                   minItems: 1
                                   maxItems: 64
                                   items:
@@ -2889,18 +2823,15 @@ spec:
                                     maxLength: 4096
                                 container:
                                   type: string
-                                  description: Name of the container. Defaults to the pod's default container.
                                   pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                                   maxLength: 63
                               required:
                               - command
                             label:
                               type: object
-                              description: Parameters of Label.
                               properties:
                                 set:
                                   type: object
-                                  description: Labels to set, with their new values.
                                   maxProperties: 32
                                   additionalProperties:
                                     type: string
@@ -2908,7 +2839,6 @@ spec:
                                     maxLength: 63
                                 remove:
                                   type: array
-                                  description: Keys of the labels to remove.
                                   maxItems: 32
                                   items:
                                     type: string
@@ -2916,17 +2846,12 @@ spec:
                                     maxLength: 317
                                 overwrite:
                                   type: boolean
-                                  description: Allow overwriting a label that already has a different
-                                    value.
                                   default: false
                             patch:
                               type: object
-                              description: Parameters of Patch.
                               properties:
                                 type:
                                   type: string
-                                  description: 'The patch type: strategic (built-in kinds only), merge
-                                    (RFC 7386) or json (RFC 6902).'
                                   enum:
                                   - strategic
                                   - merge
@@ -2934,22 +2859,17 @@ spec:
                                   default: strategic
                                 patch:
                                   type: string
-                                  description: The patch as JSON or YAML text.
                                   minLength: 2
                                   maxLength: 65536
                                 valuesFrom:
                                   type: object
-                                  description: 'Only for an undo: the ConfigMap with the old values that
-                                    the patch restores.'
                                   properties:
                                     name:
                                       type: string
-                                      description: Name of the ConfigMap.
                                       pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                                       maxLength: 253
                                     uid:
                                       type: string
-                                      description: Its UID. Absent until the step has run.
                                       maxLength: 64
                                   required:
                                   - name
@@ -2957,95 +2877,68 @@ spec:
                               - patch
                             promoteArgoRollout:
                               type: object
-                              description: Parameters of PromoteArgoRollout.
                               properties:
                                 full:
                                   type: boolean
-                                  description: Skip all remaining steps, pauses and analyses.
                                   default: false
                             reconcileFlux:
                               type: object
-                              description: Parameters of ReconcileFlux.
                               properties:
                                 withSource:
                                   type: boolean
-                                  description: First reconcile the source of the Kustomization, HelmRelease
-                                    or HelmChart.
                                   default: false
                                 force:
                                   type: boolean
-                                  description: Install or upgrade the HelmRelease even if nothing has
-                                    changed.
                                   default: false
                                 reset:
                                   type: boolean
-                                  description: Reset the failure counts of the HelmRelease.
                                   default: false
                             rollbackApplication:
                               type: object
-                              description: Parameters of RollbackApplication.
                               properties:
                                 historyId:
                                   type: integer
-                                  description: ID of the sync to return to, as argocd app history lists
-                                    it. Defaults to the one before the last.
                                   minimum: 0
                                   maximum: 999999999
                                 prune:
                                   type: boolean
-                                  description: Delete the objects of the Application that the revision
-                                    does not contain.
                                   default: false
                             rollbackRollout:
                               type: object
-                              description: Parameters of RollbackRollout.
                               properties:
                                 revision:
                                   type: integer
-                                  description: The revision to roll back to, as listed by kubectl rollout
-                                    history. Defaults to the previous revision.
                                   minimum: 1
                             runJob:
                               type: object
-                              description: Parameters of RunJob.
                               properties:
                                 name:
                                   type: string
-                                  description: Name of the Job. Defaults to a name derived from the CronJob's
-                                    name and the request's UID.
                                   pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                                   minLength: 1
                                   maxLength: 63
                             scale:
                               type: object
-                              description: Parameters of Scale.
                               properties:
                                 replicas:
                                   type: integer
-                                  description: The desired number of replicas.
                                   minimum: 0
                                   maximum: 10000
                                 currentReplicas:
                                   type: integer
-                                  description: Precondition for the current number of replicas, as in
-                                    kubectl scale --current-replicas. If it does not match, planning fails.
                                   minimum: 0
                                   maximum: 10000
                               required:
                               - replicas
                             setBounds:
                               type: object
-                              description: Parameters of SetBounds.
                               properties:
                                 minReplicas:
                                   type: integer
-                                  description: The minimum number of replicas. Zero requires Kubernetes
-                                    1.37 and an Object or External metric.
                                   minimum: 0
                                   maximum: 10000
                                 maxReplicas:
                                   type: integer
-                                  description: The maximum number of replicas. Must be at least minReplicas.
                                   minimum: 1
                                   maximum: 10000
                               required:
@@ -3053,18 +2946,15 @@ spec:
                               - maxReplicas
                             setEnv:
                               type: object
-                              description: Parameters of SetEnv.
                               properties:
                                 set:
                                   type: object
-                                  description: Environment variables to set, with their new values.
                                   maxProperties: 32
                                   additionalProperties:
                                     type: string
                                     maxLength: 4096
                                 remove:
                                   type: array
-                                  description: Names of the environment variables to remove.
                                   maxItems: 32
                                   items:
                                     type: string
@@ -3072,32 +2962,25 @@ spec:
                                     maxLength: 253
                                 container:
                                   type: string
-                                  description: Name of the container to change. Defaults to all containers.
                                   pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                                   maxLength: 63
                             setImage:
                               type: object
-                              description: Parameters of SetImage.
                               properties:
                                 images:
                                   type: array
-                                  description: The new images, one per container.
                                   minItems: 1
                                   maxItems: 32
                                   items:
                                     type: object
-                                    description: The new image of one container.
                                     properties:
                                       container:
                                         type: string
-                                        description: Name of the container or init container, or * for
-                                          all.
                                         pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                                         minLength: 1
                                         maxLength: 63
                                       image:
                                         type: string
-                                        description: The new image reference.
                                         pattern: ^[!-~]+$
                                         minLength: 1
                                         maxLength: 512
@@ -3108,12 +2991,9 @@ spec:
                               - images
                             setResources:
                               type: object
-                              description: Parameters of SetResources.
                               properties:
                                 limits:
                                   type: object
-                                  description: 'Resource limits to set, for example {cpu: 500m, memory:
-                                    1Gi}. An empty string removes a limit.'
                                   maxProperties: 32
                                   additionalProperties:
                                     type: string
@@ -3121,8 +3001,6 @@ spec:
                                     maxLength: 32
                                 requests:
                                   type: object
-                                  description: 'Resource requests to set, for example {cpu: 250m, memory:
-                                    512Mi}. An empty string removes a request.'
                                   maxProperties: 32
                                   additionalProperties:
                                     type: string
@@ -3130,50 +3008,38 @@ spec:
                                     maxLength: 32
                                 container:
                                   type: string
-                                  description: Name of the container to change. Defaults to all containers.
                                   pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                                   maxLength: 63
                             syncApplication:
                               type: object
-                              description: Parameters of SyncApplication.
                               properties:
                                 revision:
                                   type: string
-                                  description: Full ID of the commit to sync. Defaults to the tracked
-                                    revision, as Argo CD last saw it when the plan was made.
                                   pattern: ^[0-9a-f]{40}$
                                   maxLength: 40
                                 prune:
                                   type: boolean
-                                  description: Delete the objects of the Application that the revision
-                                    does not contain.
                                   default: false
                             taintNode:
                               type: object
-                              description: Parameters of TaintNode.
                               properties:
                                 add:
                                   type: array
-                                  description: Taints to add to the node.
                                   maxItems: 32
                                   items:
                                     type: object
-                                    description: A taint to add to a node.
                                     properties:
                                       key:
                                         type: string
-                                        description: The taint key.
                                         pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?/)?[a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?$
                                         minLength: 1
                                         maxLength: 317
                                       value:
                                         type: string
-                                        description: The taint value.
                                         pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?)?$
                                         maxLength: 63
                                       effect:
                                         type: string
-                                        description: The taint effect.
                                         enum:
                                         - NoSchedule
                                         - PreferNoSchedule
@@ -3183,38 +3049,29 @@ spec:
                                     - effect
                                 remove:
                                   type: array
-                                  description: Taints to remove from the node.
                                   maxItems: 32
                                   items:
                                     type: object
-                                    description: Selects taints to remove from a node.
                                     properties:
                                       key:
                                         type: string
-                                        description: The key of the taints to remove.
                                         pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?/)?[a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?$
                                         minLength: 1
                                         maxLength: 317
                                       effect:
                                         type: string
-                                        description: Remove only the taint with this effect. Defaults
-                                          to all effects.
                                         enum:
                                         - NoSchedule
                                         - PreferNoSchedule
                                         - NoExecute
                                       value:
                                         type: string
-                                        description: The value that the taint is expected to have. If
-                                          it has another value, planning fails.
                                         pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?)?$
                                         maxLength: 63
                                     required:
                                     - key
                                 overwrite:
                                   type: boolean
-                                  description: Allow overwriting a taint that already has a different
-                                    value.
                                   default: false
                           required:
                           - type
@@ -3320,11 +3177,10 @@ spec:
                         undo:
                           type: object
                           description: The operation that undoes this step, if there is one. Not part
-                            of the digest.
+                            of the digest. For its fields, see spec.operation.
                           properties:
                             type:
                               type: string
-                              description: The type of operation.
                               enum:
                               - AbortArgoRollout
                               - Annotate
@@ -3359,38 +3215,27 @@ spec:
                               - UncordonNode
                             target:
                               type: object
-                              description: The object to operate on.
                               properties:
                                 apiVersion:
                                   type: string
-                                  description: API version of the object, for example apps/v1. Required
-                                    for kinds that are not built into Kubernetes.
                                   pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[0-9][a-z0-9]*$
                                   maxLength: 128
                                 kind:
                                   type: string
-                                  description: Kind of the object, for example Deployment.
                                   pattern: ^[A-Z][A-Za-z0-9]{0,62}$
                                   minLength: 1
                                   maxLength: 63
                                 name:
                                   type: string
-                                  description: Name of the object. In a playbook, $(LABEL) is replaced
-                                    by the value of that alert label.
                                   pattern: ^([A-Za-z0-9]([-A-Za-z0-9.:]*[A-Za-z0-9])?|\$\([A-Za-z_][A-Za-z0-9_]*\))$
                                   minLength: 1
                                   maxLength: 253
                                 selector:
                                   type: string
-                                  description: Label selector, for example app=web,tier!=db. Selects the
-                                    objects that match when the plan is made. Mutually exclusive with
-                                    name.
                                   minLength: 1
                                   maxLength: 1024
                                 namespace:
                                   type: string
-                                  description: Namespace of the object. Defaults to the namespace of the
-                                    request.
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                                   minLength: 1
                                   maxLength: 63
@@ -3398,44 +3243,30 @@ spec:
                               - kind
                             targets:
                               type: array
-                              description: Multiple objects to operate on, in order. Mutually exclusive
-                                with target.
                               maxItems: 16
                               items:
                                 type: object
-                                description: The object to operate on, identified by name, or the objects
-                                  that match a label selector.
                                 properties:
                                   apiVersion:
                                     type: string
-                                    description: API version of the object, for example apps/v1. Required
-                                      for kinds that are not built into Kubernetes.
                                     pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[0-9][a-z0-9]*$
                                     maxLength: 128
                                   kind:
                                     type: string
-                                    description: Kind of the object, for example Deployment.
                                     pattern: ^[A-Z][A-Za-z0-9]{0,62}$
                                     minLength: 1
                                     maxLength: 63
                                   name:
                                     type: string
-                                    description: Name of the object. In a playbook, $(LABEL) is replaced
-                                      by the value of that alert label.
                                     pattern: ^([A-Za-z0-9]([-A-Za-z0-9.:]*[A-Za-z0-9])?|\$\([A-Za-z_][A-Za-z0-9_]*\))$
                                     minLength: 1
                                     maxLength: 253
                                   selector:
                                     type: string
-                                    description: Label selector, for example app=web,tier!=db. Selects
-                                      the objects that match when the plan is made. Mutually exclusive
-                                      with name.
                                     minLength: 1
                                     maxLength: 1024
                                   namespace:
                                     type: string
-                                    description: Namespace of the object. Defaults to the namespace of
-                                      the request.
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                                     minLength: 1
                                     maxLength: 63
@@ -3443,18 +3274,15 @@ spec:
                                 - kind
                             annotate:
                               type: object
-                              description: Parameters of Annotate.
                               properties:
                                 set:
                                   type: object
-                                  description: Annotations to set, with their new values.
                                   maxProperties: 32
                                   additionalProperties:
                                     type: string
                                     maxLength: 4096
                                 remove:
                                   type: array
-                                  description: Keys of the annotations to remove.
                                   maxItems: 32
                                   items:
                                     type: string
@@ -3462,57 +3290,38 @@ spec:
                                     maxLength: 317
                                 overwrite:
                                   type: boolean
-                                  description: Allow overwriting an annotation that already has a different
-                                    value.
                                   default: false
                             apply:
                               type: object
-                              description: Parameters of Apply.
                               properties:
                                 manifest:
                                   type: string
-                                  description: The objects to apply, as YAML or JSON. Separate multiple
-                                    documents with ---.
                                   minLength: 2
                                   maxLength: 65536
                                 forceConflicts:
                                   type: boolean
-                                  description: Take ownership of fields that are owned by other field
-                                    managers. Those of kubectl, Helm, Argo CD and Flux are taken without
-                                    it.
                                   default: false
                                 clientSide:
                                   type: boolean
-                                  description: 'Apply like kubectl apply: remove the fields that the previously
-                                    applied manifest had and this one lacks. Has no effect on Secrets.'
                                 createOnly:
                                   type: boolean
-                                  description: 'Like kubectl create: reject the request if an object exists.'
                               required:
                               - manifest
                             deletePod:
                               type: object
-                              description: Parameters of DeletePod.
                               properties:
                                 gracePeriodSeconds:
                                   type: integer
-                                  description: Time in seconds that each pod is given to terminate gracefully.
-                                    Defaults to the pod's own grace period.
                                   minimum: 0
                                   maximum: 86400
                                 force:
                                   type: boolean
-                                  description: Remove the pod from the API immediately, without waiting
-                                    for the kubelet to confirm that it has terminated.
                                   default: false
                             deleteResource:
                               type: object
-                              description: Parameters of DeleteResource.
                               properties:
                                 cascade:
                                   type: string
-                                  description: 'How to handle the object''s dependents: delete them in
-                                    the background or foreground, or orphan them.'
                                   enum:
                                   - background
                                   - foreground
@@ -3520,60 +3329,42 @@ spec:
                                   default: background
                                 gracePeriodSeconds:
                                   type: integer
-                                  description: Time in seconds that each pod is given to terminate gracefully.
-                                    Defaults to the pod's own grace period.
                                   minimum: 0
                                   maximum: 86400
                                 force:
                                   type: boolean
-                                  description: Delete the object immediately, bypassing graceful deletion.
                                   default: false
                             drainNode:
                               type: object
-                              description: Parameters of DrainNode.
                               properties:
                                 ignoreDaemonSets:
                                   type: boolean
-                                  description: Skip pods that are managed by a DaemonSet. If false, such
-                                    a pod prevents the drain.
                                   default: false
                                 deleteEmptyDirData:
                                   type: boolean
-                                  description: Evict pods that use emptyDir volumes, whose data is lost.
-                                    If false, such a pod prevents the drain.
                                   default: false
                                 force:
                                   type: boolean
-                                  description: Evict pods that have no controller to recreate them. If
-                                    false, such a pod prevents the drain.
                                   default: false
                                 gracePeriodSeconds:
                                   type: integer
-                                  description: Time in seconds that each pod is given to terminate gracefully.
-                                    Defaults to the pod's own grace period.
                                   minimum: 0
                                   maximum: 86400
                                 podSelector:
                                   type: string
-                                  description: Label selector that limits which pods are evicted.
                                   maxLength: 1024
                             evictPod:
                               type: object
-                              description: Parameters of EvictPod.
                               properties:
                                 gracePeriodSeconds:
                                   type: integer
-                                  description: Time in seconds that each pod is given to terminate gracefully.
-                                    Defaults to the pod's own grace period.
                                   minimum: 0
                                   maximum: 86400
                             exec:
                               type: object
-                              description: Parameters of Exec.
                               properties:
                                 command:
                                   type: array
-                                  description: The command and its arguments. It is not run in a shell.
                                   minItems: 1
                                   maxItems: 64
                                   items:
@@ -3581,18 +3372,15 @@ spec:
                                     maxLength: 4096
                                 container:
                                   type: string
-                                  description: Name of the container. Defaults to the pod's default container.
                                   pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                                   maxLength: 63
                               required:
                               - command
                             label:
                               type: object
-                              description: Parameters of Label.
                               properties:
                                 set:
                                   type: object
-                                  description: Labels to set, with their new values.
                                   maxProperties: 32
                                   additionalProperties:
                                     type: string
@@ -3600,7 +3388,6 @@ spec:
                                     maxLength: 63
                                 remove:
                                   type: array
-                                  description: Keys of the labels to remove.
                                   maxItems: 32
                                   items:
                                     type: string
@@ -3608,17 +3395,12 @@ spec:
                                     maxLength: 317
                                 overwrite:
                                   type: boolean
-                                  description: Allow overwriting a label that already has a different
-                                    value.
                                   default: false
                             patch:
                               type: object
-                              description: Parameters of Patch.
                               properties:
                                 type:
                                   type: string
-                                  description: 'The patch type: strategic (built-in kinds only), merge
-                                    (RFC 7386) or json (RFC 6902).'
                                   enum:
                                   - strategic
                                   - merge
@@ -3626,22 +3408,17 @@ spec:
                                   default: strategic
                                 patch:
                                   type: string
-                                  description: The patch as JSON or YAML text.
                                   minLength: 2
                                   maxLength: 65536
                                 valuesFrom:
                                   type: object
-                                  description: 'Only for an undo: the ConfigMap with the old values that
-                                    the patch restores.'
                                   properties:
                                     name:
                                       type: string
-                                      description: Name of the ConfigMap.
                                       pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                                       maxLength: 253
                                     uid:
                                       type: string
-                                      description: Its UID. Absent until the step has run.
                                       maxLength: 64
                                   required:
                                   - name
@@ -3649,95 +3426,68 @@ spec:
                               - patch
                             promoteArgoRollout:
                               type: object
-                              description: Parameters of PromoteArgoRollout.
                               properties:
                                 full:
                                   type: boolean
-                                  description: Skip all remaining steps, pauses and analyses.
                                   default: false
                             reconcileFlux:
                               type: object
-                              description: Parameters of ReconcileFlux.
                               properties:
                                 withSource:
                                   type: boolean
-                                  description: First reconcile the source of the Kustomization, HelmRelease
-                                    or HelmChart.
                                   default: false
                                 force:
                                   type: boolean
-                                  description: Install or upgrade the HelmRelease even if nothing has
-                                    changed.
                                   default: false
                                 reset:
                                   type: boolean
-                                  description: Reset the failure counts of the HelmRelease.
                                   default: false
                             rollbackApplication:
                               type: object
-                              description: Parameters of RollbackApplication.
                               properties:
                                 historyId:
                                   type: integer
-                                  description: ID of the sync to return to, as argocd app history lists
-                                    it. Defaults to the one before the last.
                                   minimum: 0
                                   maximum: 999999999
                                 prune:
                                   type: boolean
-                                  description: Delete the objects of the Application that the revision
-                                    does not contain.
                                   default: false
                             rollbackRollout:
                               type: object
-                              description: Parameters of RollbackRollout.
                               properties:
                                 revision:
                                   type: integer
-                                  description: The revision to roll back to, as listed by kubectl rollout
-                                    history. Defaults to the previous revision.
                                   minimum: 1
                             runJob:
                               type: object
-                              description: Parameters of RunJob.
                               properties:
                                 name:
                                   type: string
-                                  description: Name of the Job. Defaults to a name derived from the CronJob's
-                                    name and the request's UID.
                                   pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                                   minLength: 1
                                   maxLength: 63
                             scale:
                               type: object
-                              description: Parameters of Scale.
                               properties:
                                 replicas:
                                   type: integer
-                                  description: The desired number of replicas.
                                   minimum: 0
                                   maximum: 10000
                                 currentReplicas:
                                   type: integer
-                                  description: Precondition for the current number of replicas, as in
-                                    kubectl scale --current-replicas. If it does not match, planning fails.
                                   minimum: 0
                                   maximum: 10000
                               required:
                               - replicas
                             setBounds:
                               type: object
-                              description: Parameters of SetBounds.
                               properties:
                                 minReplicas:
                                   type: integer
-                                  description: The minimum number of replicas. Zero requires Kubernetes
-                                    1.37 and an Object or External metric.
                                   minimum: 0
                                   maximum: 10000
                                 maxReplicas:
                                   type: integer
-                                  description: The maximum number of replicas. Must be at least minReplicas.
                                   minimum: 1
                                   maximum: 10000
                               required:
@@ -3745,18 +3495,15 @@ spec:
                               - maxReplicas
                             setEnv:
                               type: object
-                              description: Parameters of SetEnv.
                               properties:
                                 set:
                                   type: object
-                                  description: Environment variables to set, with their new values.
                                   maxProperties: 32
                                   additionalProperties:
                                     type: string
                                     maxLength: 4096
                                 remove:
                                   type: array
-                                  description: Names of the environment variables to remove.
                                   maxItems: 32
                                   items:
                                     type: string
@@ -3764,32 +3511,25 @@ spec:
                                     maxLength: 253
                                 container:
                                   type: string
-                                  description: Name of the container to change. Defaults to all containers.
                                   pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                                   maxLength: 63
                             setImage:
                               type: object
-                              description: Parameters of SetImage.
                               properties:
                                 images:
                                   type: array
-                                  description: The new images, one per container.
                                   minItems: 1
                                   maxItems: 32
                                   items:
                                     type: object
-                                    description: The new image of one container.
                                     properties:
                                       container:
                                         type: string
-                                        description: Name of the container or init container, or * for
-                                          all.
                                         pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                                         minLength: 1
                                         maxLength: 63
                                       image:
                                         type: string
-                                        description: The new image reference.
                                         pattern: ^[!-~]+$
                                         minLength: 1
                                         maxLength: 512
@@ -3800,12 +3540,9 @@ spec:
                               - images
                             setResources:
                               type: object
-                              description: Parameters of SetResources.
                               properties:
                                 limits:
                                   type: object
-                                  description: 'Resource limits to set, for example {cpu: 500m, memory:
-                                    1Gi}. An empty string removes a limit.'
                                   maxProperties: 32
                                   additionalProperties:
                                     type: string
@@ -3813,8 +3550,6 @@ spec:
                                     maxLength: 32
                                 requests:
                                   type: object
-                                  description: 'Resource requests to set, for example {cpu: 250m, memory:
-                                    512Mi}. An empty string removes a request.'
                                   maxProperties: 32
                                   additionalProperties:
                                     type: string
@@ -3822,50 +3557,38 @@ spec:
                                     maxLength: 32
                                 container:
                                   type: string
-                                  description: Name of the container to change. Defaults to all containers.
                                   pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                                   maxLength: 63
                             syncApplication:
                               type: object
-                              description: Parameters of SyncApplication.
                               properties:
                                 revision:
                                   type: string
-                                  description: Full ID of the commit to sync. Defaults to the tracked
-                                    revision, as Argo CD last saw it when the plan was made.
                                   pattern: ^[0-9a-f]{40}$
                                   maxLength: 40
                                 prune:
                                   type: boolean
-                                  description: Delete the objects of the Application that the revision
-                                    does not contain.
                                   default: false
                             taintNode:
                               type: object
-                              description: Parameters of TaintNode.
                               properties:
                                 add:
                                   type: array
-                                  description: Taints to add to the node.
                                   maxItems: 32
                                   items:
                                     type: object
-                                    description: A taint to add to a node.
                                     properties:
                                       key:
                                         type: string
-                                        description: The taint key.
                                         pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?/)?[a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?$
                                         minLength: 1
                                         maxLength: 317
                                       value:
                                         type: string
-                                        description: The taint value.
                                         pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?)?$
                                         maxLength: 63
                                       effect:
                                         type: string
-                                        description: The taint effect.
                                         enum:
                                         - NoSchedule
                                         - PreferNoSchedule
@@ -3875,38 +3598,29 @@ spec:
                                     - effect
                                 remove:
                                   type: array
-                                  description: Taints to remove from the node.
                                   maxItems: 32
                                   items:
                                     type: object
-                                    description: Selects taints to remove from a node.
                                     properties:
                                       key:
                                         type: string
-                                        description: The key of the taints to remove.
                                         pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?/)?[a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?$
                                         minLength: 1
                                         maxLength: 317
                                       effect:
                                         type: string
-                                        description: Remove only the taint with this effect. Defaults
-                                          to all effects.
                                         enum:
                                         - NoSchedule
                                         - PreferNoSchedule
                                         - NoExecute
                                       value:
                                         type: string
-                                        description: The value that the taint is expected to have. If
-                                          it has another value, planning fails.
                                         pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?)?$
                                         maxLength: 63
                                     required:
                                     - key
                                 overwrite:
                                   type: boolean
-                                  description: Allow overwriting a taint that already has a different
-                                    value.
                                   default: false
                           required:
                           - type
@@ -6336,11 +6050,10 @@ spec:
               undo:
                 type: object
                 description: The operation that reverts a single action, if there is one. Absent if the
-                  plan has steps or safeguards.
+                  plan has steps or safeguards. For its fields, see spec.operation.
                 properties:
                   type:
                     type: string
-                    description: The type of operation.
                     enum:
                     - AbortArgoRollout
                     - Annotate
@@ -6375,36 +6088,27 @@ spec:
                     - UncordonNode
                   target:
                     type: object
-                    description: The object to operate on.
                     properties:
                       apiVersion:
                         type: string
-                        description: API version of the object, for example apps/v1. Required for kinds
-                          that are not built into Kubernetes.
                         pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[0-9][a-z0-9]*$
                         maxLength: 128
                       kind:
                         type: string
-                        description: Kind of the object, for example Deployment.
                         pattern: ^[A-Z][A-Za-z0-9]{0,62}$
                         minLength: 1
                         maxLength: 63
                       name:
                         type: string
-                        description: Name of the object. In a playbook, $(LABEL) is replaced by the value
-                          of that alert label.
                         pattern: ^([A-Za-z0-9]([-A-Za-z0-9.:]*[A-Za-z0-9])?|\$\([A-Za-z_][A-Za-z0-9_]*\))$
                         minLength: 1
                         maxLength: 253
                       selector:
                         type: string
-                        description: Label selector, for example app=web,tier!=db. Selects the objects
-                          that match when the plan is made. Mutually exclusive with name.
                         minLength: 1
                         maxLength: 1024
                       namespace:
                         type: string
-                        description: Namespace of the object. Defaults to the namespace of the request.
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                         minLength: 1
                         maxLength: 63
@@ -6412,41 +6116,30 @@ spec:
                     - kind
                   targets:
                     type: array
-                    description: Multiple objects to operate on, in order. Mutually exclusive with target.
                     maxItems: 16
                     items:
                       type: object
-                      description: The object to operate on, identified by name, or the objects that match
-                        a label selector.
                       properties:
                         apiVersion:
                           type: string
-                          description: API version of the object, for example apps/v1. Required for kinds
-                            that are not built into Kubernetes.
                           pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[0-9][a-z0-9]*$
                           maxLength: 128
                         kind:
                           type: string
-                          description: Kind of the object, for example Deployment.
                           pattern: ^[A-Z][A-Za-z0-9]{0,62}$
                           minLength: 1
                           maxLength: 63
                         name:
                           type: string
-                          description: Name of the object. In a playbook, $(LABEL) is replaced by the
-                            value of that alert label.
                           pattern: ^([A-Za-z0-9]([-A-Za-z0-9.:]*[A-Za-z0-9])?|\$\([A-Za-z_][A-Za-z0-9_]*\))$
                           minLength: 1
                           maxLength: 253
                         selector:
                           type: string
-                          description: Label selector, for example app=web,tier!=db. Selects the objects
-                            that match when the plan is made. Mutually exclusive with name.
                           minLength: 1
                           maxLength: 1024
                         namespace:
                           type: string
-                          description: Namespace of the object. Defaults to the namespace of the request.
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           minLength: 1
                           maxLength: 63
@@ -6454,18 +6147,15 @@ spec:
                       - kind
                   annotate:
                     type: object
-                    description: Parameters of Annotate.
                     properties:
                       set:
                         type: object
-                        description: Annotations to set, with their new values.
                         maxProperties: 32
                         additionalProperties:
                           type: string
                           maxLength: 4096
                       remove:
                         type: array
-                        description: Keys of the annotations to remove.
                         maxItems: 32
                         items:
                           type: string
@@ -6473,55 +6163,38 @@ spec:
                           maxLength: 317
                       overwrite:
                         type: boolean
-                        description: Allow overwriting an annotation that already has a different value.
                         default: false
                   apply:
                     type: object
-                    description: Parameters of Apply.
                     properties:
                       manifest:
                         type: string
-                        description: The objects to apply, as YAML or JSON. Separate multiple documents
-                          with ---.
                         minLength: 2
                         maxLength: 65536
                       forceConflicts:
                         type: boolean
-                        description: Take ownership of fields that are owned by other field managers.
-                          Those of kubectl, Helm, Argo CD and Flux are taken without it.
                         default: false
                       clientSide:
                         type: boolean
-                        description: 'Apply like kubectl apply: remove the fields that the previously
-                          applied manifest had and this one lacks. Has no effect on Secrets.'
                       createOnly:
                         type: boolean
-                        description: 'Like kubectl create: reject the request if an object exists.'
                     required:
                     - manifest
                   deletePod:
                     type: object
-                    description: Parameters of DeletePod.
                     properties:
                       gracePeriodSeconds:
                         type: integer
-                        description: Time in seconds that each pod is given to terminate gracefully. Defaults
-                          to the pod's own grace period.
                         minimum: 0
                         maximum: 86400
                       force:
                         type: boolean
-                        description: Remove the pod from the API immediately, without waiting for the
-                          kubelet to confirm that it has terminated.
                         default: false
                   deleteResource:
                     type: object
-                    description: Parameters of DeleteResource.
                     properties:
                       cascade:
                         type: string
-                        description: 'How to handle the object''s dependents: delete them in the background
-                          or foreground, or orphan them.'
                         enum:
                         - background
                         - foreground
@@ -6529,60 +6202,42 @@ spec:
                         default: background
                       gracePeriodSeconds:
                         type: integer
-                        description: Time in seconds that each pod is given to terminate gracefully. Defaults
-                          to the pod's own grace period.
                         minimum: 0
                         maximum: 86400
                       force:
                         type: boolean
-                        description: Delete the object immediately, bypassing graceful deletion.
                         default: false
                   drainNode:
                     type: object
-                    description: Parameters of DrainNode.
                     properties:
                       ignoreDaemonSets:
                         type: boolean
-                        description: Skip pods that are managed by a DaemonSet. If false, such a pod prevents
-                          the drain.
                         default: false
                       deleteEmptyDirData:
                         type: boolean
-                        description: Evict pods that use emptyDir volumes, whose data is lost. If false,
-                          such a pod prevents the drain.
                         default: false
                       force:
                         type: boolean
-                        description: Evict pods that have no controller to recreate them. If false, such
-                          a pod prevents the drain.
                         default: false
                       gracePeriodSeconds:
                         type: integer
-                        description: Time in seconds that each pod is given to terminate gracefully. Defaults
-                          to the pod's own grace period.
                         minimum: 0
                         maximum: 86400
                       podSelector:
                         type: string
-                        description: Label selector that limits which pods are evicted.
                         maxLength: 1024
                   evictPod:
                     type: object
-                    description: Parameters of EvictPod.
                     properties:
                       gracePeriodSeconds:
                         type: integer
-                        description: Time in seconds that each pod is given to terminate gracefully. Defaults
-                          to the pod's own grace period.
                         minimum: 0
                         maximum: 86400
                   exec:
                     type: object
-                    description: Parameters of Exec.
                     properties:
                       command:
                         type: array
-                        description: The command and its arguments. It is not run in a shell.
                         minItems: 1
                         maxItems: 64
                         items:
@@ -6590,18 +6245,15 @@ spec:
                           maxLength: 4096
                       container:
                         type: string
-                        description: Name of the container. Defaults to the pod's default container.
                         pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                         maxLength: 63
                     required:
                     - command
                   label:
                     type: object
-                    description: Parameters of Label.
                     properties:
                       set:
                         type: object
-                        description: Labels to set, with their new values.
                         maxProperties: 32
                         additionalProperties:
                           type: string
@@ -6609,7 +6261,6 @@ spec:
                           maxLength: 63
                       remove:
                         type: array
-                        description: Keys of the labels to remove.
                         maxItems: 32
                         items:
                           type: string
@@ -6617,16 +6268,12 @@ spec:
                           maxLength: 317
                       overwrite:
                         type: boolean
-                        description: Allow overwriting a label that already has a different value.
                         default: false
                   patch:
                     type: object
-                    description: Parameters of Patch.
                     properties:
                       type:
                         type: string
-                        description: 'The patch type: strategic (built-in kinds only), merge (RFC 7386)
-                          or json (RFC 6902).'
                         enum:
                         - strategic
                         - merge
@@ -6634,22 +6281,17 @@ spec:
                         default: strategic
                       patch:
                         type: string
-                        description: The patch as JSON or YAML text.
                         minLength: 2
                         maxLength: 65536
                       valuesFrom:
                         type: object
-                        description: 'Only for an undo: the ConfigMap with the old values that the patch
-                          restores.'
                         properties:
                           name:
                             type: string
-                            description: Name of the ConfigMap.
                             pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                             maxLength: 253
                           uid:
                             type: string
-                            description: Its UID. Absent until the step has run.
                             maxLength: 64
                         required:
                         - name
@@ -6657,93 +6299,68 @@ spec:
                     - patch
                   promoteArgoRollout:
                     type: object
-                    description: Parameters of PromoteArgoRollout.
                     properties:
                       full:
                         type: boolean
-                        description: Skip all remaining steps, pauses and analyses.
                         default: false
                   reconcileFlux:
                     type: object
-                    description: Parameters of ReconcileFlux.
                     properties:
                       withSource:
                         type: boolean
-                        description: First reconcile the source of the Kustomization, HelmRelease or HelmChart.
                         default: false
                       force:
                         type: boolean
-                        description: Install or upgrade the HelmRelease even if nothing has changed.
                         default: false
                       reset:
                         type: boolean
-                        description: Reset the failure counts of the HelmRelease.
                         default: false
                   rollbackApplication:
                     type: object
-                    description: Parameters of RollbackApplication.
                     properties:
                       historyId:
                         type: integer
-                        description: ID of the sync to return to, as argocd app history lists it. Defaults
-                          to the one before the last.
                         minimum: 0
                         maximum: 999999999
                       prune:
                         type: boolean
-                        description: Delete the objects of the Application that the revision does not
-                          contain.
                         default: false
                   rollbackRollout:
                     type: object
-                    description: Parameters of RollbackRollout.
                     properties:
                       revision:
                         type: integer
-                        description: The revision to roll back to, as listed by kubectl rollout history.
-                          Defaults to the previous revision.
                         minimum: 1
                   runJob:
                     type: object
-                    description: Parameters of RunJob.
                     properties:
                       name:
                         type: string
-                        description: Name of the Job. Defaults to a name derived from the CronJob's name
-                          and the request's UID.
                         pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                         minLength: 1
                         maxLength: 63
                   scale:
                     type: object
-                    description: Parameters of Scale.
                     properties:
                       replicas:
                         type: integer
-                        description: The desired number of replicas.
                         minimum: 0
                         maximum: 10000
                       currentReplicas:
                         type: integer
-                        description: Precondition for the current number of replicas, as in kubectl scale
-                          --current-replicas. If it does not match, planning fails.
                         minimum: 0
                         maximum: 10000
                     required:
                     - replicas
                   setBounds:
                     type: object
-                    description: Parameters of SetBounds.
                     properties:
                       minReplicas:
                         type: integer
-                        description: The minimum number of replicas. Zero requires Kubernetes 1.37 and
-                          an Object or External metric.
                         minimum: 0
                         maximum: 10000
                       maxReplicas:
                         type: integer
-                        description: The maximum number of replicas. Must be at least minReplicas.
                         minimum: 1
                         maximum: 10000
                     required:
@@ -6751,18 +6368,15 @@ spec:
                     - maxReplicas
                   setEnv:
                     type: object
-                    description: Parameters of SetEnv.
                     properties:
                       set:
                         type: object
-                        description: Environment variables to set, with their new values.
                         maxProperties: 32
                         additionalProperties:
                           type: string
                           maxLength: 4096
                       remove:
                         type: array
-                        description: Names of the environment variables to remove.
                         maxItems: 32
                         items:
                           type: string
@@ -6770,31 +6384,25 @@ spec:
                           maxLength: 253
                       container:
                         type: string
-                        description: Name of the container to change. Defaults to all containers.
                         pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                         maxLength: 63
                   setImage:
                     type: object
-                    description: Parameters of SetImage.
                     properties:
                       images:
                         type: array
-                        description: The new images, one per container.
                         minItems: 1
                         maxItems: 32
                         items:
                           type: object
-                          description: The new image of one container.
                           properties:
                             container:
                               type: string
-                              description: Name of the container or init container, or * for all.
                               pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                               minLength: 1
                               maxLength: 63
                             image:
                               type: string
-                              description: The new image reference.
                               pattern: ^[!-~]+$
                               minLength: 1
                               maxLength: 512
@@ -6805,12 +6413,9 @@ spec:
                     - images
                   setResources:
                     type: object
-                    description: Parameters of SetResources.
                     properties:
                       limits:
                         type: object
-                        description: 'Resource limits to set, for example {cpu: 500m, memory: 1Gi}. An
-                          empty string removes a limit.'
                         maxProperties: 32
                         additionalProperties:
                           type: string
@@ -6818,8 +6423,6 @@ spec:
                           maxLength: 32
                       requests:
                         type: object
-                        description: 'Resource requests to set, for example {cpu: 250m, memory: 512Mi}.
-                          An empty string removes a request.'
                         maxProperties: 32
                         additionalProperties:
                           type: string
@@ -6827,50 +6430,38 @@ spec:
                           maxLength: 32
                       container:
                         type: string
-                        description: Name of the container to change. Defaults to all containers.
                         pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                         maxLength: 63
                   syncApplication:
                     type: object
-                    description: Parameters of SyncApplication.
                     properties:
                       revision:
                         type: string
-                        description: Full ID of the commit to sync. Defaults to the tracked revision,
-                          as Argo CD last saw it when the plan was made.
                         pattern: ^[0-9a-f]{40}$
                         maxLength: 40
                       prune:
                         type: boolean
-                        description: Delete the objects of the Application that the revision does not
-                          contain.
                         default: false
                   taintNode:
                     type: object
-                    description: Parameters of TaintNode.
                     properties:
                       add:
                         type: array
-                        description: Taints to add to the node.
                         maxItems: 32
                         items:
                           type: object
-                          description: A taint to add to a node.
                           properties:
                             key:
                               type: string
-                              description: The taint key.
                               pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?/)?[a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?$
                               minLength: 1
                               maxLength: 317
                             value:
                               type: string
-                              description: The taint value.
                               pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?)?$
                               maxLength: 63
                             effect:
                               type: string
-                              description: The taint effect.
                               enum:
                               - NoSchedule
                               - PreferNoSchedule
@@ -6880,36 +6471,29 @@ spec:
                           - effect
                       remove:
                         type: array
-                        description: Taints to remove from the node.
                         maxItems: 32
                         items:
                           type: object
-                          description: Selects taints to remove from a node.
                           properties:
                             key:
                               type: string
-                              description: The key of the taints to remove.
                               pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?/)?[a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?$
                               minLength: 1
                               maxLength: 317
                             effect:
                               type: string
-                              description: Remove only the taint with this effect. Defaults to all effects.
                               enum:
                               - NoSchedule
                               - PreferNoSchedule
                               - NoExecute
                             value:
                               type: string
-                              description: The value that the taint is expected to have. If it has another
-                                value, planning fails.
                               pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?)?$
                               maxLength: 63
                           required:
                           - key
                       overwrite:
                         type: boolean
-                        description: Allow overwriting a taint that already has a different value.
                         default: false
                 required:
                 - type
@@ -7082,7 +6666,7 @@ kind: CustomResourceDefinition
 metadata:
   name: approvalpolicies.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.8.0
+    app.kubernetes.io/version: 0.9.0
 spec:
   group: countersign.dev
   scope: Cluster
@@ -8085,7 +7669,7 @@ kind: CustomResourceDefinition
 metadata:
   name: incidents.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.8.0
+    app.kubernetes.io/version: 0.9.0
 spec:
   group: countersign.dev
   scope: Namespaced
@@ -8418,7 +8002,7 @@ kind: CustomResourceDefinition
 metadata:
   name: playbooks.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.8.0
+    app.kubernetes.io/version: 0.9.0
 spec:
   group: countersign.dev
   scope: Namespaced

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from countersign.api import duration
+from countersign.manifests.crds import is_operation
 from hack.reference.markdown import code, inline
 
 Schema = dict[str, Any]
@@ -35,7 +36,7 @@ class SchemaField(NamedTuple):
 
     @property
     def is_operation(self) -> bool:
-        return {"type", "target", "targets"}.issubset(self.schema.get("properties", {}))
+        return is_operation(self.schema)
 
     @property
     def constraints(self) -> str:

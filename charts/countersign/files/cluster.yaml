@@ -7,7 +7,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.8.0
+    app.kubernetes.io/version: 0.9.0
   name: approvalpolicies.countersign.dev
 spec:
   group: countersign.dev
@@ -1097,7 +1097,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.8.0
+    app.kubernetes.io/version: 0.9.0
   name: approvalrequests.countersign.dev
 spec:
   group: countersign.dev
@@ -4799,18 +4799,15 @@ spec:
                           maxItems: 32
                           type: array
                         operation:
-                          description: The parsed operation for this object.
+                          description: The parsed operation for this object. For its
+                            fields, see spec.operation.
                           properties:
                             annotate:
-                              description: Parameters of Annotate.
                               properties:
                                 overwrite:
                                   default: false
-                                  description: Allow overwriting an annotation that
-                                    already has a different value.
                                   type: boolean
                                 remove:
-                                  description: Keys of the annotations to remove.
                                   items:
                                     maxLength: 317
                                     pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?/)?[a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?$
@@ -4821,32 +4818,19 @@ spec:
                                   additionalProperties:
                                     maxLength: 4096
                                     type: string
-                                  description: Annotations to set, with their new
-                                    values.
                                   maxProperties: 32
                                   type: object
                               type: object
                             apply:
-                              description: Parameters of Apply.
                               properties:
                                 clientSide:
-                                  description: 'Apply like kubectl apply: remove the
-                                    fields that the previously applied manifest had
-                                    and this one lacks. Has no effect on Secrets.'
                                   type: boolean
                                 createOnly:
-                                  description: 'Like kubectl create: reject the request
-                                    if an object exists.'
                                   type: boolean
                                 forceConflicts:
                                   default: false
-                                  description: Take ownership of fields that are owned
-                                    by other field managers. Those of kubectl, Helm,
-                                    Argo CD and Flux are taken without it.
                                   type: boolean
                                 manifest:
-                                  description: The objects to apply, as YAML or JSON.
-                                    Separate multiple documents with ---.
                                   maxLength: 65536
                                   minLength: 2
                                   type: string
@@ -4854,30 +4838,19 @@ spec:
                               - manifest
                               type: object
                             deletePod:
-                              description: Parameters of DeletePod.
                               properties:
                                 force:
                                   default: false
-                                  description: Remove the pod from the API immediately,
-                                    without waiting for the kubelet to confirm that
-                                    it has terminated.
                                   type: boolean
                                 gracePeriodSeconds:
-                                  description: Time in seconds that each pod is given
-                                    to terminate gracefully. Defaults to the pod's
-                                    own grace period.
                                   maximum: 86400
                                   minimum: 0
                                   type: integer
                               type: object
                             deleteResource:
-                              description: Parameters of DeleteResource.
                               properties:
                                 cascade:
                                   default: background
-                                  description: 'How to handle the object''s dependents:
-                                    delete them in the background or foreground, or
-                                    orphan them.'
                                   enum:
                                   - background
                                   - foreground
@@ -4885,67 +4858,41 @@ spec:
                                   type: string
                                 force:
                                   default: false
-                                  description: Delete the object immediately, bypassing
-                                    graceful deletion.
                                   type: boolean
                                 gracePeriodSeconds:
-                                  description: Time in seconds that each pod is given
-                                    to terminate gracefully. Defaults to the pod's
-                                    own grace period.
                                   maximum: 86400
                                   minimum: 0
                                   type: integer
                               type: object
                             drainNode:
-                              description: Parameters of DrainNode.
                               properties:
                                 deleteEmptyDirData:
                                   default: false
-                                  description: Evict pods that use emptyDir volumes,
-                                    whose data is lost. If false, such a pod prevents
-                                    the drain.
                                   type: boolean
                                 force:
                                   default: false
-                                  description: Evict pods that have no controller
-                                    to recreate them. If false, such a pod prevents
-                                    the drain.
                                   type: boolean
                                 gracePeriodSeconds:
-                                  description: Time in seconds that each pod is given
-                                    to terminate gracefully. Defaults to the pod's
-                                    own grace period.
                                   maximum: 86400
                                   minimum: 0
                                   type: integer
                                 ignoreDaemonSets:
                                   default: false
-                                  description: Skip pods that are managed by a DaemonSet.
-                                    If false, such a pod prevents the drain.
                                   type: boolean
                                 podSelector:
-                                  description: Label selector that limits which pods
-                                    are evicted.
                                   maxLength: 1024
                                   type: string
                               type: object
                             evictPod:
-                              description: Parameters of EvictPod.
                               properties:
                                 gracePeriodSeconds:
-                                  description: Time in seconds that each pod is given
-                                    to terminate gracefully. Defaults to the pod's
-                                    own grace period.
                                   maximum: 86400
                                   minimum: 0
                                   type: integer
                               type: object
                             exec:
-                              description: Parameters of Exec.
                               properties:
                                 command:
-                                  description: The command and its arguments. It is
-                                    not run in a shell.
                                   items:
                                     maxLength: 4096
                                     type: string
@@ -4953,8 +4900,6 @@ spec:
                                   minItems: 1
                                   type: array
                                 container:
-                                  description: Name of the container. Defaults to
-                                    the pod's default container.
                                   maxLength: 63
                                   pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                                   type: string
@@ -4962,15 +4907,11 @@ spec:
                               - command
                               type: object
                             label:
-                              description: Parameters of Label.
                               properties:
                                 overwrite:
                                   default: false
-                                  description: Allow overwriting a label that already
-                                    has a different value.
                                   type: boolean
                                 remove:
-                                  description: Keys of the labels to remove.
                                   items:
                                     maxLength: 317
                                     pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?/)?[a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?$
@@ -4982,39 +4923,29 @@ spec:
                                     maxLength: 63
                                     pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?)?$
                                     type: string
-                                  description: Labels to set, with their new values.
                                   maxProperties: 32
                                   type: object
                               type: object
                             patch:
-                              description: Parameters of Patch.
                               properties:
                                 patch:
-                                  description: The patch as JSON or YAML text.
                                   maxLength: 65536
                                   minLength: 2
                                   type: string
                                 type:
                                   default: strategic
-                                  description: 'The patch type: strategic (built-in
-                                    kinds only), merge (RFC 7386) or json (RFC 6902).'
                                   enum:
                                   - strategic
                                   - merge
                                   - json
                                   type: string
                                 valuesFrom:
-                                  description: 'Only for an undo: the ConfigMap with
-                                    the old values that the patch restores.'
                                   properties:
                                     name:
-                                      description: Name of the ConfigMap.
                                       maxLength: 253
                                       pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                                       type: string
                                     uid:
-                                      description: Its UID. Absent until the step
-                                        has run.
                                       maxLength: 64
                                       type: string
                                   required:
@@ -5024,82 +4955,54 @@ spec:
                               - patch
                               type: object
                             promoteArgoRollout:
-                              description: Parameters of PromoteArgoRollout.
                               properties:
                                 full:
                                   default: false
-                                  description: Skip all remaining steps, pauses and
-                                    analyses.
                                   type: boolean
                               type: object
                             reconcileFlux:
-                              description: Parameters of ReconcileFlux.
                               properties:
                                 force:
                                   default: false
-                                  description: Install or upgrade the HelmRelease
-                                    even if nothing has changed.
                                   type: boolean
                                 reset:
                                   default: false
-                                  description: Reset the failure counts of the HelmRelease.
                                   type: boolean
                                 withSource:
                                   default: false
-                                  description: First reconcile the source of the Kustomization,
-                                    HelmRelease or HelmChart.
                                   type: boolean
                               type: object
                             rollbackApplication:
-                              description: Parameters of RollbackApplication.
                               properties:
                                 historyId:
-                                  description: ID of the sync to return to, as argocd
-                                    app history lists it. Defaults to the one before
-                                    the last.
                                   maximum: 999999999
                                   minimum: 0
                                   type: integer
                                 prune:
                                   default: false
-                                  description: Delete the objects of the Application
-                                    that the revision does not contain.
                                   type: boolean
                               type: object
                             rollbackRollout:
-                              description: Parameters of RollbackRollout.
                               properties:
                                 revision:
-                                  description: The revision to roll back to, as listed
-                                    by kubectl rollout history. Defaults to the previous
-                                    revision.
                                   minimum: 1
                                   type: integer
                               type: object
                             runJob:
-                              description: Parameters of RunJob.
                               properties:
                                 name:
-                                  description: Name of the Job. Defaults to a name
-                                    derived from the CronJob's name and the request's
-                                    UID.
                                   maxLength: 63
                                   minLength: 1
                                   pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                                   type: string
                               type: object
                             scale:
-                              description: Parameters of Scale.
                               properties:
                                 currentReplicas:
-                                  description: Precondition for the current number
-                                    of replicas, as in kubectl scale --current-replicas.
-                                    If it does not match, planning fails.
                                   maximum: 10000
                                   minimum: 0
                                   type: integer
                                 replicas:
-                                  description: The desired number of replicas.
                                   maximum: 10000
                                   minimum: 0
                                   type: integer
@@ -5107,18 +5010,12 @@ spec:
                               - replicas
                               type: object
                             setBounds:
-                              description: Parameters of SetBounds.
                               properties:
                                 maxReplicas:
-                                  description: The maximum number of replicas. Must
-                                    be at least minReplicas.
                                   maximum: 10000
                                   minimum: 1
                                   type: integer
                                 minReplicas:
-                                  description: The minimum number of replicas. Zero
-                                    requires Kubernetes 1.37 and an Object or External
-                                    metric.
                                   maximum: 10000
                                   minimum: 0
                                   type: integer
@@ -5127,17 +5024,12 @@ spec:
                               - maxReplicas
                               type: object
                             setEnv:
-                              description: Parameters of SetEnv.
                               properties:
                                 container:
-                                  description: Name of the container to change. Defaults
-                                    to all containers.
                                   maxLength: 63
                                   pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                                   type: string
                                 remove:
-                                  description: Names of the environment variables
-                                    to remove.
                                   items:
                                     maxLength: 253
                                     pattern: ^[-._a-zA-Z][-._a-zA-Z0-9]*$
@@ -5148,28 +5040,20 @@ spec:
                                   additionalProperties:
                                     maxLength: 4096
                                     type: string
-                                  description: Environment variables to set, with
-                                    their new values.
                                   maxProperties: 32
                                   type: object
                               type: object
                             setImage:
-                              description: Parameters of SetImage.
                               properties:
                                 images:
-                                  description: The new images, one per container.
                                   items:
-                                    description: The new image of one container.
                                     properties:
                                       container:
-                                        description: Name of the container or init
-                                          container, or * for all.
                                         maxLength: 63
                                         minLength: 1
                                         pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                                         type: string
                                       image:
-                                        description: The new image reference.
                                         maxLength: 512
                                         minLength: 1
                                         pattern: ^[!-~]+$
@@ -5185,11 +5069,8 @@ spec:
                               - images
                               type: object
                             setResources:
-                              description: Parameters of SetResources.
                               properties:
                                 container:
-                                  description: Name of the container to change. Defaults
-                                    to all containers.
                                   maxLength: 63
                                   pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                                   type: string
@@ -5198,9 +5079,6 @@ spec:
                                     maxLength: 32
                                     pattern: ^([0-9]+(\.[0-9]+)?([eE][0-9]+|[EPTGMkmun]|[KMGTPE]i)?)?$
                                     type: string
-                                  description: 'Resource limits to set, for example
-                                    {cpu: 500m, memory: 1Gi}. An empty string removes
-                                    a limit.'
                                   maxProperties: 32
                                   type: object
                                 requests:
@@ -5208,51 +5086,36 @@ spec:
                                     maxLength: 32
                                     pattern: ^([0-9]+(\.[0-9]+)?([eE][0-9]+|[EPTGMkmun]|[KMGTPE]i)?)?$
                                     type: string
-                                  description: 'Resource requests to set, for example
-                                    {cpu: 250m, memory: 512Mi}. An empty string removes
-                                    a request.'
                                   maxProperties: 32
                                   type: object
                               type: object
                             syncApplication:
-                              description: Parameters of SyncApplication.
                               properties:
                                 prune:
                                   default: false
-                                  description: Delete the objects of the Application
-                                    that the revision does not contain.
                                   type: boolean
                                 revision:
-                                  description: Full ID of the commit to sync. Defaults
-                                    to the tracked revision, as Argo CD last saw it
-                                    when the plan was made.
                                   maxLength: 40
                                   pattern: ^[0-9a-f]{40}$
                                   type: string
                               type: object
                             taintNode:
-                              description: Parameters of TaintNode.
                               properties:
                                 add:
-                                  description: Taints to add to the node.
                                   items:
-                                    description: A taint to add to a node.
                                     properties:
                                       effect:
-                                        description: The taint effect.
                                         enum:
                                         - NoSchedule
                                         - PreferNoSchedule
                                         - NoExecute
                                         type: string
                                       key:
-                                        description: The taint key.
                                         maxLength: 317
                                         minLength: 1
                                         pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?/)?[a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?$
                                         type: string
                                       value:
-                                        description: The taint value.
                                         maxLength: 63
                                         pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?)?$
                                         type: string
@@ -5264,32 +5127,22 @@ spec:
                                   type: array
                                 overwrite:
                                   default: false
-                                  description: Allow overwriting a taint that already
-                                    has a different value.
                                   type: boolean
                                 remove:
-                                  description: Taints to remove from the node.
                                   items:
-                                    description: Selects taints to remove from a node.
                                     properties:
                                       effect:
-                                        description: Remove only the taint with this
-                                          effect. Defaults to all effects.
                                         enum:
                                         - NoSchedule
                                         - PreferNoSchedule
                                         - NoExecute
                                         type: string
                                       key:
-                                        description: The key of the taints to remove.
                                         maxLength: 317
                                         minLength: 1
                                         pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?/)?[a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?$
                                         type: string
                                       value:
-                                        description: The value that the taint is expected
-                                          to have. If it has another value, planning
-                                          fails.
                                         maxLength: 63
                                         pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?)?$
                                         type: string
@@ -5300,40 +5153,27 @@ spec:
                                   type: array
                               type: object
                             target:
-                              description: The object to operate on.
                               properties:
                                 apiVersion:
-                                  description: API version of the object, for example
-                                    apps/v1. Required for kinds that are not built
-                                    into Kubernetes.
                                   maxLength: 128
                                   pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[0-9][a-z0-9]*$
                                   type: string
                                 kind:
-                                  description: Kind of the object, for example Deployment.
                                   maxLength: 63
                                   minLength: 1
                                   pattern: ^[A-Z][A-Za-z0-9]{0,62}$
                                   type: string
                                 name:
-                                  description: Name of the object. In a playbook,
-                                    $(LABEL) is replaced by the value of that alert
-                                    label.
                                   maxLength: 253
                                   minLength: 1
                                   pattern: ^([A-Za-z0-9]([-A-Za-z0-9.:]*[A-Za-z0-9])?|\$\([A-Za-z_][A-Za-z0-9_]*\))$
                                   type: string
                                 namespace:
-                                  description: Namespace of the object. Defaults to
-                                    the namespace of the request.
                                   maxLength: 63
                                   minLength: 1
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                                   type: string
                                 selector:
-                                  description: Label selector, for example app=web,tier!=db.
-                                    Selects the objects that match when the plan is
-                                    made. Mutually exclusive with name.
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
@@ -5341,44 +5181,28 @@ spec:
                               - kind
                               type: object
                             targets:
-                              description: Multiple objects to operate on, in order.
-                                Mutually exclusive with target.
                               items:
-                                description: The object to operate on, identified
-                                  by name, or the objects that match a label selector.
                                 properties:
                                   apiVersion:
-                                    description: API version of the object, for example
-                                      apps/v1. Required for kinds that are not built
-                                      into Kubernetes.
                                     maxLength: 128
                                     pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[0-9][a-z0-9]*$
                                     type: string
                                   kind:
-                                    description: Kind of the object, for example Deployment.
                                     maxLength: 63
                                     minLength: 1
                                     pattern: ^[A-Z][A-Za-z0-9]{0,62}$
                                     type: string
                                   name:
-                                    description: Name of the object. In a playbook,
-                                      $(LABEL) is replaced by the value of that alert
-                                      label.
                                     maxLength: 253
                                     minLength: 1
                                     pattern: ^([A-Za-z0-9]([-A-Za-z0-9.:]*[A-Za-z0-9])?|\$\([A-Za-z_][A-Za-z0-9_]*\))$
                                     type: string
                                   namespace:
-                                    description: Namespace of the object. Defaults
-                                      to the namespace of the request.
                                     maxLength: 63
                                     minLength: 1
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                                     type: string
                                   selector:
-                                    description: Label selector, for example app=web,tier!=db.
-                                      Selects the objects that match when the plan
-                                      is made. Mutually exclusive with name.
                                     maxLength: 1024
                                     minLength: 1
                                     type: string
@@ -5388,7 +5212,6 @@ spec:
                               maxItems: 16
                               type: array
                             type:
-                              description: The type of operation.
                               enum:
                               - AbortArgoRollout
                               - Annotate
@@ -5534,18 +5357,14 @@ spec:
                           type: integer
                         undo:
                           description: The operation that undoes this step, if there
-                            is one. Not part of the digest.
+                            is one. Not part of the digest. For its fields, see spec.operation.
                           properties:
                             annotate:
-                              description: Parameters of Annotate.
                               properties:
                                 overwrite:
                                   default: false
-                                  description: Allow overwriting an annotation that
-                                    already has a different value.
                                   type: boolean
                                 remove:
-                                  description: Keys of the annotations to remove.
                                   items:
                                     maxLength: 317
                                     pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?/)?[a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?$
@@ -5556,32 +5375,19 @@ spec:
                                   additionalProperties:
                                     maxLength: 4096
                                     type: string
-                                  description: Annotations to set, with their new
-                                    values.
                                   maxProperties: 32
                                   type: object
                               type: object
                             apply:
-                              description: Parameters of Apply.
                               properties:
                                 clientSide:
-                                  description: 'Apply like kubectl apply: remove the
-                                    fields that the previously applied manifest had
-                                    and this one lacks. Has no effect on Secrets.'
                                   type: boolean
                                 createOnly:
-                                  description: 'Like kubectl create: reject the request
-                                    if an object exists.'
                                   type: boolean
                                 forceConflicts:
                                   default: false
-                                  description: Take ownership of fields that are owned
-                                    by other field managers. Those of kubectl, Helm,
-                                    Argo CD and Flux are taken without it.
                                   type: boolean
                                 manifest:
-                                  description: The objects to apply, as YAML or JSON.
-                                    Separate multiple documents with ---.
                                   maxLength: 65536
                                   minLength: 2
                                   type: string
@@ -5589,30 +5395,19 @@ spec:
                               - manifest
                               type: object
                             deletePod:
-                              description: Parameters of DeletePod.
                               properties:
                                 force:
                                   default: false
-                                  description: Remove the pod from the API immediately,
-                                    without waiting for the kubelet to confirm that
-                                    it has terminated.
                                   type: boolean
                                 gracePeriodSeconds:
-                                  description: Time in seconds that each pod is given
-                                    to terminate gracefully. Defaults to the pod's
-                                    own grace period.
                                   maximum: 86400
                                   minimum: 0
                                   type: integer
                               type: object
                             deleteResource:
-                              description: Parameters of DeleteResource.
                               properties:
                                 cascade:
                                   default: background
-                                  description: 'How to handle the object''s dependents:
-                                    delete them in the background or foreground, or
-                                    orphan them.'
                                   enum:
                                   - background
                                   - foreground
@@ -5620,67 +5415,41 @@ spec:
                                   type: string
                                 force:
                                   default: false
-                                  description: Delete the object immediately, bypassing
-                                    graceful deletion.
                                   type: boolean
                                 gracePeriodSeconds:
-                                  description: Time in seconds that each pod is given
-                                    to terminate gracefully. Defaults to the pod's
-                                    own grace period.
                                   maximum: 86400
                                   minimum: 0
                                   type: integer
                               type: object
                             drainNode:
-                              description: Parameters of DrainNode.
                               properties:
                                 deleteEmptyDirData:
                                   default: false
-                                  description: Evict pods that use emptyDir volumes,
-                                    whose data is lost. If false, such a pod prevents
-                                    the drain.
                                   type: boolean
                                 force:
                                   default: false
-                                  description: Evict pods that have no controller
-                                    to recreate them. If false, such a pod prevents
-                                    the drain.
                                   type: boolean
                                 gracePeriodSeconds:
-                                  description: Time in seconds that each pod is given
-                                    to terminate gracefully. Defaults to the pod's
-                                    own grace period.
                                   maximum: 86400
                                   minimum: 0
                                   type: integer
                                 ignoreDaemonSets:
                                   default: false
-                                  description: Skip pods that are managed by a DaemonSet.
-                                    If false, such a pod prevents the drain.
                                   type: boolean
                                 podSelector:
-                                  description: Label selector that limits which pods
-                                    are evicted.
                                   maxLength: 1024
                                   type: string
                               type: object
                             evictPod:
-                              description: Parameters of EvictPod.
                               properties:
                                 gracePeriodSeconds:
-                                  description: Time in seconds that each pod is given
-                                    to terminate gracefully. Defaults to the pod's
-                                    own grace period.
                                   maximum: 86400
                                   minimum: 0
                                   type: integer
                               type: object
                             exec:
-                              description: Parameters of Exec.
                               properties:
                                 command:
-                                  description: The command and its arguments. It is
-                                    not run in a shell.
                                   items:
                                     maxLength: 4096
                                     type: string
@@ -5688,8 +5457,6 @@ spec:
                                   minItems: 1
                                   type: array
                                 container:
-                                  description: Name of the container. Defaults to
-                                    the pod's default container.
                                   maxLength: 63
                                   pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                                   type: string
@@ -5697,15 +5464,11 @@ spec:
                               - command
                               type: object
                             label:
-                              description: Parameters of Label.
                               properties:
                                 overwrite:
                                   default: false
-                                  description: Allow overwriting a label that already
-                                    has a different value.
                                   type: boolean
                                 remove:
-                                  description: Keys of the labels to remove.
                                   items:
                                     maxLength: 317
                                     pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?/)?[a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?$
@@ -5717,39 +5480,29 @@ spec:
                                     maxLength: 63
                                     pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?)?$
                                     type: string
-                                  description: Labels to set, with their new values.
                                   maxProperties: 32
                                   type: object
                               type: object
                             patch:
-                              description: Parameters of Patch.
                               properties:
                                 patch:
-                                  description: The patch as JSON or YAML text.
                                   maxLength: 65536
                                   minLength: 2
                                   type: string
                                 type:
                                   default: strategic
-                                  description: 'The patch type: strategic (built-in
-                                    kinds only), merge (RFC 7386) or json (RFC 6902).'
                                   enum:
                                   - strategic
                                   - merge
                                   - json
                                   type: string
                                 valuesFrom:
-                                  description: 'Only for an undo: the ConfigMap with
-                                    the old values that the patch restores.'
                                   properties:
                                     name:
-                                      description: Name of the ConfigMap.
                                       maxLength: 253
                                       pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                                       type: string
                                     uid:
-                                      description: Its UID. Absent until the step
-                                        has run.
                                       maxLength: 64
                                       type: string
                                   required:
@@ -5759,82 +5512,54 @@ spec:
                               - patch
                               type: object
                             promoteArgoRollout:
-                              description: Parameters of PromoteArgoRollout.
                               properties:
                                 full:
                                   default: false
-                                  description: Skip all remaining steps, pauses and
-                                    analyses.
                                   type: boolean
                               type: object
                             reconcileFlux:
-                              description: Parameters of ReconcileFlux.
                               properties:
                                 force:
                                   default: false
-                                  description: Install or upgrade the HelmRelease
-                                    even if nothing has changed.
                                   type: boolean
                                 reset:
                                   default: false
-                                  description: Reset the failure counts of the HelmRelease.
                                   type: boolean
                                 withSource:
                                   default: false
-                                  description: First reconcile the source of the Kustomization,
-                                    HelmRelease or HelmChart.
                                   type: boolean
                               type: object
                             rollbackApplication:
-                              description: Parameters of RollbackApplication.
                               properties:
                                 historyId:
-                                  description: ID of the sync to return to, as argocd
-                                    app history lists it. Defaults to the one before
-                                    the last.
                                   maximum: 999999999
                                   minimum: 0
                                   type: integer
                                 prune:
                                   default: false
-                                  description: Delete the objects of the Application
-                                    that the revision does not contain.
                                   type: boolean
                               type: object
                             rollbackRollout:
-                              description: Parameters of RollbackRollout.
                               properties:
                                 revision:
-                                  description: The revision to roll back to, as listed
-                                    by kubectl rollout history. Defaults to the previous
-                                    revision.
                                   minimum: 1
                                   type: integer
                               type: object
                             runJob:
-                              description: Parameters of RunJob.
                               properties:
                                 name:
-                                  description: Name of the Job. Defaults to a name
-                                    derived from the CronJob's name and the request's
-                                    UID.
                                   maxLength: 63
                                   minLength: 1
                                   pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                                   type: string
                               type: object
                             scale:
-                              description: Parameters of Scale.
                               properties:
                                 currentReplicas:
-                                  description: Precondition for the current number
-                                    of replicas, as in kubectl scale --current-replicas.
-                                    If it does not match, planning fails.
                                   maximum: 10000
                                   minimum: 0
                                   type: integer
                                 replicas:
-                                  description: The desired number of replicas.
                                   maximum: 10000
                                   minimum: 0
                                   type: integer
@@ -5842,18 +5567,12 @@ spec:
                               - replicas
                               type: object
                             setBounds:
-                              description: Parameters of SetBounds.
                               properties:
                                 maxReplicas:
-                                  description: The maximum number of replicas. Must
-                                    be at least minReplicas.
                                   maximum: 10000
                                   minimum: 1
                                   type: integer
                                 minReplicas:
-                                  description: The minimum number of replicas. Zero
-                                    requires Kubernetes 1.37 and an Object or External
-                                    metric.
                                   maximum: 10000
                                   minimum: 0
                                   type: integer
@@ -5862,17 +5581,12 @@ spec:
                               - maxReplicas
                               type: object
                             setEnv:
-                              description: Parameters of SetEnv.
                               properties:
                                 container:
-                                  description: Name of the container to change. Defaults
-                                    to all containers.
                                   maxLength: 63
                                   pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                                   type: string
                                 remove:
-                                  description: Names of the environment variables
-                                    to remove.
                                   items:
                                     maxLength: 253
                                     pattern: ^[-._a-zA-Z][-._a-zA-Z0-9]*$
@@ -5883,28 +5597,20 @@ spec:
                                   additionalProperties:
                                     maxLength: 4096
                                     type: string
-                                  description: Environment variables to set, with
-                                    their new values.
                                   maxProperties: 32
                                   type: object
                               type: object
                             setImage:
-                              description: Parameters of SetImage.
                               properties:
                                 images:
-                                  description: The new images, one per container.
                                   items:
-                                    description: The new image of one container.
                                     properties:
                                       container:
-                                        description: Name of the container or init
-                                          container, or * for all.
                                         maxLength: 63
                                         minLength: 1
                                         pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                                         type: string
                                       image:
-                                        description: The new image reference.
                                         maxLength: 512
                                         minLength: 1
                                         pattern: ^[!-~]+$
@@ -5920,11 +5626,8 @@ spec:
                               - images
                               type: object
                             setResources:
-                              description: Parameters of SetResources.
                               properties:
                                 container:
-                                  description: Name of the container to change. Defaults
-                                    to all containers.
                                   maxLength: 63
                                   pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                                   type: string
@@ -5933,9 +5636,6 @@ spec:
                                     maxLength: 32
                                     pattern: ^([0-9]+(\.[0-9]+)?([eE][0-9]+|[EPTGMkmun]|[KMGTPE]i)?)?$
                                     type: string
-                                  description: 'Resource limits to set, for example
-                                    {cpu: 500m, memory: 1Gi}. An empty string removes
-                                    a limit.'
                                   maxProperties: 32
                                   type: object
                                 requests:
@@ -5943,51 +5643,36 @@ spec:
                                     maxLength: 32
                                     pattern: ^([0-9]+(\.[0-9]+)?([eE][0-9]+|[EPTGMkmun]|[KMGTPE]i)?)?$
                                     type: string
-                                  description: 'Resource requests to set, for example
-                                    {cpu: 250m, memory: 512Mi}. An empty string removes
-                                    a request.'
                                   maxProperties: 32
                                   type: object
                               type: object
                             syncApplication:
-                              description: Parameters of SyncApplication.
                               properties:
                                 prune:
                                   default: false
-                                  description: Delete the objects of the Application
-                                    that the revision does not contain.
                                   type: boolean
                                 revision:
-                                  description: Full ID of the commit to sync. Defaults
-                                    to the tracked revision, as Argo CD last saw it
-                                    when the plan was made.
                                   maxLength: 40
                                   pattern: ^[0-9a-f]{40}$
                                   type: string
                               type: object
                             taintNode:
-                              description: Parameters of TaintNode.
                               properties:
                                 add:
-                                  description: Taints to add to the node.
                                   items:
-                                    description: A taint to add to a node.
                                     properties:
                                       effect:
-                                        description: The taint effect.
                                         enum:
                                         - NoSchedule
                                         - PreferNoSchedule
                                         - NoExecute
                                         type: string
                                       key:
-                                        description: The taint key.
                                         maxLength: 317
                                         minLength: 1
                                         pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?/)?[a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?$
                                         type: string
                                       value:
-                                        description: The taint value.
                                         maxLength: 63
                                         pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?)?$
                                         type: string
@@ -5999,32 +5684,22 @@ spec:
                                   type: array
                                 overwrite:
                                   default: false
-                                  description: Allow overwriting a taint that already
-                                    has a different value.
                                   type: boolean
                                 remove:
-                                  description: Taints to remove from the node.
                                   items:
-                                    description: Selects taints to remove from a node.
                                     properties:
                                       effect:
-                                        description: Remove only the taint with this
-                                          effect. Defaults to all effects.
                                         enum:
                                         - NoSchedule
                                         - PreferNoSchedule
                                         - NoExecute
                                         type: string
                                       key:
-                                        description: The key of the taints to remove.
                                         maxLength: 317
                                         minLength: 1
                                         pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?/)?[a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?$
                                         type: string
                                       value:
-                                        description: The value that the taint is expected
-                                          to have. If it has another value, planning
-                                          fails.
                                         maxLength: 63
                                         pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?)?$
                                         type: string
@@ -6035,40 +5710,27 @@ spec:
                                   type: array
                               type: object
                             target:
-                              description: The object to operate on.
                               properties:
                                 apiVersion:
-                                  description: API version of the object, for example
-                                    apps/v1. Required for kinds that are not built
-                                    into Kubernetes.
                                   maxLength: 128
                                   pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[0-9][a-z0-9]*$
                                   type: string
                                 kind:
-                                  description: Kind of the object, for example Deployment.
                                   maxLength: 63
                                   minLength: 1
                                   pattern: ^[A-Z][A-Za-z0-9]{0,62}$
                                   type: string
                                 name:
-                                  description: Name of the object. In a playbook,
-                                    $(LABEL) is replaced by the value of that alert
-                                    label.
                                   maxLength: 253
                                   minLength: 1
                                   pattern: ^([A-Za-z0-9]([-A-Za-z0-9.:]*[A-Za-z0-9])?|\$\([A-Za-z_][A-Za-z0-9_]*\))$
                                   type: string
                                 namespace:
-                                  description: Namespace of the object. Defaults to
-                                    the namespace of the request.
                                   maxLength: 63
                                   minLength: 1
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                                   type: string
                                 selector:
-                                  description: Label selector, for example app=web,tier!=db.
-                                    Selects the objects that match when the plan is
-                                    made. Mutually exclusive with name.
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
@@ -6076,44 +5738,28 @@ spec:
                               - kind
                               type: object
                             targets:
-                              description: Multiple objects to operate on, in order.
-                                Mutually exclusive with target.
                               items:
-                                description: The object to operate on, identified
-                                  by name, or the objects that match a label selector.
                                 properties:
                                   apiVersion:
-                                    description: API version of the object, for example
-                                      apps/v1. Required for kinds that are not built
-                                      into Kubernetes.
                                     maxLength: 128
                                     pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[0-9][a-z0-9]*$
                                     type: string
                                   kind:
-                                    description: Kind of the object, for example Deployment.
                                     maxLength: 63
                                     minLength: 1
                                     pattern: ^[A-Z][A-Za-z0-9]{0,62}$
                                     type: string
                                   name:
-                                    description: Name of the object. In a playbook,
-                                      $(LABEL) is replaced by the value of that alert
-                                      label.
                                     maxLength: 253
                                     minLength: 1
                                     pattern: ^([A-Za-z0-9]([-A-Za-z0-9.:]*[A-Za-z0-9])?|\$\([A-Za-z_][A-Za-z0-9_]*\))$
                                     type: string
                                   namespace:
-                                    description: Namespace of the object. Defaults
-                                      to the namespace of the request.
                                     maxLength: 63
                                     minLength: 1
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                                     type: string
                                   selector:
-                                    description: Label selector, for example app=web,tier!=db.
-                                      Selects the objects that match when the plan
-                                      is made. Mutually exclusive with name.
                                     maxLength: 1024
                                     minLength: 1
                                     type: string
@@ -6123,7 +5769,6 @@ spec:
                               maxItems: 16
                               type: array
                             type:
-                              description: The type of operation.
                               enum:
                               - AbortArgoRollout
                               - Annotate
@@ -7787,18 +7432,15 @@ spec:
                 type: string
               undo:
                 description: The operation that reverts a single action, if there
-                  is one. Absent if the plan has steps or safeguards.
+                  is one. Absent if the plan has steps or safeguards. For its fields,
+                  see spec.operation.
                 properties:
                   annotate:
-                    description: Parameters of Annotate.
                     properties:
                       overwrite:
                         default: false
-                        description: Allow overwriting an annotation that already
-                          has a different value.
                         type: boolean
                       remove:
-                        description: Keys of the annotations to remove.
                         items:
                           maxLength: 317
                           pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?/)?[a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?$
@@ -7809,31 +7451,19 @@ spec:
                         additionalProperties:
                           maxLength: 4096
                           type: string
-                        description: Annotations to set, with their new values.
                         maxProperties: 32
                         type: object
                     type: object
                   apply:
-                    description: Parameters of Apply.
                     properties:
                       clientSide:
-                        description: 'Apply like kubectl apply: remove the fields
-                          that the previously applied manifest had and this one lacks.
-                          Has no effect on Secrets.'
                         type: boolean
                       createOnly:
-                        description: 'Like kubectl create: reject the request if an
-                          object exists.'
                         type: boolean
                       forceConflicts:
                         default: false
-                        description: Take ownership of fields that are owned by other
-                          field managers. Those of kubectl, Helm, Argo CD and Flux
-                          are taken without it.
                         type: boolean
                       manifest:
-                        description: The objects to apply, as YAML or JSON. Separate
-                          multiple documents with ---.
                         maxLength: 65536
                         minLength: 2
                         type: string
@@ -7841,27 +7471,19 @@ spec:
                     - manifest
                     type: object
                   deletePod:
-                    description: Parameters of DeletePod.
                     properties:
                       force:
                         default: false
-                        description: Remove the pod from the API immediately, without
-                          waiting for the kubelet to confirm that it has terminated.
                         type: boolean
                       gracePeriodSeconds:
-                        description: Time in seconds that each pod is given to terminate
-                          gracefully. Defaults to the pod's own grace period.
                         maximum: 86400
                         minimum: 0
                         type: integer
                     type: object
                   deleteResource:
-                    description: Parameters of DeleteResource.
                     properties:
                       cascade:
                         default: background
-                        description: 'How to handle the object''s dependents: delete
-                          them in the background or foreground, or orphan them.'
                         enum:
                         - background
                         - foreground
@@ -7869,61 +7491,41 @@ spec:
                         type: string
                       force:
                         default: false
-                        description: Delete the object immediately, bypassing graceful
-                          deletion.
                         type: boolean
                       gracePeriodSeconds:
-                        description: Time in seconds that each pod is given to terminate
-                          gracefully. Defaults to the pod's own grace period.
                         maximum: 86400
                         minimum: 0
                         type: integer
                     type: object
                   drainNode:
-                    description: Parameters of DrainNode.
                     properties:
                       deleteEmptyDirData:
                         default: false
-                        description: Evict pods that use emptyDir volumes, whose data
-                          is lost. If false, such a pod prevents the drain.
                         type: boolean
                       force:
                         default: false
-                        description: Evict pods that have no controller to recreate
-                          them. If false, such a pod prevents the drain.
                         type: boolean
                       gracePeriodSeconds:
-                        description: Time in seconds that each pod is given to terminate
-                          gracefully. Defaults to the pod's own grace period.
                         maximum: 86400
                         minimum: 0
                         type: integer
                       ignoreDaemonSets:
                         default: false
-                        description: Skip pods that are managed by a DaemonSet. If
-                          false, such a pod prevents the drain.
                         type: boolean
                       podSelector:
-                        description: Label selector that limits which pods are evicted.
                         maxLength: 1024
                         type: string
                     type: object
                   evictPod:
-                    description: Parameters of EvictPod.
                     properties:
                       gracePeriodSeconds:
-                        description: Time in seconds that each pod is given to terminate
-                          gracefully. Defaults to the pod's own grace period.
                         maximum: 86400
                         minimum: 0
                         type: integer
                     type: object
                   exec:
-                    description: Parameters of Exec.
                     properties:
                       command:
-                        description: The command and its arguments. It is not run
-                          in a shell.
                         items:
                           maxLength: 4096
                           type: string
@@ -7931,8 +7533,6 @@ spec:
                         minItems: 1
                         type: array
                       container:
-                        description: Name of the container. Defaults to the pod's
-                          default container.
                         maxLength: 63
                         pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                         type: string
@@ -7940,15 +7540,11 @@ spec:
                     - command
                     type: object
                   label:
-                    description: Parameters of Label.
                     properties:
                       overwrite:
                         default: false
-                        description: Allow overwriting a label that already has a
-                          different value.
                         type: boolean
                       remove:
-                        description: Keys of the labels to remove.
                         items:
                           maxLength: 317
                           pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?/)?[a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?$
@@ -7960,38 +7556,29 @@ spec:
                           maxLength: 63
                           pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?)?$
                           type: string
-                        description: Labels to set, with their new values.
                         maxProperties: 32
                         type: object
                     type: object
                   patch:
-                    description: Parameters of Patch.
                     properties:
                       patch:
-                        description: The patch as JSON or YAML text.
                         maxLength: 65536
                         minLength: 2
                         type: string
                       type:
                         default: strategic
-                        description: 'The patch type: strategic (built-in kinds only),
-                          merge (RFC 7386) or json (RFC 6902).'
                         enum:
                         - strategic
                         - merge
                         - json
                         type: string
                       valuesFrom:
-                        description: 'Only for an undo: the ConfigMap with the old
-                          values that the patch restores.'
                         properties:
                           name:
-                            description: Name of the ConfigMap.
                             maxLength: 253
                             pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                             type: string
                           uid:
-                            description: Its UID. Absent until the step has run.
                             maxLength: 64
                             type: string
                         required:
@@ -8001,78 +7588,54 @@ spec:
                     - patch
                     type: object
                   promoteArgoRollout:
-                    description: Parameters of PromoteArgoRollout.
                     properties:
                       full:
                         default: false
-                        description: Skip all remaining steps, pauses and analyses.
                         type: boolean
                     type: object
                   reconcileFlux:
-                    description: Parameters of ReconcileFlux.
                     properties:
                       force:
                         default: false
-                        description: Install or upgrade the HelmRelease even if nothing
-                          has changed.
                         type: boolean
                       reset:
                         default: false
-                        description: Reset the failure counts of the HelmRelease.
                         type: boolean
                       withSource:
                         default: false
-                        description: First reconcile the source of the Kustomization,
-                          HelmRelease or HelmChart.
                         type: boolean
                     type: object
                   rollbackApplication:
-                    description: Parameters of RollbackApplication.
                     properties:
                       historyId:
-                        description: ID of the sync to return to, as argocd app history
-                          lists it. Defaults to the one before the last.
                         maximum: 999999999
                         minimum: 0
                         type: integer
                       prune:
                         default: false
-                        description: Delete the objects of the Application that the
-                          revision does not contain.
                         type: boolean
                     type: object
                   rollbackRollout:
-                    description: Parameters of RollbackRollout.
                     properties:
                       revision:
-                        description: The revision to roll back to, as listed by kubectl
-                          rollout history. Defaults to the previous revision.
                         minimum: 1
                         type: integer
                     type: object
                   runJob:
-                    description: Parameters of RunJob.
                     properties:
                       name:
-                        description: Name of the Job. Defaults to a name derived from
-                          the CronJob's name and the request's UID.
                         maxLength: 63
                         minLength: 1
                         pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                         type: string
                     type: object
                   scale:
-                    description: Parameters of Scale.
                     properties:
                       currentReplicas:
-                        description: Precondition for the current number of replicas,
-                          as in kubectl scale --current-replicas. If it does not match,
-                          planning fails.
                         maximum: 10000
                         minimum: 0
                         type: integer
                       replicas:
-                        description: The desired number of replicas.
                         maximum: 10000
                         minimum: 0
                         type: integer
@@ -8080,17 +7643,12 @@ spec:
                     - replicas
                     type: object
                   setBounds:
-                    description: Parameters of SetBounds.
                     properties:
                       maxReplicas:
-                        description: The maximum number of replicas. Must be at least
-                          minReplicas.
                         maximum: 10000
                         minimum: 1
                         type: integer
                       minReplicas:
-                        description: The minimum number of replicas. Zero requires
-                          Kubernetes 1.37 and an Object or External metric.
                         maximum: 10000
                         minimum: 0
                         type: integer
@@ -8099,16 +7657,12 @@ spec:
                     - maxReplicas
                     type: object
                   setEnv:
-                    description: Parameters of SetEnv.
                     properties:
                       container:
-                        description: Name of the container to change. Defaults to
-                          all containers.
                         maxLength: 63
                         pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                         type: string
                       remove:
-                        description: Names of the environment variables to remove.
                         items:
                           maxLength: 253
                           pattern: ^[-._a-zA-Z][-._a-zA-Z0-9]*$
@@ -8119,28 +7673,20 @@ spec:
                         additionalProperties:
                           maxLength: 4096
                           type: string
-                        description: Environment variables to set, with their new
-                          values.
                         maxProperties: 32
                         type: object
                     type: object
                   setImage:
-                    description: Parameters of SetImage.
                     properties:
                       images:
-                        description: The new images, one per container.
                         items:
-                          description: The new image of one container.
                           properties:
                             container:
-                              description: Name of the container or init container,
-                                or * for all.
                               maxLength: 63
                               minLength: 1
                               pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                               type: string
                             image:
-                              description: The new image reference.
                               maxLength: 512
                               minLength: 1
                               pattern: ^[!-~]+$
@@ -8156,11 +7702,8 @@ spec:
                     - images
                     type: object
                   setResources:
-                    description: Parameters of SetResources.
                     properties:
                       container:
-                        description: Name of the container to change. Defaults to
-                          all containers.
                         maxLength: 63
                         pattern: ^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$
                         type: string
@@ -8169,8 +7712,6 @@ spec:
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?([eE][0-9]+|[EPTGMkmun]|[KMGTPE]i)?)?$
                           type: string
-                        description: 'Resource limits to set, for example {cpu: 500m,
-                          memory: 1Gi}. An empty string removes a limit.'
                         maxProperties: 32
                         type: object
                       requests:
@@ -8178,50 +7719,36 @@ spec:
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?([eE][0-9]+|[EPTGMkmun]|[KMGTPE]i)?)?$
                           type: string
-                        description: 'Resource requests to set, for example {cpu:
-                          250m, memory: 512Mi}. An empty string removes a request.'
                         maxProperties: 32
                         type: object
                     type: object
                   syncApplication:
-                    description: Parameters of SyncApplication.
                     properties:
                       prune:
                         default: false
-                        description: Delete the objects of the Application that the
-                          revision does not contain.
                         type: boolean
                       revision:
-                        description: Full ID of the commit to sync. Defaults to the
-                          tracked revision, as Argo CD last saw it when the plan was
-                          made.
                         maxLength: 40
                         pattern: ^[0-9a-f]{40}$
                         type: string
                     type: object
                   taintNode:
-                    description: Parameters of TaintNode.
                     properties:
                       add:
-                        description: Taints to add to the node.
                         items:
-                          description: A taint to add to a node.
                           properties:
                             effect:
-                              description: The taint effect.
                               enum:
                               - NoSchedule
                               - PreferNoSchedule
                               - NoExecute
                               type: string
                             key:
-                              description: The taint key.
                               maxLength: 317
                               minLength: 1
                               pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?/)?[a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?$
                               type: string
                             value:
-                              description: The taint value.
                               maxLength: 63
                               pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?)?$
                               type: string
@@ -8233,31 +7760,22 @@ spec:
                         type: array
                       overwrite:
                         default: false
-                        description: Allow overwriting a taint that already has a
-                          different value.
                         type: boolean
                       remove:
-                        description: Taints to remove from the node.
                         items:
-                          description: Selects taints to remove from a node.
                           properties:
                             effect:
-                              description: Remove only the taint with this effect.
-                                Defaults to all effects.
                               enum:
                               - NoSchedule
                               - PreferNoSchedule
                               - NoExecute
                               type: string
                             key:
-                              description: The key of the taints to remove.
                               maxLength: 317
                               minLength: 1
                               pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?/)?[a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?$
                               type: string
                             value:
-                              description: The value that the taint is expected to
-                                have. If it has another value, planning fails.
                               maxLength: 63
                               pattern: ^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?)?$
                               type: string
@@ -8268,38 +7786,27 @@ spec:
                         type: array
                     type: object
                   target:
-                    description: The object to operate on.
                     properties:
                       apiVersion:
-                        description: API version of the object, for example apps/v1.
-                          Required for kinds that are not built into Kubernetes.
                         maxLength: 128
                         pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[0-9][a-z0-9]*$
                         type: string
                       kind:
-                        description: Kind of the object, for example Deployment.
                         maxLength: 63
                         minLength: 1
                         pattern: ^[A-Z][A-Za-z0-9]{0,62}$
                         type: string
                       name:
-                        description: Name of the object. In a playbook, $(LABEL) is
-                          replaced by the value of that alert label.
                         maxLength: 253
                         minLength: 1
                         pattern: ^([A-Za-z0-9]([-A-Za-z0-9.:]*[A-Za-z0-9])?|\$\([A-Za-z_][A-Za-z0-9_]*\))$
                         type: string
                       namespace:
-                        description: Namespace of the object. Defaults to the namespace
-                          of the request.
                         maxLength: 63
                         minLength: 1
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                         type: string
                       selector:
-                        description: Label selector, for example app=web,tier!=db.
-                          Selects the objects that match when the plan is made. Mutually
-                          exclusive with name.
                         maxLength: 1024
                         minLength: 1
                         type: string
@@ -8307,42 +7814,28 @@ spec:
                     - kind
                     type: object
                   targets:
-                    description: Multiple objects to operate on, in order. Mutually
-                      exclusive with target.
                     items:
-                      description: The object to operate on, identified by name, or
-                        the objects that match a label selector.
                       properties:
                         apiVersion:
-                          description: API version of the object, for example apps/v1.
-                            Required for kinds that are not built into Kubernetes.
                           maxLength: 128
                           pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[0-9][a-z0-9]*$
                           type: string
                         kind:
-                          description: Kind of the object, for example Deployment.
                           maxLength: 63
                           minLength: 1
                           pattern: ^[A-Z][A-Za-z0-9]{0,62}$
                           type: string
                         name:
-                          description: Name of the object. In a playbook, $(LABEL)
-                            is replaced by the value of that alert label.
                           maxLength: 253
                           minLength: 1
                           pattern: ^([A-Za-z0-9]([-A-Za-z0-9.:]*[A-Za-z0-9])?|\$\([A-Za-z_][A-Za-z0-9_]*\))$
                           type: string
                         namespace:
-                          description: Namespace of the object. Defaults to the namespace
-                            of the request.
                           maxLength: 63
                           minLength: 1
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
                         selector:
-                          description: Label selector, for example app=web,tier!=db.
-                            Selects the objects that match when the plan is made.
-                            Mutually exclusive with name.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -8352,7 +7845,6 @@ spec:
                     maxItems: 16
                     type: array
                   type:
-                    description: The type of operation.
                     enum:
                     - AbortArgoRollout
                     - Annotate
@@ -8701,7 +8193,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.8.0
+    app.kubernetes.io/version: 0.9.0
   name: incidents.countersign.dev
 spec:
   group: countersign.dev
@@ -9057,7 +8549,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.8.0
+    app.kubernetes.io/version: 0.9.0
   name: playbooks.countersign.dev
 spec:
   group: countersign.dev

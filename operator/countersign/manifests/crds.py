@@ -43,6 +43,7 @@ _COPIED = (
     "maxItems",
     "maxProperties",
 )
+_SUBSCHEMAS = ("properties", "items", "additionalProperties")
 _RULES = "x-kubernetes-validations"
 
 Column = tuple[str, str, str, int, str]
@@ -195,9 +196,8 @@ def object_schema(model: type[Model], *, immutable: bool = False) -> JsonObject:
     status = properties["status"]
     status.pop("default", None)
     # The status only repeats values of the spec, which has the same rules.
-    everywhere = ["properties", "items", "additionalProperties"]
     status["properties"] = {
-        name: _replace_rules(field, lambda _: None, everywhere)
+        name: _referring_to_the_spec(_replace_rules(field, lambda _: None, _SUBSCHEMAS))
         for name, field in status["properties"].items()
     }
     # Only the operator writes it, so the API server need not track the owner of each field.
@@ -209,6 +209,43 @@ def object_schema(model: type[Model], *, immutable: bool = False) -> JsonObject:
     }
     schema["required"] = ["spec"]
     return schema
+
+
+def is_operation(schema: JsonObject) -> bool:
+    """Whether a schema is that of an operation."""
+    return {"type", "target", "targets"}.issubset(schema.get("properties", {}))
+
+
+def _referring_to_the_spec(schema: JsonObject) -> JsonObject:
+    """Replace the descriptions inside each operation by a reference to ``spec.operation``.
+
+    Each copy of them takes 7 KiB, and a client-side apply limits the CRD to 256 KiB.
+    """
+    if not is_operation(schema):
+        return _with_subschemas(schema, _referring_to_the_spec)
+    description = f"{schema['description']} For its fields, see spec.operation."
+    return _with_subschemas(schema, _without_descriptions) | {"description": description}
+
+
+def _without_descriptions(schema: JsonObject) -> JsonObject:
+    result = _with_subschemas(schema, _without_descriptions)
+    result.pop("description", None)
+    return result
+
+
+def _with_subschemas(
+    schema: JsonObject,
+    change: Callable[[JsonObject], JsonObject],
+    below: Sequence[str] = _SUBSCHEMAS,
+) -> JsonObject:
+    """Return a copy of a schema with changed subschemas, at the keys ``below``."""
+    result = dict(schema)
+    for key in below:
+        if key == "properties" and key in schema:
+            result[key] = {name: change(child) for name, child in schema[key].items()}
+        elif key in schema:
+            result[key] = change(schema[key])
+    return result
 
 
 def structural_schema(model: type[Model]) -> JsonObject:
@@ -258,19 +295,12 @@ def _replace_rules(
 
     ``below`` are the keys of the subschemas to which this applies as well.
     """
-    result = dict(schema)
+    result = _with_subschemas(schema, lambda child: _replace_rules(child, replace, below), below)
     if _RULES in schema:
         rules = [rule if "oldSelf" in rule["rule"] else replace(rule) for rule in schema[_RULES]]
         result[_RULES] = [rule for rule in rules if rule]
         if not result[_RULES]:
             del result[_RULES]
-    for key in below:
-        if key == "properties" and key in schema:
-            result[key] = {
-                name: _replace_rules(child, replace, below) for name, child in schema[key].items()
-            }
-        elif key in schema:
-            result[key] = _replace_rules(schema[key], replace, below)
     return result
 
 

@@ -12,7 +12,7 @@ import pytest
 import yaml
 
 from countersign.cli import app
-from countersign.manifests.crds import all_crds
+from countersign.manifests.crds import all_crds, is_operation
 from tests.support.for_each import for_each
 
 FILE = Path(__file__).parents[3] / "crds" / "countersign.dev.yaml"
@@ -66,6 +66,7 @@ def _nodes(node: dict[str, Any], path: str = "") -> Iterator[tuple[str, dict[str
 EVERY_KIND = for_each("kind", KINDS)
 
 
+@pytest.mark.slow
 def test_the_command_prints_the_file_in_the_repository(capsys: pytest.CaptureFixture[str]) -> None:
     app.crds()
     assert capsys.readouterr().out == FILE.read_text("utf-8"), "run: make generate"
@@ -86,15 +87,31 @@ def test_the_schema_walk_reaches_nested_fields() -> None:
 # --- Every kind -----------------------------------------------------------------------------------
 
 
+def operations_in_the_status(kind: str) -> list[str]:
+    nodes = nodes_of(kind).items()
+    return [path for path, node in nodes if path.startswith(".status") and is_operation(node)]
+
+
+def test_the_status_refers_to_the_spec_for_the_fields_of_an_operation() -> None:
+    nodes, paths = nodes_of("ApprovalRequest"), operations_in_the_status("ApprovalRequest")
+    assert len(paths) == 3
+    for path in paths:
+        assert nodes[path]["description"].endswith("see spec.operation.")
+        assert "description" not in nodes[f"{path}.scale.replicas"]
+        assert nodes[path]["properties"].keys() == nodes[".spec.operation"]["properties"].keys()
+
+
 @EVERY_KIND
 def test_every_field_has_a_type_and_a_description(kind: str) -> None:
     types = {"object", "array", "string", "integer", "number", "boolean"}
     nodes = nodes_of(kind)
     untyped = [path for path, node in nodes.items() if node.get("type") not in types]
+    repeated = tuple(f"{path}." for path in operations_in_the_status(kind))
     undescribed = [
         path
         for path, node in nodes.items()
         if path not in ("", ".metadata")
+        and not path.startswith(repeated)
         and not (path.endswith(("[]", "{}")) and node["type"] != "object")
         and not node.get("description", "").endswith((".", "…"))
     ]
@@ -253,7 +270,8 @@ def test_rules_protect_the_phase_of_an_incident_and_the_steps_of_a_playbook() ->
     assert one_of["rule"] == "has(self.operation) != has(self.ssh)"
 
 
+@pytest.mark.slow
 def test_each_crd_stays_well_below_what_client_side_apply_allows() -> None:
     """It stores the object in an annotation, and all annotations together may have 256 KiB."""
     for crd in all_crds():
-        assert len(json.dumps(crd, separators=(",", ":"))) < 216 * 1024, crd["metadata"]["name"]
+        assert len(json.dumps(crd, separators=(",", ":"))) < 208 * 1024, crd["metadata"]["name"]
