@@ -1,6 +1,6 @@
-"""Every interface and record gives the same answer, and that answer is true.
+"""Each timeline gets a right verdict, and every interface and record gives the same true answer.
 
-Each timeline runs as the repair of an incident. The simulated pods, objects and pages are the
+Each timeline runs once, as the repair of an incident. The simulated pods, objects and pages are the
 oracle, for each status that the operator writes.
 """
 
@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
+from statistics import median
 
 import pytest
 
@@ -20,11 +21,13 @@ from countersign.view.state import state_of
 from tests.support.fakes.api_server.clients import body_of
 from tests.support.fakes.pages import served_by_pods
 from tests.support.harnesses.interfaces import in_text, shown_outcomes
-from tests.support.harnesses.timelines import NEW_IMAGE, proposed
+from tests.support.harnesses.timelines import NEW_IMAGE, proposed, timed_verdict, wrong_praise
 from tests.support.objects.builders import incident
 from tests.support.properties import sampled
 from tests.support.virtual_time import in_virtual_time
-from tests.unit.evidence.timelines import TIMELINES
+from tests.unit.evidence.timelines import TIMELINES, WRONG
+
+pytestmark = pytest.mark.slow
 
 PAGES = {
     "a page that its pods serve": served_by_pods,
@@ -182,12 +185,7 @@ async def check_records(harness):
     return is_success
 
 
-@pytest.mark.parametrize(
-    "timeline", sampled([*TIMELINES, *WITH_PAGES]), ids=lambda timeline: timeline.name
-)
-@in_virtual_time
-async def test_all_interfaces_and_records_agree_with_the_pods_and_pages(timeline):
-    harness, moments = await run(timeline)
+async def check_moments(timeline, harness, moments):
     earlier = None
     for moment in moments:
         request = moment.request
@@ -203,6 +201,20 @@ async def test_all_interfaces_and_records_agree_with_the_pods_and_pages(timeline
             raise
         earlier = request.phase, moment.outcome
 
+
+@dataclass(frozen=True)
+class Ending:
+    """How a timeline has ended. `verdict` is in the words of `Timeline.right`."""
+
+    verdict: str
+    message: str
+
+
+@in_virtual_time
+async def check_timeline(timeline, endings):
+    harness, moments = await run(timeline)
+    verdict, message = timed_verdict(timeline, harness), harness.message
+    await check_moments(timeline, harness, moments)
     check_wording(harness.request)
     await harness.reconcile()  # The tasks that follow the execution.
     is_success = await check_records(harness)
@@ -215,3 +227,39 @@ async def test_all_interfaces_and_records_agree_with_the_pods_and_pages(timeline
     await check_interfaces(harness, harness.request)
     health_at_the_end, health = moments[-1].outcome[0], harness.request.status.outcome.health
     assert health != "Healthy" or health_at_the_end == "Healthy"
+    endings[timeline.name] = Ending(verdict + wrong_praise(timeline, harness), message)
+
+
+@pytest.fixture(scope="module")
+def ending_of():
+    """Simulates and checks a timeline, unless another test has already done that."""
+    endings = {}
+
+    def ending(timeline):
+        if timeline.name not in endings:
+            check_timeline(timeline, endings)
+        return endings[timeline.name]
+
+    return ending
+
+
+@pytest.mark.parametrize("timeline", sampled(TIMELINES), ids=lambda timeline: timeline.name)
+def test_a_timeline_has_one_true_outcome_and_a_right_verdict_unless_listed(timeline, ending_of):
+    ending = ending_of(timeline)
+    expected = WRONG[timeline.name][:1] if timeline.name in WRONG else timeline.right
+    assert ending.verdict in expected, ending.message
+
+
+@pytest.mark.parametrize("timeline", sampled(WITH_PAGES), ids=lambda timeline: timeline.name)
+def test_a_timeline_with_a_page_has_one_true_outcome(timeline):
+    check_timeline(timeline, {})
+
+
+def test_the_median_message_has_at_most_25_words(ending_of):
+    assert median(len(ending_of(each).message.split()) for each in sampled(TIMELINES)) <= 25
+
+
+def test_each_wrong_result_belongs_to_one_timeline_and_is_not_right():
+    right = {timeline.name: timeline.right for timeline in TIMELINES}
+    assert len(right) == len(TIMELINES)
+    assert [name for name, (result, _) in WRONG.items() if result in right[name]] == []

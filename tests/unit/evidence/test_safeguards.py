@@ -34,7 +34,6 @@ from tests.support.harnesses.timelines import (
 )
 from tests.support.properties import sampled
 from tests.support.virtual_time import in_virtual_time
-from tests.unit.evidence.test_timelines import WRONG
 from tests.unit.evidence.timelines import (
     CRASHING,
     NO_IMAGE,
@@ -43,7 +42,10 @@ from tests.unit.evidence.timelines import (
     STAYS,
     SUCCEEDS,
     TIMELINES,
+    WRONG,
 )
+
+pytestmark = pytest.mark.slow
 
 SHARE = int(os.environ.get("SHARE") or 11)
 """One in so many combinations runs."""

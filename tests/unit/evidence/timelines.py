@@ -418,3 +418,38 @@ TIMELINES = [
              Workload(2, OK, Behavior(crashes_after=40)), operator_down=(30, 100)),
 ]
 # fmt: on
+
+LATE = f"{ROLLED_BACK}, late"
+WRONG = {
+    "a client gets a new password before its database does": (
+        ROLLED_BACK, "The pods cannot become ready until another request has run."),
+    "a node arrives after 50 s with a rollback": (
+        ROLLED_BACK, "With a rollback, an outage does not wait for a new node."),
+    "two of 20 new pods crash every 60 s": (
+        UNVERIFIED, "A tenth of the pods may be missing, and none restarts three times in time."),
+    "a useless ConfigMap change for a crashing and a healthy workload": (
+        UNVERIFIED, "It looks like a harmless change with a crashing neighbor."),
+    "a database returns and then the bad release crashes": (
+        KEPT, "The workload has been better, and that is remembered."),
+    "a dependency is away after a release of ready pods": (
+        ROLLED_BACK, "A dependency that fails during the observation looks like harm."),
+    "the operator is down during the whole gain": (
+        ROLLED_BACK, "No operator has seen the gain."),
+    "repaired pods crash four times until their database is up": (
+        ROLLED_BACK, "Three restarts of a new pod fail the request."),
+    "a release with more replicas crashes three of five pods late": (
+        KEPT, "The added pods have served for 30 seconds, so the workload has been better."),
+    "a database returns during a useless release": (
+        f"{VERIFIED}, helped", "Pods do not show why they have recovered."),
+    "ready pods get a wrong upstream": (
+        f"{VERIFIED}, helped", "Ready pods can answer with errors. Yes has no proof here."),
+    "a ready cache gets too little memory": (
+        f"{VERIFIED}, helped", "Ready pods can answer with errors. Yes has no proof here."),
+    "a reloader starts pods that are never ready": (
+        UNVERIFIED, "The old pods still serve, and no step waits for the reloader's rollout."),
+    "an init container waits forever": (
+        LATE, "It looks like a migration until the timeout."),
+    "a pod that was once unready is replaced by one that is never ready": (
+        LATE, "It looks like a slow start."),
+}  # fmt: skip
+"""The timelines that the judge gets wrong, with the result that it gives instead, and why."""

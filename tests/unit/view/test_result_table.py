@@ -1,14 +1,16 @@
 """The table of a result has what kubectl and the pages have shown, also in between."""
 
 from datetime import timedelta
-from statistics import median
+
+import pytest
 
 from countersign.api.duration import format_duration
 from countersign.view.result.build import result_of
 from tests.support.harnesses.timelines import Behavior, Timeline, Workload, proposed
-from tests.support.properties import sampled
 from tests.support.virtual_time import in_virtual_time
 from tests.unit.evidence.timelines import TIMELINES
+
+pytestmark = pytest.mark.slow
 
 
 async def executed(timeline):
@@ -27,18 +29,6 @@ def cells(request):
         row.label: tuple(cell and cell.written for cell in (row.before, row.worst, row.now))
         for row in result_of(request).table
     }
-
-
-def test_the_median_message_has_at_most_25_words():
-    lengths = []
-
-    @in_virtual_time
-    async def measure(timeline):
-        lengths.append(len((await executed(timeline)).message.split()))
-
-    for timeline in sampled(TIMELINES):
-        measure(timeline)
-    assert median(lengths) <= 25
 
 
 @in_virtual_time
