@@ -21,6 +21,9 @@ WORKERS ?= 3
 # `make test` tries a twentieth of the generated examples. CI sets "thorough", which tries all.
 EXAMPLES ?= brief
 IN_PARALLEL = -n $(WORKERS) --dist loadfile --no-loadscope-reorder
+JOBS = --no-print-directory --keep-going $(filter --output-sync,$(.FEATURES:%=--%)) --jobs
+# The unit tests run in two parts of about the same length, by the first letter of a folder or file.
+UNIT_PARTS := unit-a-l unit-m-z
 .DEFAULT_GOAL := help
 # Use the system's certificates, as every other program here does.
 export UV_SYSTEM_CERTS := 1
@@ -35,9 +38,28 @@ help: ## Show this help
 demo: $(SYNCED) ## Run the demo on a temporary control plane (FULL=1 has all chapters; KEEP=1; LOCALE=zh-TW)
 	@$(RUN)/python -m devcluster.demo $(if $(FULL),--full) $(if $(KEEP),--keep) $(if $(LOCALE),--locale=$(LOCALE))
 
-test: $(SYNCED) ## Run the unit tests, and the core tests on a real control plane (EXAMPLES=thorough)
-	@$(RUN)/python -m devcluster build
-	@$(RUN)/pytest $(IN_PARALLEL) -m core --hypothesis-profile $(EXAMPLES) tests/e2e tests/unit
+test: $(SYNCED) ## Run the fast unit tests, and the core tests on a real control plane
+	@assets=$$($(RUN)/python -m devcluster obtain) && \
+	  echo "Running the tests in three parts, each of which prints its results when it ends" && \
+	  KUBEBUILDER_ASSETS=$$assets $(MAKE) $(JOBS)=3 core-e2e $(UNIT_PARTS:%=core-%)
+
+test-unit: $(SYNCED) ## Run only the fast unit tests
+	@$(MAKE) $(JOBS)=2 $(UNIT_PARTS:%=core-%)
+
+test-unit-slow: $(SYNCED) ## Run the other unit tests (EXAMPLES=thorough tries all generated examples)
+	@$(MAKE) $(JOBS)=2 $(UNIT_PARTS:%=slow-%)
+
+# Each part collects only its own files, whereas each of pytest's workers would collect them all.
+core-e2e:
+	@$(RUN)/pytest -q -rfE -m core $$(grep -rl --include='test_*.py' 'mark\.core' tests/e2e | sort)
+
+core-unit-% slow-unit-%: UNIT_FILES = $(wildcard tests/unit/[$*]*/ tests/unit/test_[$*]*.py)
+# The end-to-end tests take longest, so they get the CPU first.
+core-unit-%:
+	@nice $(RUN)/pytest -q -m core --hypothesis-profile $(EXAMPLES) $(UNIT_FILES)
+
+slow-unit-%:
+	@$(RUN)/pytest -q -m slow --hypothesis-profile $(EXAMPLES) $(UNIT_FILES)
 
 test-rest: $(SYNCED) ## Run the integration and end-to-end tests that `make test` leaves out
 	@$(RUN)/python -m devcluster build
@@ -55,26 +77,11 @@ test-twin: $(SYNCED) ## Test random repairs, rollbacks and holds against twins (
 	@$(RUN)/python -m devcluster build
 	@$(RUN)/pytest tests/twin
 
-test-twin-short: ## The same with 10 seeds
-	@$(MAKE) --no-print-directory test-twin COUNT=10
-
-test-oldest-short test-oldest: export COUNTERSIGN_KUBERNETES := 1.31
+test-oldest: export COUNTERSIGN_KUBERNETES := 1.31
 test-oldest: $(SYNCED) ## Run the main tests on the oldest supported Kubernetes (apt install chromium)
 	@$(RUN)/python -m devcluster build
 	@$(RUN)/pytest tests/e2e -m oldest -n 2 --dist loadfile; status=$$?; \
 	  $(RUN)/pytest tests/browser -m oldest && exit $$status
-
-test-oldest-short: $(SYNCED) ## Run only those of them that are also core tests
-	@$(RUN)/python -m devcluster build
-	@$(RUN)/pytest tests/e2e -m "oldest and core"
-
-test-unit: $(SYNCED) ## Run only the unit tests (with a twentieth of the generated examples)
-	@$(MAKE) --no-print-directory --jobs=2 $(filter --output-sync,$(.FEATURES:%=--%)) unit-a-o unit-p-z
-
-# Each job runs half of the folders. That takes a fifth less time than pytest workers, each of
-# which imports all tests.
-unit-%: $(SYNCED)
-	@$(RUN)/pytest -q --hypothesis-profile brief $(wildcard tests/unit/[$*]*/ tests/unit/test_[$*]*.py)
 
 test-compat: ## Test compatibility with earlier releases: both of the following
 	@$(MAKE) --no-print-directory --keep-going test-stored test-releases
@@ -220,4 +227,4 @@ $(NPM): tests/browser/package.json tests/browser/package-lock.json | $(UV)
 	  --prefix $(@D) --loglevel=error --ignore-scripts --no-audit --no-fund
 	@touch $@
 
-.PHONY: help demo test test-rest test-full test-twin-short test-oldest-short test-stored test-releases test-unit test-chaos test-twin test-oldest test-compat test-argocd test-delivery test-alerts test-chart test-browser test-kind test-node test-image image site release-files release lint lint-workflows bench bench-incidents bench-scale bench-search cluster generate format lock clean
+.PHONY: help demo test test-rest test-full test-stored test-releases test-unit test-unit-slow core-e2e test-chaos test-twin test-oldest test-compat test-argocd test-delivery test-alerts test-chart test-browser test-kind test-node test-image image site release-files release lint lint-workflows bench bench-incidents bench-scale bench-search cluster generate format lock clean

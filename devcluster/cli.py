@@ -11,8 +11,9 @@ from rich.console import Console
 
 from devcluster.command import run_command
 from devcluster.errors import DevclusterError
+from devcluster.older_kubernetes import build_as_last_resort
 from devcluster.options import Options, Source
-from devcluster.programs.binaries import cache_root
+from devcluster.programs.binaries import cache_root, find_binaries
 from devcluster.programs.builder import build, cached
 from devcluster.programs.pins import (
     ALERTMANAGER_BUNDLE,
@@ -95,6 +96,12 @@ def run(
 def build_binaries(what: _Bundle = Build.CONTROL_PLANE) -> None:
     """Make sure that the binaries are in the cache; print their folder."""
     print(build(what.bundle))
+
+
+@app.command("obtain")
+def obtain() -> None:
+    """Print the folder of a control plane, for KUBEBUILDER_ASSETS. An older one avoids a build."""
+    print(find_binaries(Source.AUTO, build_as_last_resort).folder)
 
 
 @app.command("path")

@@ -137,8 +137,13 @@ class Cluster:
             self._harness, applied, before_enforcement=self._await_type_checks
         )
 
-    def install_project(self, *, before_enforcement: Callable[[], None] = lambda: None) -> None:
-        """Install the project's `manifests/cluster` and the users' role bindings.
+    def install_project(
+        self,
+        manifests: Path | None = None,
+        *,
+        before_enforcement: Callable[[], None] = lambda: None,
+    ) -> None:
+        """Install the users' role bindings, and `manifests` or else `manifests/cluster`.
 
         `before_enforcement` is called once the CRDs are served, before the wait for the policies.
         """
@@ -147,7 +152,7 @@ class Cluster:
             before_enforcement()
             self._await_type_checks()
 
-        installation.install_project(self._harness, before_enforcement=prepare)
+        installation.install_project(self._harness, manifests, before_enforcement=prepare)
 
     def _await_type_checks(self) -> None:
         if self._controllers and not has_mutating_policies(self._harness):

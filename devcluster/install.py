@@ -21,11 +21,12 @@ _TOO_EARLY = ("no matches for kind", "There can be a delay between")
 
 
 def install_project(
-    kubectl: Kubectl, *, before_enforcement: Callable[[], None] = lambda: None
+    kubectl: Kubectl, manifests: Path | None, *, before_enforcement: Callable[[], None]
 ) -> None:
-    """Install the users' role bindings and the project's `manifests/cluster`; see `install`."""
+    """Install the users' role bindings, and `manifests` or else the project's; see `install`."""
     kubectl.run(*_APPLY, "--filename", USERS_MANIFEST)
-    install(kubectl, project_manifests(kubectl) / "cluster", before_enforcement=before_enforcement)
+    kustomization = manifests or project_manifests(kubectl) / "cluster"
+    install(kubectl, kustomization, before_enforcement=before_enforcement)
 
 
 def project_manifests(kubectl: Kubectl) -> Path:

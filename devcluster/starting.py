@@ -9,6 +9,7 @@ from contextlib import contextmanager, suppress
 from functools import partial
 from pathlib import Path
 
+from devcluster import older_kubernetes
 from devcluster.access import borrowed_access, own_access
 from devcluster.cluster import Cluster
 from devcluster.control_plane import ControlPlane
@@ -82,9 +83,9 @@ def _start_control_plane(options: Options, binaries: Binaries | None) -> Cluster
 
 def _start_processes(binaries: Binaries, options: Options) -> Cluster:
     with _new_state() as (state, guard):
-        plane = ControlPlane(
-            binaries, state, guard, audit=options.audit, apiserver_flags=options.apiserver_flags
-        )
+        is_older = older_kubernetes.is_older(binaries.folder)
+        flags = (*(older_kubernetes.APISERVER_FLAGS if is_older else ()), *options.apiserver_flags)
+        plane = ControlPlane(binaries, state, guard, audit=options.audit, apiserver_flags=flags)
         plane.start()
         controllers = None
         if options.controllers:
@@ -96,7 +97,8 @@ def _start_processes(binaries: Binaries, options: Options) -> Cluster:
         if options.install:
             # The controllers start during the installation, but only when the custom resources are
             # served: the garbage collector looks for new ones only every 30 seconds.
-            cluster.install_project(before_enforcement=start_controllers)
+            manifests = older_kubernetes.MANIFESTS if is_older else None
+            cluster.install_project(manifests, before_enforcement=start_controllers)
         else:
             start_controllers()
         if controllers:

@@ -11,8 +11,6 @@ from collections.abc import Generator, Iterator
 
 import pytest
 from hypothesis import HealthCheck, settings
-from xdist.remote import Producer
-from xdist.scheduler import LoadFileScheduling
 
 from devcluster import Cluster, OperatorProcess, Options, start
 from devcluster.system.tools import find_tool
@@ -57,18 +55,6 @@ def pytest_collection() -> Generator[None, object, object]:
         gc.freeze()
         gc.set_threshold(20_000)
         gc.enable()
-
-
-class _WithOneControlPlane(LoadFileScheduling):
-    """Gives all end-to-end tests to one worker, and distributes the other tests by file."""
-
-    def _split_scope(self, nodeid: str) -> str:
-        return "tests/e2e" if nodeid.startswith("tests/e2e/") else super()._split_scope(nodeid)
-
-
-def pytest_xdist_make_scheduler(config: pytest.Config, log: Producer) -> LoadFileScheduling | None:
-    """The core tests are too few to pay for the start of a control plane in each worker."""
-    return _WithOneControlPlane(config, log) if config.option.markexpr == "core" else None
 
 
 _one_context = functools.cache(ssl.create_default_context)

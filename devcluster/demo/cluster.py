@@ -12,13 +12,11 @@ import yaml
 from devcluster import Cluster, OperatorProcess, Options, Source, start
 from devcluster.credentials.kubeconfig import write_private
 from devcluster.demo.chat import Chat
-from devcluster.demo.older_kubernetes import build_as_last_resort, start_older
 from devcluster.demo.story import Story
 from devcluster.demo.terminal import Terminal
+from devcluster.older_kubernetes import build_as_last_resort
 from devcluster.programs.binaries import find_binaries
 from devcluster.programs.builder import build
-from devcluster.programs.packages import conda_folder
-from devcluster.programs.pins import DEMO_PACKAGES
 from devcluster.system.progress import spinner
 
 _NAMESPACE = "shop"
@@ -43,9 +41,7 @@ def demo_cluster(
     binaries = find_binaries(Source.AUTO, build_as_last_resort if may_be_older else build)
     terminal.say(story.starting.format(cluster=f"Kubernetes {binaries.version}"))
     started = time.monotonic()
-    is_older = binaries.folder == conda_folder(DEMO_PACKAGES)
-    options = Options(Source.AUTO, kwok=kwok)
-    cluster = start_older(binaries) if is_older else start(options, binaries)
+    cluster = start(Options(Source.AUTO, kwok=kwok), binaries)
     try:
         with spinner("Starting the operator", quiet=False):
             env = {**_OPERATOR_ENV, **story.settings}

@@ -138,7 +138,7 @@ CONTROL_PLANES: Final = {
 }
 """By Kubernetes version. Each has an etcd and a kwok that can be built with its libraries."""
 
-DEMO_PACKAGES = CondaPackages(
+OLDER_PACKAGES = CondaPackages(
     {"kubernetes-server": "1.34.3", "etcd": "3.4.16"}, (*_KUBERNETES_SERVER, "etcd")
 )
 """The newest control plane on conda-forge, which has no kwok."""

@@ -24,7 +24,7 @@ from devcluster.demo.steps import STORY
 from devcluster.demo.story import Run
 from devcluster.demo.terminal import Terminal
 from devcluster.programs.packages import conda_folder, conda_programs
-from devcluster.programs.pins import DEMO_PACKAGES
+from devcluster.programs.pins import OLDER_PACKAGES
 from devcluster.system.ports import free_port
 
 DEMO = [sys.executable, "-m", "devcluster.demo"]
@@ -133,7 +133,7 @@ def test_without_a_download_the_demo_runs_on_the_older_kubernetes_of_conda_forge
     folder: Path, tmp_path: Path
 ) -> None:
     """The cache has only those packages, and the proxy for downloads does not listen."""
-    conda_folder(DEMO_PACKAGES, tmp_path).parent.symlink_to(conda_programs(DEMO_PACKAGES).parent)
+    conda_folder(OLDER_PACKAGES, tmp_path).parent.symlink_to(conda_programs(OLDER_PACKAGES).parent)
     settings = {
         "COUNTERSIGN_CACHE": str(tmp_path),
         "COUNTERSIGN_DOWNLOAD": "1",

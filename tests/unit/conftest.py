@@ -13,8 +13,9 @@ from countersign.operations.model.operation import OPERATIONS
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
-    """`make test` runs all unit tests."""
-    item.add_marker(pytest.mark.core)
+    """`make test` runs all unit tests, except for the slow ones."""
+    if not item.get_closest_marker("slow"):
+        item.add_marker(pytest.mark.core)
 
 
 @pytest.fixture(autouse=True)

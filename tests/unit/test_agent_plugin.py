@@ -37,6 +37,7 @@ def test_the_skill_is_short_and_named_after_its_folder():
     assert len(body.split()) < 700
 
 
+@pytest.mark.slow
 async def test_the_skill_names_only_tools_and_arguments_that_exist():
     tools = await create_server(None).list_tools()
     known = {name for tool in tools for name in (tool.name, *tool.input_schema["properties"])}

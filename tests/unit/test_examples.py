@@ -8,6 +8,7 @@ import shlex
 from collections.abc import Iterator
 from pathlib import Path
 
+import pytest
 import typer
 import yaml
 from typer.main import get_command
@@ -20,6 +21,8 @@ from countersign.parsing import Rejection, parse
 from countersign.parsing.verbs import COMMANDS
 from tests.support.for_each import for_each
 from tests.unit.parsing import test_chinese, test_commands, test_flags, test_texts, test_verbs
+
+pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parents[2]
 PLACEHOLDERS = {

@@ -27,6 +27,8 @@ from countersign.parsing.request_secrets import exposed_secret
 from countersign.text.untrusted import clip, visible
 from tests.support.objects.builders import request
 
+pytestmark = pytest.mark.slow
+
 LENGTH = MANIFEST_LIMIT // 4
 SECONDS = 0.4
 """CPU time. The slowest case takes a sixth of it; a quadratic parser would take seconds."""

@@ -5,6 +5,8 @@ from __future__ import annotations
 import tomllib
 from pathlib import Path
 
+import pytest
+
 from devcluster.programs.pins import CONTROL_PLANES
 
 PROJECT = Path(__file__).parents[2]
@@ -33,8 +35,13 @@ def test_no_folder_of_tests_is_forgotten() -> None:
     assert all(f"pytest {folder}" in makefile for folder in WITH_A_TARGET)
 
 
-def test_every_unit_test_is_a_core_test(request) -> None:
+def test_a_unit_test_is_a_core_test(request) -> None:
     assert request.node.get_closest_marker("core")
+
+
+@pytest.mark.slow
+def test_a_slow_unit_test_is_not_a_core_test(request) -> None:
+    assert not request.node.get_closest_marker("core")
 
 
 def test_the_oldest_kubernetes_that_we_can_build_is_the_oldest_that_is_tested() -> None:

@@ -6,11 +6,15 @@ import json
 import re
 from pathlib import Path
 
+import pytest
+
 from countersign.cli.plugin.app import COMMANDS
 from countersign.manifests.crds import all_crds
 from countersign.schema.resources import VERSION
 from hack.reference import api, chart_values, commands, labels, operations
 from hack.reference.markdown import inline, table
+
+pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parents[2]
 

@@ -6,8 +6,12 @@ import ast
 import re
 from pathlib import Path
 
+import pytest
+
 from countersign.operations.model.operation import OPERATIONS, Operation
 from tests.support.for_each import for_each
+
+pytestmark = pytest.mark.slow
 
 SOURCE = Path(__file__).parents[2] / "operator/countersign"
 FILES = [file for file in SOURCE.rglob("*") if file.suffix in (".py", ".html")]

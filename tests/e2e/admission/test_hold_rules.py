@@ -11,6 +11,7 @@ import pytest
 from devcluster import Cluster
 from tests.support.cluster.admission import ACTION, Request, accepted, create, forbidden, invalid
 from tests.support.cluster.holds import HELD, HOLD, HOLD_ENDED, lines, write_as_request
+from tests.support.cluster.kubernetes import needs_holds
 from tests.support.cluster.steps import steps
 from tests.support.cluster.team import JsonObject, Team
 from tests.support.objects.workloads import config_map
@@ -67,6 +68,7 @@ def settings(shared_team: Team) -> Settings:
     return Settings(shared_team, f"settings-{uuid.uuid4().hex[:8]}")
 
 
+@needs_holds
 class TestHeldObjects:
     @pytest.mark.parametrize("manager", [FLUX, ARGO_CD, "helm-controller"])
     def test_a_sync_changes_only_the_fields_that_are_not_held(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from tests.support.cluster.kubernetes import needs_commands
 from tests.support.cluster.results import step_report
 from tests.support.cluster.team import Team, condition
 from tests.support.objects.workloads import pod
@@ -21,6 +22,7 @@ def lone(team: Team) -> Team:
 
 
 @pytest.mark.core
+@needs_commands
 def test_a_command_runs_once_and_what_it_has_written_is_kept(lone: Team) -> None:
     command = ["sh", "-c", "echo ran >> trace-$1; cat trace-$1", "sh", lone.namespace]
     status = lone.executed(

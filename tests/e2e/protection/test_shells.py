@@ -8,6 +8,7 @@ import pytest
 
 from tests.e2e.protection.conftest import REJECTED, binding, unprotected
 from tests.support.cluster.caller import Caller
+from tests.support.cluster.kubernetes import needs_commands
 from tests.support.cluster.plugin import People
 from tests.support.cluster.users import RBAC
 from tests.support.eventually import eventually
@@ -56,6 +57,7 @@ def granted(shop):
     return shop
 
 
+@needs_commands
 def test_a_holder_opens_a_shell_which_the_audit_log_marks(granted):
     for identity in (ON_CALL, ("--as=one-pod",)):
         done = shell(granted, "app", *identity)

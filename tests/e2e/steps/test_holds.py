@@ -21,6 +21,7 @@ from tests.support.cluster.holds import (
     sync,
     values,
 )
+from tests.support.cluster.kubernetes import needs_holds
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.steps import FAILING_ROLLOUT, steps
@@ -38,6 +39,7 @@ def ask(team: Team, user: str, kind: str, name: str, body: JsonObject, sub: str 
 
 @pytest.mark.core
 @pytest.mark.oldest
+@needs_holds
 def test_a_hold_is_planned_only_where_it_can_work(team: Team) -> None:
     sync(team)
     team.propose("r", **steps(scale(3), hold="4h"))
@@ -63,6 +65,7 @@ def test_a_hold_is_planned_only_where_it_can_work(team: Team) -> None:
 
 
 @pytest.mark.core
+@needs_holds
 def test_only_an_approved_request_starts_a_hold_and_only_its_users_end_it(team: Team) -> None:
     uid = sync(team)["metadata"]["uid"]
     forged = {HOLD: "spec/replicas\t1\t9\t2999-01-01T00:00:00Z\tr"}

@@ -8,12 +8,12 @@ from functools import partial
 
 import pytest
 
-from devcluster.demo import older_kubernetes
+from devcluster import older_kubernetes
 from devcluster.programs import builder
 from devcluster.programs.binaries import Binaries, binaries_folder
 from devcluster.programs.builder import build, cached
 from devcluster.programs.packages import conda_folder
-from devcluster.programs.pins import CONTROL_PLANE, CONTROL_PLANES, DEMO_PACKAGES, HELM_BUNDLE
+from devcluster.programs.pins import CONTROL_PLANE, CONTROL_PLANES, HELM_BUNDLE, OLDER_PACKAGES
 
 OLDEST = CONTROL_PLANES["1.31"]
 _MICROMAMBA = f"""\
@@ -94,7 +94,7 @@ def test_it_is_built_if_micromamba_fails_or_is_missing(
         ({"COUNTERSIGN_KUBERNETES": "1.37"}, False, False),
     ],
 )
-def test_the_demo_takes_the_older_kubernetes_only_in_place_of_a_build_that_no_one_asked_for(
+def test_the_older_kubernetes_is_taken_only_in_place_of_a_build_that_no_one_asked_for(
     obtain, variables, is_downloaded, is_older, tmp_path, monkeypatch
 ):
     monkeypatch.delitem(os.environ, "COUNTERSIGN_KUBERNETES", raising=False)
@@ -102,5 +102,5 @@ def test_the_demo_takes_the_older_kubernetes_only_in_place_of_a_build_that_no_on
         monkeypatch.setenv(name, value)
     monkeypatch.setattr(older_kubernetes, "build", obtain)
     monkeypatch.setattr(builder, "download", lambda *_: is_downloaded)
-    expected = conda_folder(DEMO_PACKAGES) if is_older else binaries_folder(tmp_path)
+    expected = conda_folder(OLDER_PACKAGES) if is_older else binaries_folder(tmp_path)
     assert older_kubernetes.build_as_last_resort(CONTROL_PLANE) == expected

@@ -3,9 +3,13 @@
 from __future__ import annotations
 
 import os
+from pathlib import Path
 from typing import Any
 
 import pytest
+
+from devcluster.older_kubernetes import is_older
+from tests.support.tiers import NEEDS_NEWER_KUBERNETES
 
 _VERSION = os.environ.get("COUNTERSIGN_KUBERNETES") or "1.37"
 HAS_DEFAULTS = int(_VERSION.partition(".")[2]) >= 36
@@ -17,6 +21,10 @@ needs_defaults = pytest.mark.skipif(
     not HAS_DEFAULTS,
     reason="before Kubernetes 1.36 people write themselves who proposes and which plan they sign",
 )
+IS_OLDER = is_older(Path(os.environ.get("KUBEBUILDER_ASSETS", "")))
+"""Whether `make test` has taken conda-forge's Kubernetes, to avoid a build."""
+needs_holds = pytest.mark.skipif(IS_OLDER or not HAS_DEFAULTS, reason=NEEDS_NEWER_KUBERNETES)
+needs_commands = pytest.mark.skipif(IS_OLDER, reason=NEEDS_NEWER_KUBERNETES)
 
 
 def complete(request: dict[str, Any], user: str) -> dict[str, Any]:

@@ -164,6 +164,7 @@ def test_a_table_is_in_utf_8_everywhere(monkeypatch: pytest.MonkeyPatch) -> None
     assert written.getvalue() == '\ufeff"名稱","a ""b"", c"\r\n"重啟","🙂"\r\n'.encode()
 
 
+@pytest.mark.slow
 def test_the_table_has_all_requests_of_the_days(
     api: StoringApi, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -274,6 +275,7 @@ def test_an_archived_row_has_its_own_cluster_or_none(
     }
 
 
+@pytest.mark.slow
 def test_an_export_is_complete_or_reports_that_it_is_not(
     api: StoringApi, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -326,6 +328,7 @@ def test_an_unreadable_database_is_a_warning_in_history_but_an_error_for_csv(
 # --- Deleted requests -----------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_history_names_executions_that_only_the_knowledge_base_has(
     api: StoringApi,
     tmp_path: Path,
@@ -360,6 +363,7 @@ def test_history_names_executions_that_only_the_knowledge_base_has(
     assert named("--until", "2000-01-01") == named("--mine") == []
 
 
+@pytest.mark.slow
 def test_an_export_reads_the_database_if_a_file_has_only_a_part(
     api: StoringApi,
     tmp_path: Path,

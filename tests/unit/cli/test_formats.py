@@ -8,6 +8,7 @@ import json
 from collections.abc import Callable
 from typing import Any
 
+import pytest
 import yaml
 from hypothesis import given
 from hypothesis import strategies as st
@@ -41,6 +42,7 @@ def written(format_: Format, value: Any) -> str:
     return out.getvalue()
 
 
+@pytest.mark.slow
 @given(st.dictionaries(TEXTS, VALUES, max_size=3))
 def test_json_and_yaml_escape_invisible_characters_without_changing_values(
     value: dict[str, Any],

@@ -305,6 +305,7 @@ def test_options_filter_the_list(api: StoringApi, capsys: pytest.CaptureFixture[
     assert capsys.readouterr() == ("", nothing)
 
 
+@pytest.mark.slow
 def test_a_watch_shows_each_change_and_the_end_of_a_request(
     api: StoringApi, capsys: pytest.CaptureFixture[str]
 ) -> None:

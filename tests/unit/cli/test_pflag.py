@@ -17,6 +17,8 @@ from countersign.cli.plugin.exits import Exit
 from tests.support.fakes.api_over_http import GROUP, StoringApi
 from tests.support.for_each import for_each
 
+pytestmark = pytest.mark.slow
+
 
 def read(command: str, *arguments: str) -> dict[str, Any]:
     """The options that a command of the plugin gets."""

@@ -22,6 +22,8 @@ from tests.support.fakes.api_over_http import StoringApi
 from tests.support.for_each import for_each
 from tests.support.objects.builders import item
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def nowhere(plain_http: None, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:

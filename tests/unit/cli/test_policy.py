@@ -70,6 +70,7 @@ def test_a_policy_gets_the_warnings_that_its_status_would_show(
     assert '! Policy restarts: approvedCommands: "df -h" is read as' in said(capsys, str(file))
 
 
+@pytest.mark.slow
 def test_each_question_has_a_count_and_a_short_list(
     api: StoringApi, file: Path, capsys: pytest.CaptureFixture[str], progress: list[str]
 ) -> None:
@@ -235,6 +236,7 @@ def test_every_rule_of_the_crd_is_understood() -> None:
 # --- The command line -----------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_the_group_is_completed_and_takes_options_before_it(
     api: StoringApi, file: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

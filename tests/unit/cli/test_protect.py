@@ -13,6 +13,8 @@ from tests.support.fakes.api_over_http import StoringApi
 from tests.support.fakes.protected_cluster import ADMISSION, EDIT, ProtectedCluster, rule
 from tests.support.for_each import for_each
 
+pytestmark = pytest.mark.slow
+
 LABEL, WRITERS = "countersign.dev/protection", "countersign.dev/writers"
 TENANT = "user:system:serviceaccount:shop:tenant"
 Output = pytest.CaptureFixture[str]

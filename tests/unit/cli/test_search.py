@@ -173,6 +173,7 @@ async def test_in_a_pipe_an_entry_is_unchanged_markdown() -> None:
     assert "tags      auto_executed, success, storage, execution" in head
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("colourful")
 async def test_on_a_terminal_markdown_is_rendered() -> None:
     out, _, _ = await said(await kept(*BASE), Terminal(), show="ops/drain-node")
@@ -225,6 +226,7 @@ HOSTILE_MARKDOWN = (
 )
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("colourful")
 @for_each(
     ("at", "form", "show"),

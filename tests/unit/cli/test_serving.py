@@ -19,6 +19,8 @@ from countersign.cli.plugin.exits import Exit
 from tests.support.fakes.api_over_http import StoringApi
 from tests.support.for_each import for_each
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def sigterm() -> Iterator[None]:

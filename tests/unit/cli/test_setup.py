@@ -169,6 +169,7 @@ def test_options_that_do_not_fit_together_change_nothing(
     assert api.patches == []
 
 
+@pytest.mark.slow
 def test_objects_of_other_managers_are_not_overwritten(
     api: StoringApi, capsys: pytest.CaptureFixture[str]
 ) -> None:

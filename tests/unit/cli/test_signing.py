@@ -21,6 +21,7 @@ COUNTED = "shop/scale-web.\nWaiting for approval (0 of 1).\n"
 FOLLOW = "Follow it with: kubectl countersign wait scale-web -n shop\n"
 
 
+@pytest.mark.slow
 @for_each(
     ("command", "question", "entry", "out", "err"),
     [

@@ -77,6 +77,7 @@ IDLE = """\
 """
 
 
+@pytest.mark.slow
 def test_problems_come_first_and_make_status_1(
     cluster: StoringApi, at_terminal: Callable[..., tuple[int, str]]
 ) -> None:

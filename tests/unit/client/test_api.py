@@ -229,6 +229,7 @@ async def test_a_missing_request_is_reported_with_similar_names(
         assert text.endswith(advice)
 
 
+@pytest.mark.slow
 @for_each(
     ("user", "says"),
     [

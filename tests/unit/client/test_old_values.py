@@ -2,6 +2,8 @@
 
 from unittest.mock import AsyncMock
 
+import pytest
+
 from countersign.client.targets import live_objects, old_values
 from countersign.errors import ApiError
 from countersign.server import request_page
@@ -89,6 +91,7 @@ async def test_long_content_is_shortened():
     assert max(map(len, lines)) < 300
 
 
+@pytest.mark.slow
 async def test_the_web_ui_shows_the_content_as_text(monkeypatch):
     monkeypatch.setattr(live_objects, "read", AsyncMock(return_value=live(spec={"type": "<b>"})))
     user = user_who_sees(item() | with_steps(deletion("Service")).to_json())

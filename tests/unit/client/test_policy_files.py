@@ -6,6 +6,8 @@ import json
 from collections.abc import Iterator
 from typing import Any
 
+import pytest
+
 from countersign.client.errors import ClientError
 from countersign.client.policy_test.policy_files import policies_of
 from tests.support.for_each import for_each
@@ -92,6 +94,7 @@ def mistyped(value: Any) -> Iterator[Any]:
         yield from ([wrong] for wrong in (None, *mistyped(value[0])))
 
 
+@pytest.mark.slow
 def test_a_wrong_type_is_reported_wherever_it_is() -> None:
     windows = frozen("2026-12-24T18:00:00Z")["require"]["freezeWindows"]
     spec = selecting("In", "shop") | {
@@ -107,6 +110,7 @@ def test_a_wrong_type_is_reported_wherever_it_is() -> None:
         assert "is not of type" in rejection(body | {"spec": wrong}), wrong
 
 
+@pytest.mark.slow
 def test_the_error_for_a_file_with_many_problems_is_short() -> None:
     body = {**KIND, "metadata": {"name": "p"}}
     long_list = rejection(body | {"spec": {"match": {"riskLevels": ["x"] * 500}, "require": ONE}})

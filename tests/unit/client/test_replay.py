@@ -285,6 +285,7 @@ async def test_a_request_that_repeats_a_recent_one_needs_manual_approval() -> No
     assert names(found.without_people) == ["done"]
 
 
+@pytest.mark.slow
 @for_each(
     "require",
     [

@@ -192,6 +192,7 @@ def without_proxy(
     return str(folder / "config")
 
 
+@pytest.mark.slow
 async def test_the_plugin_connects_directly_if_the_proxy_does_not_start(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -201,6 +202,7 @@ async def test_the_plugin_connects_directly_if_the_proxy_does_not_start(
         assert (connection.server, namespace) == ("https://x", "shop")
 
 
+@pytest.mark.slow
 @for_each(
     ("chosen", "kuberc", "why"),
     [

@@ -6,6 +6,8 @@ import gc
 import json
 import tracemalloc
 
+import pytest
+
 from countersign.cluster.pods import Pod
 from tests.support.for_each import for_each
 
@@ -20,6 +22,7 @@ def replica(number):
     return json.dumps({"metadata": metadata, "spec": spec, "status": {"phase": "Running"}})
 
 
+@pytest.mark.slow
 def test_a_reduced_replica_takes_little_memory():
     texts = [replica(number) for number in range(100)]
     tracemalloc.start()

@@ -4,8 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
+
 from tests.support.for_each import for_each
 from tests.support.releases.promises import INTERFACES, broken_promises, missing
+
+pytestmark = pytest.mark.slow
 
 
 # Importing the MCP SDK takes a second: tests/compat looks at the tools.

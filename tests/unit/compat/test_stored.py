@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
 from pydantic import ValidationError
 
 from countersign.api.approval_request import ApprovalRequest
@@ -46,6 +47,7 @@ def test_every_release_has_its_commit_its_interfaces_and_what_it_stores() -> Non
     assert set(RELEASES) == set(PROMISED) == {each.name for each in FOLDER.iterdir()}
 
 
+@pytest.mark.slow
 @for_each("name", STORED)
 def test_every_field_of_an_object_is_read(name: str) -> None:
     item = STORED[name]
@@ -61,6 +63,7 @@ def test_every_field_of_an_object_is_read(name: str) -> None:
     assert [each for each in unread if each[-2] not in PARAMETERS] == []
 
 
+@pytest.mark.slow
 @for_each("name", names("ApprovalRequest"))
 def test_what_users_have_approved_is_read_as_it_was_written(name: str) -> None:
     """``operations/test_plans.py`` tests how an execution compares stored plans."""

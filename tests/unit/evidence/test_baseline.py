@@ -20,6 +20,8 @@ from tests.support.harnesses.incidents import IncidentHarness, incident
 from tests.support.harnesses.terminals import plain
 from tests.support.virtual_time import in_virtual_time
 
+pytestmark = pytest.mark.slow
+
 FIX_SETTING = """kubectl patch configmap settings -p '{"data": {"BAD_SETTING": "none"}}'"""
 OTHER_SETTING = """kubectl patch configmap settings -p '{"data": {"COLOR": "red"}}'"""
 RESTART = "kubectl rollout restart deployment/web"

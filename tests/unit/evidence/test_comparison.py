@@ -26,6 +26,8 @@ from tests.support.objects.builders import workload
 from tests.support.virtual_time import in_virtual_time
 from tests.unit.evidence.timelines import CRASHING, FAILING_CLIENTS, NEVER_READY, NO_IMAGE
 
+pytestmark = pytest.mark.slow
+
 RELEASE = "kubectl set image deployment/web main=localhost/web:2"
 
 

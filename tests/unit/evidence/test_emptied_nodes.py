@@ -13,6 +13,8 @@ from tests.support.objects.builders import workload
 from tests.support.objects.workloads import pod
 from tests.support.virtual_time import in_virtual_time
 
+pytestmark = pytest.mark.slow
+
 DRAIN = "kubectl drain node-2"
 
 

@@ -211,6 +211,7 @@ async def test_other_crashes_do_not_end_the_verification(
     assert harness.condition("Verified") == "True/Done"
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_the_output_of_a_failed_command_is_in_the_result() -> None:
     harness = await approved("kubectl exec web-abc-1 -- migrate", pod())

@@ -17,6 +17,8 @@ from tests.support.harnesses.incidents import IncidentHarness, incident
 from tests.support.properties import examples
 from tests.support.virtual_time import VirtualTimeLoop, in_virtual_time
 
+pytestmark = pytest.mark.slow
+
 SEEDS, PHASES = st.integers(1, 100_000), st.integers(0, 30)
 KINDS = [type(indirect_incident_of(seed)).__name__ for seed in range(6)]
 

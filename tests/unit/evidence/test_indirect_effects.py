@@ -84,6 +84,7 @@ async def test_a_drain_is_not_verified_if_only_the_pods_can_be_read(is_pinned, r
     assert harness.workload.serving[-1] == replicas
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_replacements_are_waited_for_after_the_uncordon_that_they_need():
     harness = IncidentHarness(incident(), DRAIN, "sleep 60", "kubectl uncordon node-2")
@@ -172,6 +173,7 @@ async def test_a_service_change_outlasts_a_failed_step_only_if_it_has_helped(sta
     )
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_an_emergency_stop_holds_back_the_deletion_of_a_stuck_pod():
     harness = stuck()
@@ -195,6 +197,7 @@ async def test_an_emergency_stop_holds_back_the_deletion_of_a_stuck_pod():
     assert harness.request.progress.steps[0].deleted_pods == ("web-2",)
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_approvals_and_policies_cover_the_deletion_of_a_stuck_pod():
     single = {"steps": None, "rollbackOnFailure": None, "observeFor": None}
@@ -208,6 +211,7 @@ async def test_approvals_and_policies_cover_the_deletion_of_a_stuck_pod():
     assert plan_digest([step], 1, plan.safeguards) != plan_digest([other], 1, plan.safeguards)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_revoked", [False, True])
 @in_virtual_time
 async def test_without_the_permission_a_stuck_pod_and_the_repair_both_stay(is_revoked):
@@ -255,6 +259,7 @@ OWNERS = {
 """The metadata of a Deployment whose owner is of that kind and has the name `own`."""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "expected"), [("own", (1, "Succeeded")), ("other", (None, "Failed"))]
 )

@@ -12,6 +12,8 @@ from tests.support.fakes.incident_pods import Run
 from tests.support.harnesses.incidents import IncidentHarness, incident
 from tests.support.virtual_time import in_virtual_time
 
+pytestmark = pytest.mark.slow
+
 PATCH = "kubectl patch configmap settings --type=merge -p '{\"data\": {%s}}'"
 OTHER_SETTING = PATCH % '"COLOR": "red"'
 REMOVE_KEY = PATCH % '"BAD_SETTING": null'

@@ -26,6 +26,8 @@ from tests.support.noise.generator import (
 )
 from tests.support.properties import sampled
 
+pytestmark = pytest.mark.slow
+
 FIRST, COUNT = int(os.environ.get("SEED") or 1), int(os.environ.get("COUNT") or 36)
 
 

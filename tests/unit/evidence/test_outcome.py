@@ -68,6 +68,7 @@ ENDINGS = [
 ]  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("timeline", "expected"), ENDINGS)
 @in_virtual_time
 async def test_the_outcome_at_the_end(timeline, expected):
@@ -79,6 +80,7 @@ async def test_the_outcome_at_the_end(timeline, expected):
     assert outcome.observed_at == harness.clock.now()
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_success_that_is_failing_notifies_and_neither_earns_nor_costs_trust():
     _, harness = await result_of(Timeline("", (), RELEASE, url=page(503, 503)))
@@ -93,6 +95,7 @@ async def test_a_success_that_is_failing_notifies_and_neither_earns_nor_costs_tr
     assert ("failure" in tags, "execution_failed" in tags) == (True, False)
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_pods_that_recover_after_the_end_do_not_make_it_healthy():
     neighbor = Workload(1, replace(OK, unready=((-100, 250),)), change="mounted file")
@@ -107,6 +110,7 @@ async def test_pods_that_recover_after_the_end_do_not_make_it_healthy():
     assert status.helped.answer == "Unknown"
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_planned_stop_is_not_shown_as_failing_and_no_rollback_is_promised():
     harness = await proposed(Timeline("", (), STOP, url=served_by_pods))

@@ -18,6 +18,8 @@ from tests.support.objects.builders import after, policy, roll_out, under, workl
 from tests.support.objects.interrupted_requests import config_map
 from tests.support.virtual_time import LoopClock, in_virtual_time
 
+pytestmark = pytest.mark.slow
+
 ENV, IMAGE = "set env deployment/web MODE=new", "set image deployment/web main=web:2"
 OTHER = "label deployment/other tier=a"
 

@@ -139,6 +139,7 @@ def briefly_unready(pod):
     pod.runs[0].started, pod.changed = -3 * DAY, -DAY
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("past", "command"), [(restarted, TYPO), (briefly_unready, NEVER_READY)])
 @in_virtual_time
 async def test_the_past_of_serving_pods_does_not_delay_a_rollback(past, command):
@@ -154,6 +155,7 @@ async def test_the_past_of_serving_pods_does_not_delay_a_rollback(past, command)
     assert harness.record.rolled_back < 60
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_long_startup_counts_if_the_timeout_allows_for_it():
     release = "kubectl set image deployment/web main=localhost/web:2"

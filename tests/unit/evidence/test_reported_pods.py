@@ -4,11 +4,15 @@ from __future__ import annotations
 
 import re
 
+import pytest
+
 from tests.support.fakes.incident_pods import Behavior
 from tests.support.harnesses.incidents import ROLLED_BACK, VERIFIED
 from tests.support.harnesses.timelines import OK, Timeline, Workload, result_of
 from tests.support.virtual_time import in_virtual_time
 from tests.unit.evidence.timelines import CRASHING, CRASHING_USER, NO_NODE
+
+pytestmark = pytest.mark.slow
 
 BLIP = Behavior(unready=((-20, -5),))
 

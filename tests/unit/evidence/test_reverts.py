@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
+
 from countersign.api.phase import Phase
 from countersign.stores.records import ExecutionFilter
 from tests.support.fakes.api_server import forbidden
@@ -78,6 +80,7 @@ async def test_a_new_field_that_is_removed_again_is_reverted() -> None:
     assert harness.request.status.timeline[-1].description == reverted
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_change_that_lasts_stays_a_success() -> None:
     harness = await scaled(AUTOSCALER)

@@ -52,6 +52,7 @@ def set_image():
     return harness
 
 
+@pytest.mark.slow
 async def test_the_plan_has_the_value_of_the_dry_run_and_the_digest_of_the_request():
     plain, harness = set_image(), set_image()
     with_admission(harness, pin("a"))

@@ -6,6 +6,7 @@ import asyncio
 from dataclasses import dataclass
 from datetime import timedelta
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -14,6 +15,8 @@ from tests.support.harnesses.reconciler import ReconcilerHarness
 from tests.support.objects.builders import after
 from tests.support.properties import examples
 from tests.support.virtual_time import LoopClock, VirtualTimeLoop
+
+pytestmark = pytest.mark.slow
 
 
 def add_a_pod(pods):

@@ -139,6 +139,7 @@ HELD = "1 pod is left; shop/web-abc-1 is blocked by a budget"
 LEFT = "shop/web-abc-1 still exists"
 
 
+@pytest.mark.slow
 @for_each(
     ("cordoned", "fault", "end"),
     [
@@ -169,6 +170,7 @@ async def test_a_drain_that_times_out_reports_what_it_has_seen_and_what_stays(
     )
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_statefulset_that_waits_for_broken_pods_reports_which_to_delete() -> None:
     harness = ReconcilerHarness(action="kubectl scale statefulset/db --replicas=5")

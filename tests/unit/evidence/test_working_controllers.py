@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import json
 
+import pytest
+
 from countersign.api.phase import Phase
 from countersign.cluster.kinds import Resource
 from countersign.operations.bases.stamp import STAMP
@@ -43,6 +45,7 @@ def assert_kept_and_observed(harness):
     assert "Observed for 2m" in harness.details
 
 
+@pytest.mark.slow
 @for_each("action", ["kubectl delete deployment/worker", ANNOTATE])
 @in_virtual_time
 async def test_an_owner_can_create_the_target_again(action):
@@ -52,6 +55,7 @@ async def test_an_owner_can_create_the_target_again(action):
     assert_kept_and_observed(harness)
 
 
+@pytest.mark.slow
 @for_each("metadata", [{}, {"managedFields": ARGO_CD}])
 @in_virtual_time
 async def test_a_controller_can_remove_an_annotation(metadata):
@@ -61,6 +65,7 @@ async def test_a_controller_can_remove_an_annotation(metadata):
     assert_kept_and_observed(harness)
 
 
+@pytest.mark.slow
 @for_each(
     ("before", "metadata"),
     [({}, {"managedFields": ARGO_CD}), ({"example.com/restart": "false", STAMP: "other"}, {})],

@@ -7,9 +7,13 @@ import re
 from collections import Counter
 from pathlib import Path
 
+import pytest
+
 from countersign.i18n.catalogue import PLACEHOLDER, SEPARATORS, read_texts, split
 from countersign.i18n.language import MOST_PARTS
 from countersign.operations.model.operation import OPERATIONS
+
+pytestmark = pytest.mark.slow
 
 SOURCE = Path(__file__).parents[3] / "operator/countersign"
 FOLDER = SOURCE / "i18n/translations/zh_TW/stored"

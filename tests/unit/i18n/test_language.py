@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from datetime import datetime
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -103,6 +104,7 @@ def test_deeply_nested_texts_can_be_translated() -> None:
     )
 
 
+@pytest.mark.slow
 def test_times_are_in_the_time_zone_of_the_team() -> None:
     text = (
         "Has the required approvals; waits until 2026-03-01T12:00:00Z (freeze window night of "

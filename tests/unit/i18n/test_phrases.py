@@ -4,12 +4,15 @@ import ast
 from collections import Counter
 from pathlib import Path
 
+import pytest
+
 from countersign.i18n.catalogue import PLACEHOLDER, read_texts
 
 SOURCE = Path(__file__).parents[3] / "operator/countersign"
 CATALOGUE = dict(read_texts("view"))
 
 
+@pytest.mark.slow
 def test_every_phrase_is_a_literal_and_translated():
     texts = {
         ast.literal_eval(argument)

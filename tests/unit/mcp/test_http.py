@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from aiohttp import web
 from aiohttp.test_utils import TestClient, TestServer
 from structlog.testing import capture_logs
@@ -11,6 +12,8 @@ from countersign.mcp.http import PATH, create_app
 from countersign.server.asgi import mount
 from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
+
+pytestmark = pytest.mark.slow
 
 
 async def test_an_error_while_checking_a_token_is_not_a_rejection() -> None:

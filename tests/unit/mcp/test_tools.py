@@ -23,6 +23,8 @@ from tests.support.cluster.agents import Agent
 from tests.support.fakes.connection import Server
 from tests.support.objects.builders import item, pending
 
+pytestmark = pytest.mark.slow
+
 
 @asynccontextmanager
 async def connected(

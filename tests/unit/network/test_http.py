@@ -33,6 +33,7 @@ async def server(**options: Any) -> AsyncIterator[TestServer]:
     await running.close()
 
 
+@pytest.mark.slow
 async def test_an_answer_is_read_up_to_a_limit_and_leaves_no_cookie() -> None:
     client = HttpClient()
     async with server() as running:
@@ -54,6 +55,7 @@ async def test_a_proxy_of_the_environment_is_used(monkeypatch: pytest.MonkeyPatc
     assert answer.body == b"None http://login.example/keys"
 
 
+@pytest.mark.slow
 @for_each("proxy", ["socks5://s3cr3t@proxy:1080", "http://proxy:s3cr3t", "http://"])
 async def test_a_proxy_that_cannot_be_used_is_named_without_its_password(proxy: str) -> None:
     client = HttpClient()

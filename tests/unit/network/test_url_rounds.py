@@ -13,6 +13,8 @@ from tests.support.fakes import pages
 from tests.support.services.shop_page import ENDLESS_BODY, ENDLESS_HEADERS, HANG, shop_page
 from tests.support.virtual_time import in_virtual_time
 
+pytestmark = pytest.mark.slow
+
 NO_CACHE = ("Cache-Control", "Pragma")
 
 

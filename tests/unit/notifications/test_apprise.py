@@ -121,6 +121,7 @@ async def test_a_message_arrives_through_xml_whatever_its_texts_are(
     assert b"<MessageType>info</MessageType>" in receiver.received[0].body
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:Unverified HTTPS request")
 async def test_a_company_s_authority_is_trusted_as_by_other_channels(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path

@@ -38,6 +38,8 @@ from tests.support.objects.cluster_names import named_cluster
 from tests.support.objects.messages import CHATS, HOSTILE, hostile, message
 from tests.support.virtual_time import START
 
+pytestmark = pytest.mark.slow
+
 KEY = b"k" * 32
 DOCS = Path(__file__).parents[3] / "docs/reference/webhooks.md"
 

@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from typing import Any
 
+import pytest
+
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.status import ApprovalMode, Approvers
 from countersign.i18n.language import Language, Locale
@@ -28,6 +30,8 @@ from tests.support.objects.builders import (
 )
 from tests.support.objects.messages import CHATS, message_after
 from tests.support.virtual_time import START
+
+pytestmark = pytest.mark.slow
 
 SCALE = "kubectl scale deployment/web --replicas=0"
 HPA = "HorizontalPodAutoscaler shop/web will overwrite this change."

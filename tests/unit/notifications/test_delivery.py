@@ -179,6 +179,7 @@ async def test_a_server_that_never_ends_costs_an_attempt_and_no_more(
     assert [line["why"] for line in lines if "why" in line] == ["timed out"]
 
 
+@pytest.mark.slow
 async def test_a_message_is_a_dead_letter_after_two_hours_and_no_sooner(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -238,6 +239,7 @@ async def test_a_webhook_that_is_not_there_yet_is_tried_again(
     assert delivery.results("audit") == ["retried", "dead"]
 
 
+@pytest.mark.slow
 async def test_a_server_that_is_not_there_is_tried_again() -> None:
     delivery = Delivery()
     await delivery.deliver(shop())
@@ -315,6 +317,7 @@ async def test_a_hanging_channel_delays_neither_other_channels_nor_the_caller(
     assert delivery.results("sre") == ["abandoned"]
 
 
+@pytest.mark.slow
 async def test_a_channel_that_was_down_for_an_hour_gets_everything_once_it_is_back(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -333,6 +336,7 @@ async def test_a_channel_that_was_down_for_an_hour_gets_everything_once_it_is_ba
     assert set(ids) == set("012345678")
 
 
+@pytest.mark.slow
 async def test_a_channel_that_never_comes_back_is_given_up_as_a_whole() -> None:
     delivery = Delivery()
     await delivery.deliver(*numbered(50))
@@ -341,6 +345,7 @@ async def test_a_channel_that_never_comes_back_is_given_up_as_a_whole() -> None:
     assert len(delivery.slept) < 100
 
 
+@pytest.mark.slow
 async def test_a_message_queued_during_an_outage_gets_its_own_two_hours() -> None:
     half = asyncio.Event()
 
@@ -360,6 +365,7 @@ async def test_a_message_queued_during_an_outage_gets_its_own_two_hours() -> Non
     await delivery.notifier.drain(20)
 
 
+@pytest.mark.slow
 async def test_a_message_that_alone_is_rejected_delays_the_others_by_seconds(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

@@ -7,6 +7,7 @@ import json
 from dataclasses import replace
 from datetime import datetime, timedelta
 
+import pytest
 import structlog
 
 from countersign.notifications.channels.apprise import plain_text
@@ -31,6 +32,7 @@ from tests.support.virtual_time import START, FakeClock, LoopClock, in_virtual_t
 CONFIG = "{channels: {sre: {type: slack, url: {env: URL}}}, routes: [{channels: [sre]}]}"
 
 
+@pytest.mark.slow
 async def test_a_message_that_always_fails_is_given_up_although_others_are_delivered() -> None:
     class Choosy:
         async def send(self, message: Notification) -> DeliveryResult:

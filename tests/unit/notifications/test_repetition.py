@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from countersign.i18n.language import Language, Locale
 from countersign.notifications.bots.bot import Card
 from countersign.notifications.bots.cards import card_of
@@ -51,6 +53,7 @@ def asking(request):
     return [*texts(message), text_of(Card(whole_plan(message, BOT)))]
 
 
+@pytest.mark.slow
 @for_each(
     ("request_", "words"),
     [
@@ -104,6 +107,7 @@ async def test_a_later_revert_is_not_announced_as_a_change_that_did_not_help() -
         assert (data["id"].split("/")[1], data["status"]) == ("did-not-help", "FAILED")
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_revert_during_the_execution_is_announced_as_one() -> None:
     reverted = about(await overwritten(3))

@@ -56,6 +56,7 @@ def test_there_is_a_plan_of_each_operation() -> None:
     assert planned == OPERATIONS.keys()
 
 
+@pytest.mark.slow
 @for_each("name", PLANS)
 async def test_a_plan_keeps_its_recorded_changes_and_digest(name: str) -> None:
     step, row = await harness(name).plan(), PLANS[name].get("now", PLANS[name])
@@ -65,6 +66,7 @@ async def test_a_plan_keeps_its_recorded_changes_and_digest(name: str) -> None:
     assert CHINESE.search(Language(Locale.ZH_TW).translate(step.summary)), "translate its summary"
 
 
+@pytest.mark.slow
 @for_each("name", PLANS)
 async def test_a_plan_of_either_format_is_executed(name: str) -> None:
     for newer in ((), ("format", "effect", "allChanges")):
@@ -75,6 +77,7 @@ async def test_a_plan_of_either_format_is_executed(name: str) -> None:
         await made.execute(stored(PlanStep.model_validate(written), *newer))
 
 
+@pytest.mark.slow
 @for_each("name", PLANS)
 async def test_a_plan_of_either_format_is_stale_if_it_would_do_something_else(name: str) -> None:
     for newer in ((), ("format", "effect", "allChanges")):

@@ -243,6 +243,7 @@ async def test_a_rollback_to_the_current_template_changes_nothing(kind: str) -> 
     assert history.cluster.count("patch") == 0
 
 
+@pytest.mark.slow
 async def test_a_great_difference_is_bounded_and_bound_to_the_digest() -> None:
     envs = [{f"V{number}": value for number in range(99)} for value in ("a", "b")]
     envs.append(envs[1] | {"V98": "c"})

@@ -14,6 +14,8 @@ from countersign.parsing.render import render
 from tests.support.for_each import for_each
 from tests.unit.parsing.test_texts import IN_SHOP, RESTART, SENTENCES
 
+pytestmark = pytest.mark.slow
+
 SCALE, UNDO = "kubectl scale deployment/web --replicas=", "kubectl rollout undo deployment/web"
 CORDON, UNCORDON = "kubectl cordon worker-1", "kubectl uncordon worker-1"
 SET_IMAGE = "kubectl set image deployment/web app=app:2"

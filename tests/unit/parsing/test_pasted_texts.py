@@ -29,6 +29,7 @@ def spec_of(text):
     return steps_body(read_steps([text]), {})["spec"]
 
 
+@pytest.mark.slow
 @examples(300)
 @given(st.integers(1, 1_000_000))
 def test_each_line_becomes_what_its_author_meant_or_is_listed_with_that_reason(seed):
@@ -74,6 +75,7 @@ def test_everyday_shell_is_accepted(text, steps):
     assert split_steps(text) == [{"action": step} for step in steps]
 
 
+@pytest.mark.slow
 @for_each(
     ("text", "message"),
     [

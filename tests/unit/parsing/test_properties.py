@@ -7,6 +7,7 @@ import json
 import re
 import time
 
+import pytest
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
@@ -21,6 +22,8 @@ from tests.support.properties import examples
 from tests.unit.parsing.strategies import RENDERED, operations, words_of_commands
 from tests.unit.parsing.test_chinese import CHINESE
 from tests.unit.parsing.test_texts import SENTENCES
+
+pytestmark = pytest.mark.slow
 
 FRAGMENTS = (
     "kubectl", "rollout", "restart", "scale", "deploy/web", "-n", "shop", "--replicas=3",

@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 from unittest import TestCase
 
+import pytest
 from lark import Lark, logger
 
 from countersign.operations.model.operation import Operation
@@ -110,6 +111,7 @@ SENTENCES = {
 }  # fmt: skip
 
 
+@pytest.mark.slow
 @for_each("sentence", SENTENCES)
 def test_a_plain_sentence_means_one_command(sentence: str) -> None:
     outcome = parse(sentence)
@@ -117,6 +119,7 @@ def test_a_plain_sentence_means_one_command(sentence: str) -> None:
     assert render(outcome) == SENTENCES[sentence]
 
 
+@pytest.mark.slow
 @for_each(
     "quotes",
     [
@@ -160,6 +163,7 @@ def test_names_in_sentences_can_have_any_quotes(sentence, command, quotes) -> No
     assert render(outcome) == command
 
 
+@pytest.mark.slow
 def test_the_grammar_is_unambiguous() -> None:
     """Lark logs a conflict, and then chooses one of the two readings."""
     with TestCase().assertNoLogs(logger, logging.DEBUG):
@@ -378,6 +382,7 @@ make it work
 """.strip().split("\n")  # fmt: skip
 
 
+@pytest.mark.slow
 @for_each("text", [*REFUSED, "kubectl cordon wk-07\nkubectl drain wk-07"])
 def test_ambiguous_sentences_are_rejected(text: str) -> None:
     outcome = parse(text)

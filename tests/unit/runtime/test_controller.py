@@ -258,6 +258,7 @@ async def test_a_policy_that_changes_during_a_write_reconciles_the_request_again
     assert harness.request.status.signed == "1/4"
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_planning_is_limited_in_all_and_per_namespace(
     monkeypatch: pytest.MonkeyPatch,

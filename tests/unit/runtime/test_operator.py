@@ -116,6 +116,7 @@ async def run_until_sigterm(parts: Mock) -> list[tuple[Any, ...]]:
     return calls[calls.index(("leadership.acquire",)) :]
 
 
+@pytest.mark.slow
 async def test_a_leader_finishes_its_work_before_another_one_begins(parts: Mock) -> None:
     with capture_logs() as logs:
         calls = await run_until_sigterm(parts)
@@ -136,6 +137,7 @@ async def test_a_leader_finishes_its_work_before_another_one_begins(parts: Mock)
     assert logs[0]["namespaces"] == "all"
 
 
+@pytest.mark.slow
 async def test_a_leader_that_loses_the_lease_exits_immediately(
     parts: Mock, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -144,6 +146,7 @@ async def test_a_leader_that_loses_the_lease_exits_immediately(
     assert ("exit", 3) in await run_until_sigterm(parts)
 
 
+@pytest.mark.slow
 async def test_dns_lookups_that_hang_leave_threads_for_the_others(parts: Mock) -> None:
     """Each lookup blocks a thread of the default executor, which Python limits to 32."""
     lookups = threading.Barrier(64, timeout=10)
@@ -164,6 +167,7 @@ async def test_an_operator_whose_port_is_taken_names_the_setting(parts: Mock) ->
         await operator._run(parts.settings)
 
 
+@pytest.mark.slow
 async def test_sigterm_ends_a_replica_that_waits_for_the_lease_without_an_error(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -183,6 +187,7 @@ async def test_sigterm_ends_a_replica_that_waits_for_the_lease_without_an_error(
         assert logs[-1]["event"] == "stopped before becoming the leader"
 
 
+@pytest.mark.slow
 async def test_the_metrics_of_a_new_operator_can_be_read_before_the_api_server_has_answered(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -35,6 +35,7 @@ def hang_in(statement: str, traceback_seconds: int = 60) -> subprocess.Completed
     return subprocess.run(command, capture_output=True, text=True, timeout=PATIENCE, check=False)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "statement",
     ["threading.Event().wait()", "re.match('(a+)+b', 'a' * 99)"],
@@ -46,6 +47,7 @@ def test_a_process_that_hangs_exits_and_shows_where(statement: str) -> None:
     assert "in culprit" in process.stderr
 
 
+@pytest.mark.slow
 def test_a_process_that_hangs_because_no_one_reads_its_log_exits() -> None:
     fill_pipe = "os.dup2(os.pipe()[1], 2); os.write(2, bytes(2**22))"
     assert hang_in(fill_pipe, traceback_seconds=1).returncode == -signal.SIGALRM

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from typing import Any
 
+import pytest
 from aiohttp import web
 from aiohttp.test_utils import TestClient, TestServer
 from structlog.testing import capture_logs
@@ -67,6 +68,7 @@ async def press(api: Server, button: str, language: str = "en", **form: str) -> 
         return answer.status, answer.headers.get("Location") or await answer.text()
 
 
+@pytest.mark.slow
 @for_each(
     ("parts", "buttons"),
     [

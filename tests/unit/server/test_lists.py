@@ -32,6 +32,8 @@ from tests.support.objects.builders import (
     signed_by,
 )
 
+pytestmark = pytest.mark.slow
+
 ALERT = {"labels": {"alertname": "HighMemory", "app": "web"}}
 
 

@@ -274,6 +274,7 @@ async def test_a_login_returns_to_the_requested_page() -> None:
         assert (await log_in(Provider(), Server(known("alice"), *NOTHING), elsewhere))[0] == "/"
 
 
+@pytest.mark.slow
 @for_each(
     ("claims", "answer", "settings", "said"),
     [
@@ -319,6 +320,7 @@ BOSS = {"email": "boss@corp.example"}
 BY_EMAIL = MAPPED | {"username_claim": "email", "username_prefix": "-"}
 
 
+@pytest.mark.slow
 @for_each(
     ("claims", "said"),
     [

@@ -24,6 +24,8 @@ from countersign.server.authentication.oidc import Challenge, Identity, LoginErr
 from countersign.server.settings import ServerSettings
 from tests.support.for_each import for_each
 
+pytestmark = pytest.mark.slow
+
 KEY, ANOTHER_KEY = (ec.generate_private_key(ec.SECP256R1()) for _ in range(2))
 JWKS = {"keys": [{**json.loads(ECAlgorithm.to_jwk(KEY.public_key())), "kid": "k"}]}
 CHALLENGE = Challenge("nonce", "verifier")

@@ -6,6 +6,8 @@ import re
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
+import pytest
+
 from countersign.client.api import Client, Person
 from countersign.cluster.connection import Call
 from countersign.errors import ApiError
@@ -86,6 +88,7 @@ def requests_on(page: str) -> set[str]:
     return set(re.findall('<a id="shop/(.*?)"', page))
 
 
+@pytest.mark.slow
 async def test_closed_incidents_old_requests_and_listed_commands_are_not_fetched() -> None:
     fetched = {}
     for count in (0, 600):
@@ -127,6 +130,7 @@ async def test_of_many_open_incidents_the_newest_are_shown_with_the_number_of_al
     assert "Only the newest 50 are shown." in page
 
 
+@pytest.mark.slow
 async def test_with_too_many_open_incidents_one_that_is_firing_is_still_found() -> None:
     fetched = {}
     for count in (600, 1200):

@@ -7,6 +7,8 @@ from collections.abc import Awaitable, Callable
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
+import pytest
+
 from countersign.client.api import Client, Person
 from countersign.cluster.connection import Call
 from countersign.errors import ApiError
@@ -18,6 +20,8 @@ from countersign.server.pages import User
 from tests.support.fakes.api_server.selectors import fields_match
 from tests.support.for_each import for_each
 from tests.support.objects.builders import item
+
+pytestmark = pytest.mark.slow
 
 
 class CountingApi:

@@ -21,6 +21,8 @@ from tests.support.for_each import for_each
 from tests.support.harnesses.pages import user_who_sees
 from tests.support.objects.builders import OTHER, incident, item, signed_by
 
+pytestmark = pytest.mark.slow
+
 
 class Browser:
     """Shows the page of a request to users of an API server."""

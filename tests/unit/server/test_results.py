@@ -145,6 +145,7 @@ def test_a_countdown_has_hours_only_if_needed(seconds, text):
     assert words.countdown(timedelta(seconds=seconds)) == text
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_after_a_rollback_the_old_value_stands_out():
     item = await ended(Workload(2, OK, CRASHING))
@@ -159,6 +160,7 @@ async def test_after_a_rollback_the_old_value_stands_out():
     )
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_each_object_has_its_own_state_after_a_partial_rollback():
     workloads = Workload(2, CRASHING, OK), Workload(2, OK, CRASHING, kind="Recreate")
@@ -167,12 +169,14 @@ async def test_each_object_has_its_own_state_after_a_partial_rollback():
     assert values(card) == [("span", "1"), ("b", "2"), ("b", "1"), ("s", "2")]
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_no_value_stands_out_after_another_writer_has_replaced_it():
     page = await page_of(await ended(Workload(3, writer=(40, "image", OK))))
     assert values(page) == [("span", "1"), ("s", "2")]
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_success_with_a_failing_url_is_red_only_in_its_health():
     item = await ended(Workload(2), url=lambda _: 503)
@@ -187,6 +191,7 @@ async def test_a_success_with_a_failing_url_is_red_only_in_its_health():
     assert "shop Succeeded Applied Failing URL cart 0/20 medium risk agent" in row
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_comments_break_glass_and_an_undo_stay_on_the_page():
     item = await ended(Workload(2))

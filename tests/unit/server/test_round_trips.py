@@ -43,6 +43,7 @@ async def test_the_page_of_a_request_needs_few_round_trips(
     assert len(api.round_trips) <= round_trips
 
 
+@pytest.mark.slow
 async def test_the_inbox_of_a_cluster_wide_approver_does_not_ask_about_each_namespace() -> None:
     api = DistantApi()
     page = await inbox(alice(api, TEAMS, is_cluster_wide=True))

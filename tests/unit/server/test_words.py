@@ -9,6 +9,8 @@ from collections.abc import Iterator
 from datetime import timedelta
 from pathlib import Path
 
+import pytest
+
 from countersign.i18n.catalogue import PLACEHOLDER, read_texts
 from countersign.server import states, words
 from countersign.server.entries import NOTED
@@ -48,6 +50,7 @@ def texts_of_code() -> Iterator[str]:
                         yield each.value
 
 
+@pytest.mark.slow
 def test_every_text_of_the_page_is_translated_and_no_other() -> None:
     used = {*texts_of_templates(), *texts_of_code(), *MADE_OF_PARTS}
     used |= {text for _, text in words.UNITS}

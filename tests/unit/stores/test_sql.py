@@ -18,6 +18,7 @@ from tests.support.objects.store_records import entry, execution
 from tests.support.services.databases import opened
 
 
+@pytest.mark.slow
 async def test_a_database_answers_like_the_store_in_memory(tmp_path: Path) -> None:
     url, memory = f"sqlite:///{tmp_path}/knowledge.db", MemoryStore()
     await fill(memory)

@@ -60,6 +60,7 @@ def nested(value: bytes) -> bytes:
     return b"[" * 60 + value + b"]" * 60
 
 
+@pytest.mark.slow
 @for_each(
     ("saved", "says"),
     [

@@ -8,11 +8,15 @@ import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 
+import pytest
+
 import countersign
 from countersign.cli.plugin.output.screen import command_spans
 from countersign.text.suggestions import connection_options, inert_word, suggested
 from tests.support.for_each import for_each
 from tests.support.objects.cluster_names import named_cluster
+
+pytestmark = pytest.mark.slow
 
 SOURCE = Path(countersign.__file__).parent
 NAMES = ["prod-eu", "EU 1. (old)  west", "a'b\"c", "`id` $(id)", "<!here> & @everyone", "台北\\1"]

@@ -1,5 +1,7 @@
 """The net change has one short line for each field, the most dangerous first."""
 
+import pytest
+
 from countersign.cli.plugin.output.details import confirmation, details
 from countersign.mcp import answers
 from countersign.notifications.message import message_of
@@ -94,6 +96,7 @@ def test_a_file_shows_its_changed_lines_only_with_the_old_text():
     assert lines(request) == ["conf replaced (99 lines). The old text is hidden: read the new one."]
 
 
+@pytest.mark.slow
 def test_every_interface_leads_with_the_danger_and_counts_the_rest():
     harmless = patch(env(), env(**{f"V{number}": "a" for number in range(40)}), name="cart")
     request, cut = sequence(harmless, CUT), "memory limit 512Mi → 64Mi"

@@ -31,6 +31,7 @@ async def test_only_a_user_who_can_propose_is_advised_to_undo():
     assert not offers(request, VIEWER)[0].command
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("roll_back", "image"), [(None, "web:2"), (True, "web:1")])
 @in_virtual_time
 async def test_an_observed_change_can_be_kept_or_rolled_back_now(roll_back, image):

@@ -24,6 +24,8 @@ from tests.unit.lifecycle.execution.test_rollback import (
     proposed,
 )
 
+pytestmark = pytest.mark.slow
+
 
 async def failed(*actions, seconds=0, **spec):
     harness, pods = proposed(*actions, **spec)

@@ -16,6 +16,8 @@ from tests.support.virtual_time import in_virtual_time
 from tests.unit.evidence.timelines import CRASHING
 from tests.unit.view.test_result_table import executed, named
 
+pytestmark = pytest.mark.slow
+
 
 @in_virtual_time
 async def test_failing_pods_of_another_release_are_told_beside_the_healthy_old_ones():

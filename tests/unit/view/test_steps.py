@@ -3,6 +3,8 @@
 import io
 from datetime import UTC, datetime
 
+import pytest
+
 from countersign.api.outcome import ChangeState
 from countersign.cli.plugin.output.details import details
 from countersign.cli.plugin.output.progress import ProgressLog
@@ -156,6 +158,7 @@ def test_a_later_step_does_not_show_the_present_value_as_its_old_one():
 RAN = [entry(0), entry(1, "Failed")]
 
 
+@pytest.mark.slow
 @for_each(
     ("ended", "outcome", "expected", "can_undo"),
     [

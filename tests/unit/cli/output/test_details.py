@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+import pytest
+
 from countersign.cli.plugin.output.details import confirmation, details
 from countersign.cli.plugin.output.explanation import explanation
 from countersign.cli.plugin.output.history import history_table
@@ -191,6 +193,7 @@ def test_a_finished_request_shows_its_outcome_and_how_to_undo_it() -> None:
     assert "Timeline\n  2026-11-27 11:59:00Z  ✗ countersign: Failed: why\n" in shown
 
 
+@pytest.mark.slow
 def test_on_a_terminal_long_texts_are_wrapped_below_their_beginning(
     api: StoringApi, at_terminal: Callable[..., tuple[int, str]]
 ) -> None:

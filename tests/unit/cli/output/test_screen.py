@@ -22,6 +22,8 @@ from tests.support.eventually import eventually
 from tests.support.for_each import for_each
 from tests.support.harnesses.terminals import HOSTILE, Terminal, dangerous, plain
 
+pytestmark = pytest.mark.slow
+
 
 @given(st.text())
 def test_no_text_writes_a_control_character(text: str) -> None:

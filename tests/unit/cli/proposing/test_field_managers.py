@@ -35,6 +35,7 @@ COMMANDS = {
 }
 
 
+@pytest.mark.slow
 @for_each("command", COMMANDS)
 def test_every_request_has_the_plugin_as_user_agent(command: str, api: StoringApi) -> None:
     api.agents.clear()

@@ -221,6 +221,7 @@ REFUSED: dict[str, tuple[list[str], dict[str, Any], dict[str, Any], int, str]] =
 }
 
 
+@pytest.mark.slow
 @for_each("what", REFUSED)
 def test_an_unsuitable_playbook_is_rejected_before_anything_is_created(
     what: str, api: StoringApi, capsys: pytest.CaptureFixture[str]
@@ -375,6 +376,7 @@ def test_show_includes_the_incident_the_playbook_and_its_trust(
     assert "Playbook raise-memory (Approved, trust 0.00: 9 of 10 succeeded, last" in said
 
 
+@pytest.mark.slow
 @for_each(
     ("state", "effect", "is_named"),
     [("Draft", "Done", True), ("Approved", "Done", False), ("Draft", "Skipped", False)],

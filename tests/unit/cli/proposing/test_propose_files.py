@@ -69,6 +69,7 @@ def test_options_mean_the_same_as_a_command() -> None:
     assert typed["spec"]["operation"]["apply"]["clientSide"] is True
 
 
+@pytest.mark.slow
 @for_each(
     ("command", "says"),
     [
@@ -130,6 +131,7 @@ def test_a_kustomization_cannot_include_anything_remote(
         body(kustomize="prod")
 
 
+@pytest.mark.slow
 @for_each("command", ["kubectl apply -f a.yaml", "kubectl patch cm a --patch-file a.yaml"])
 async def test_the_mcp_server_does_not_read_the_file_of_a_command(command: str) -> None:
     write("a.yaml", config("a", "{only: in-the-file}"))

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from typing import Any
 
+import pytest
 from structlog.testing import capture_logs
 
 from countersign.api.phase import Phase
@@ -193,6 +194,7 @@ MATTERS_NOT = {
 }
 
 
+@pytest.mark.slow
 @for_each("what", MATTERS_NOT)
 async def test_trust_is_not_looked_up_if_no_policy_requires_it(what: str) -> None:
     harness = await planned(*MATTERS_NOT[what], executions=FakeExecutions(*RECORD))
@@ -233,6 +235,7 @@ ERRORS: list[Exception] = [
 ]
 
 
+@pytest.mark.slow
 @for_each("error", ERRORS)
 @for_each("by_playbook", [True, False])
 async def test_trust_that_cannot_be_read_is_unknown_and_read_again(

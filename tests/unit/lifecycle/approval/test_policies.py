@@ -219,6 +219,7 @@ async def test_an_execution_waits_until_the_policies_are_known() -> None:
     assert harness.phase is Phase.SUCCEEDED
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_planning_is_delayed_more_and_more_for_a_target_that_keeps_changing() -> None:
     labelled = {"type": "merge", "patch": '{"metadata": {"labels": {"a": "b"}}}'}
@@ -306,6 +307,7 @@ async def test_a_new_policy_can_deny_an_approved_request() -> None:
     assert harness.message == "Denied by policy p: Not any more."
 
 
+@pytest.mark.slow
 @for_each("what", [what for what, (stricter, _) in STRICTER.items() if stricter is not OFF])
 @in_virtual_time
 async def test_a_request_between_two_attempts_is_not_held_back(what: str) -> None:

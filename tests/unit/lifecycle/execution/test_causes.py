@@ -25,6 +25,8 @@ from tests.support.harnesses.timelines import OK, Timeline, Workload, proposed
 from tests.support.virtual_time import in_virtual_time
 from tests.unit.evidence.timelines import CRASHING, NO_IMAGE, NO_NODE
 
+pytestmark = pytest.mark.slow
+
 FAILS, CANNOT_START = smoke("example/fails"), smoke("example/missing")
 HANGS = f"kubectl exec {TOOLBOX} -- migrate"
 START_WEB = "kubectl scale deployment/web --replicas=2"

@@ -26,6 +26,8 @@ from tests.support.fakes.incident_pods import Behavior
 from tests.support.harnesses.timelines import NEW_IMAGE, OK, Timeline, Workload, proposed
 from tests.support.virtual_time import in_virtual_time
 
+pytestmark = pytest.mark.slow
+
 CRASHING = Behavior(ready_after=inf, crashes_after=1)
 RELEASE = Timeline("a release", (), Workload(3), observe=600)
 

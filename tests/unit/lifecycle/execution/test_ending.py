@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import re
 
+import pytest
+
 from countersign.api.progress import ExecutionProgress, Failure, StepProgress
 from countersign.api.status import Attempt
 from countersign.i18n.language import Language, Locale
@@ -110,6 +112,7 @@ def assert_translated(request) -> None:
     assert not re.search("[a-z]", translated), translated
 
 
+@pytest.mark.slow
 @for_each(("found", "expected"), OUTCOMES)
 def test_the_message_has_the_state_the_cause_and_the_next_step(found, expected) -> None:
     request = ended(found)

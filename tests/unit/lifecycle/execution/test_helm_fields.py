@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import asyncio
 
+import pytest
+
 from countersign.api.progress import RollbackOutcome
 from countersign.errors import ApiError
 from countersign.evidence.effect import effect_of
@@ -13,6 +15,8 @@ from tests.support.for_each import for_each
 from tests.support.harnesses.reconciler import SCALE, ReconcilerHarness
 from tests.support.objects.builders import UID
 from tests.support.virtual_time import LoopClock, in_virtual_time
+
+pytestmark = pytest.mark.slow
 
 OURS = {"f:spec": {"f:paused": {}, "f:replicas": {}}}
 HELM = {"manager": "helm", "operation": "Apply", "fieldsV1": {"f:spec": {"f:selector": {}}}}

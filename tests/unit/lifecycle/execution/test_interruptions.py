@@ -43,6 +43,7 @@ async def cut_off(harness: ReconcilerHarness) -> None:
 # --- A started request is not reported as not started ---------------------------------------------
 
 
+@pytest.mark.slow
 @for_each("what", BEGUN)
 @in_virtual_time
 async def test_a_request_that_was_executed_before_a_restart_is_not_held_back(what: str) -> None:
@@ -176,6 +177,7 @@ async def announced(*objects: JsonObject, **spec: Any) -> ReconcilerHarness:
     return harness
 
 
+@pytest.mark.slow
 @for_each("refusals", [0, 1])
 @in_virtual_time
 async def test_a_deleted_job_is_not_created_again(refusals: int) -> None:

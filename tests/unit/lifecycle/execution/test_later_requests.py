@@ -25,6 +25,8 @@ from tests.support.harnesses.timelines import NEW_IMAGE, OK, Timeline, Workload,
 from tests.support.objects.builders import incident
 from tests.support.virtual_time import in_virtual_time
 
+pytestmark = pytest.mark.slow
+
 DEBUG_ON = "kubectl set env deployment/web LOG_LEVEL=debug"
 DEBUG_OFF = "kubectl set env deployment/web LOG_LEVEL-"
 LESS_DEBUG = "kubectl set env deployment/web LOG_LEVEL=info"

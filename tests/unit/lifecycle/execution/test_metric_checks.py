@@ -12,6 +12,8 @@ from datetime import datetime
 from math import inf, nan
 from typing import Any
 
+import pytest
+
 from countersign.api.check_progress import CheckProgress
 from countersign.i18n.language import ENGLISH, Language, Locale
 from countersign.mcp.answers import details
@@ -77,6 +79,7 @@ def unreachable(until: float) -> Values:
     return values
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_check_passes_after_all_its_measurements() -> None:
     metrics = StoredMetrics(lambda time: [0.01 if time == 75 else 0.002, 0.001])
@@ -101,6 +104,7 @@ async def test_a_check_passes_after_all_its_measurements() -> None:
     assert "不高於 0.01。檢查通過" in shown(harness, Language(Locale.ZH_TW))
 
 
+@pytest.mark.slow
 @for_each(
     ("values", "value"), [([0, 0.5], "0.5"), ([nan, inf], "inf"), ([0.010000001], "0.010000001")]
 )
@@ -125,6 +129,7 @@ async def test_without_a_rollback_in_the_plan_a_failed_check_leaves_the_change()
     assert (harness.condition("Verified"), harness.replicas) == ("False/CheckFailed", 5)
 
 
+@pytest.mark.slow
 @for_each(
     ("values", "problem"),
     [
@@ -156,6 +161,7 @@ async def test_measurements_are_taken_later_if_prometheus_recovers() -> None:
     assert measured(harness).problem is None
 
 
+@pytest.mark.slow
 @for_each(
     ("meanwhile", "verified", "replicas"),
     [([0], "True/Done", 5), ([1], "False/CheckFailed", 3), ([], "False/OutcomeUnknown", 5)],

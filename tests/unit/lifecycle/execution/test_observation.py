@@ -139,6 +139,7 @@ async def test_a_revert_by_another_writer_is_not_described_as_a_rollback():
     assert "rolled back" not in harness.message
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_revert_of_one_target_rolls_back_the_others():
     harness = await approved("rollback", BOTH)
@@ -149,6 +150,7 @@ async def test_a_revert_of_one_target_rolls_back_the_others():
     assert harness.request.rollback_outcome == RollbackOutcome.COMPLETE
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_an_autoscaler_on_one_target_does_not_hide_later_harm_to_another():
     harness = await approved("rollback", BOTH)
@@ -240,6 +242,7 @@ async def test_an_outage_at_the_end_of_the_watch_extends_it_by_at_most_a_minute(
     assert after(25) < harness.clock.now() < after(90)
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_target_that_cannot_be_read_during_the_observation_is_not_rolled_back():
     harness = await approved("rollback")
@@ -275,6 +278,7 @@ async def test_the_result_is_overwritten_only_if_all_its_changes_are(action, ove
     assert (harness.phase, harness.request.status.result.overwritten) == (Phase.FAILED, overwritten)
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_another_process_can_take_over_during_the_observation_but_not_during_a_change():
     harness, stop = await approved("rollback"), Stop()

@@ -28,6 +28,8 @@ from tests.unit.lifecycle.execution.test_url_checks import (
     seconds_from_last_step_to_rollback,
 )
 
+pytestmark = pytest.mark.slow
+
 
 def with_quota(quota, answer=lambda _: 200):
     """Return a page that answers 429 after some requests, and the list of all its answers."""

@@ -19,6 +19,8 @@ from tests.support.objects.messages import message_after
 from tests.support.virtual_time import in_virtual_time
 from tests.unit.lifecycle.execution.test_metric_checks import CHECK, StoredMetrics
 
+pytestmark = pytest.mark.slow
+
 FIX = "kubectl set image deployment/web main=localhost/web:2"
 FIX_SETTING = """kubectl patch configmap settings -p '{"data": {"BAD_SETTING": "none"}}'"""
 LABEL = "kubectl label deployment/other tier=new"

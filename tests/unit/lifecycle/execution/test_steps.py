@@ -121,6 +121,7 @@ def meant(harness: Steps, *targets: Target, **parameters: Any) -> None:
     harness.request = harness.request.model_copy(update={"spec": spec})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("count", "planned"), [(MAX_STEPS, "True/Planned"), (MAX_STEPS + 1, "False/Invalid")]
 )
@@ -137,6 +138,7 @@ async def test_too_many_objects_are_rejected(count: int, planned: str) -> None:
     assert (f"more than {MAX_STEPS} objects" in harness.message) == (count > MAX_STEPS)
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_plan_that_is_too_large_is_rejected() -> None:
     harness = Steps()

@@ -185,6 +185,7 @@ async def test_other_policies_do_not_interrupt_a_request(body):
     assert (harness.phase, harness.both) == (Phase.SUCCEEDED, (5, 5))
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_the_observation_and_its_rollback_go_on():
     harness = Harness(**WITH_ROLLBACK)
@@ -197,6 +198,7 @@ async def test_the_observation_and_its_rollback_go_on():
     assert (harness.phase, harness.both) == (Phase.FAILED, (3, 3))
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_step_that_fails_during_the_stop_is_rolled_back():
     harness = Harness(**WITH_ROLLBACK)
@@ -218,6 +220,7 @@ async def test_the_message_reports_if_it_is_unknown_whether_a_step_was_applied()
     assert harness.message.startswith("Unknown whether applied: step 1. Waiting before step 1.")
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_while_the_policies_are_not_known_a_rollback_goes_on():
     harness = Harness(**WITH_ROLLBACK)

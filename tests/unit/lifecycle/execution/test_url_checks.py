@@ -38,6 +38,8 @@ from tests.support.objects.workloads import config_map
 from tests.support.virtual_time import START, LoopClock, in_virtual_time
 from tests.unit.evidence.timelines import CRASHING
 
+pytestmark = pytest.mark.slow
+
 RELEASE = Timeline("a release with ready pods", (), Workload(2))
 
 

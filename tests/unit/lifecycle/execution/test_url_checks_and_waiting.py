@@ -23,6 +23,8 @@ from tests.support.objects.workloads import config_map
 from tests.support.virtual_time import in_virtual_time
 from tests.unit.lifecycle.execution.test_url_checks import RELEASE, now, page
 
+pytestmark = pytest.mark.slow
+
 HARMFUL = RELEASE.having(url=page(200, 502), rollback="required")
 CHINESE = Language(Locale.ZH_TW)
 

@@ -364,6 +364,7 @@ async def test_a_failed_check_does_not_show_the_value():
     assert (runbook.phase, "Confidential" in str(runbook.request.status)) == (Phase.FAILED, False)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("check", [WAIT, GET, VALUE])
 @pytest.mark.parametrize("is_gone", [True, False])
 @in_virtual_time

@@ -129,6 +129,7 @@ async def test_only_completion_waits_for_the_check() -> None:
     assert harness.request.status.completed_on is not None
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_the_evidence_covers_every_workload() -> None:
     actions = [f"kubectl scale deployment/{name} --replicas=5" for name in ("web", "cart")]

@@ -6,6 +6,7 @@ import asyncio
 from collections.abc import Callable
 from typing import Any
 
+import pytest
 from structlog.testing import capture_logs
 
 from countersign.api.incident import Incident, IncidentPhase
@@ -339,6 +340,7 @@ CALLS = {
 }
 
 
+@pytest.mark.slow
 @for_each("what", TROUBLE)
 @in_virtual_time
 async def test_a_failing_task_affects_neither_the_outcome_nor_other_tasks(what: str) -> None:
@@ -415,6 +417,7 @@ async def test_a_store_that_hangs_delays_the_outcome_by_ten_seconds_at_most() ->
     assert harness.condition("Recorded") == "False/StoreUnavailable"
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_failing_tasks_are_retried_with_exponential_backoff() -> None:
     harness = await executed(incident())
@@ -465,6 +468,7 @@ async def test_a_task_finds_its_own_write_after_a_lost_response() -> None:
     assert {("failed effect", name) for name in LATE} <= set(harness.meter.counted)
 
 
+@pytest.mark.slow
 @for_each("at", range(7))
 @in_virtual_time
 async def test_a_new_process_completes_all_tasks_once_after_a_kill_between_any_two_writes(

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from countersign.api.phase import Phase
 from countersign.errors import ApiError
 from countersign.i18n.language import ENGLISH
@@ -57,6 +59,7 @@ async def test_approvers_see_the_statement_and_the_value_but_not_in_chat(action)
     assert VALUE not in repr(card(operator))
 
 
+@pytest.mark.slow
 @for_each("action", ACTIONS)
 @for_each("error", [None, f'Invalid value: "{VALUE}"', f'Invalid value: "{VALUE[:10]}…"'])
 @in_virtual_time
@@ -97,6 +100,7 @@ async def test_the_undo_of_an_annotation_does_not_store_an_old_password():
     assert "hunter2" not in repr(operator.request)
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_with_very_many_values_whole_sentences_are_hidden_instead_of_searched():
     values = " ".join(f"STOP_TOKEN={VALUE}{number}" for number in range(100))

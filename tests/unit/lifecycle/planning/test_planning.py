@@ -166,6 +166,7 @@ async def test_the_risk_does_not_depend_on_the_api_version_being_given() -> None
         assert harness.request.status.risk_level is Risk.CRITICAL
 
 
+@pytest.mark.slow
 async def test_long_values_that_do_not_fit_into_a_plan_are_approved_by_their_digest() -> None:
     harness = ReconcilerHarness(action="kubectl annotate deployment/web note=short --overwrite")
     long = {"note": "x" * 600_000}

@@ -55,6 +55,7 @@ async def both(services: Services) -> AsyncIterator[list[Bot]]:
         await each.close()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", [HOSTILE, "😀 @everyone /start evil.example " * 40])
 async def test_the_text_of_a_request_cannot_mention_link_or_format(
     services: Services, both: list[Bot], text: str

@@ -95,6 +95,7 @@ async def until(look: Callable[[], object], what: str) -> None:
     await asyncio.to_thread(eventually, look, what=what)
 
 
+@pytest.mark.slow
 async def test_one_message_shows_the_newest_state(slack: FakeSlack) -> None:
     api = Requests()
     slack.faults = {"chat.postMessage": ["fatal_error"]}  # It was posted all the same.

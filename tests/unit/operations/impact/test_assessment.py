@@ -5,6 +5,7 @@ from __future__ import annotations
 import itertools
 from typing import Any
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -308,6 +309,7 @@ MAY_RESTRICT = {
 }
 
 
+@pytest.mark.slow
 @for_each("what", PERMISSIONS)
 def test_pods_that_may_do_more_are_a_higher_risk(what: str) -> None:
     plain, permitted = deployment(), PERMISSIONS[what]

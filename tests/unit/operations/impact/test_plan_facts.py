@@ -6,6 +6,8 @@ import json
 import re
 from typing import Any
 
+import pytest
+
 from countersign.api.phase import Phase
 from countersign.cluster.kinds import Resource
 from countersign.i18n.language import Language, Locale
@@ -78,6 +80,7 @@ def database(replicas: int = 3, **policy: str) -> Json:
 _POLICY = {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}
 
 
+@pytest.mark.slow
 @for_each(
     ("action", "when", "ordinals"),
     [
@@ -135,6 +138,7 @@ _OBJECTS = (
 )
 
 
+@pytest.mark.slow
 @for_each(
     ("action", "is_unknown"),
     [
@@ -229,6 +233,7 @@ USES: dict[str, tuple[Json, Json, bool]] = {
 }
 
 
+@pytest.mark.slow
 @for_each("use", USES)
 async def test_pods_that_read_a_changed_key_only_at_their_start_need_a_restart(use: str) -> None:
     (container, spec, expected), user = USES[use], pod()

@@ -155,6 +155,7 @@ def test_kubectl_gets_the_text_of_its_annotation_back():
     }
 
 
+@pytest.mark.slow
 @for_each("element", [lambda n, v: {"name": f"n{n}", "v": v}, lambda n, v: {"id": n, "v": v}])
 def test_the_cost_grows_with_the_length_of_a_list(element):
     before, after = ([element(n, value) for n in range(4000)] for value in (1, 2))
@@ -163,6 +164,7 @@ def test_the_cost_grows_with_the_length_of_a_list(element):
     assert time.process_time() - started < 3
 
 
+@pytest.mark.slow
 def test_many_edits_of_a_long_list_do_not_block_the_operator():
     splice = {"op": "splice", "path": ["args"], "index": 0, "was": [], "value": ["last"]}
     live, started = {"args": [*["x"] * 16_000, "last"]}, time.process_time()

@@ -3,7 +3,7 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
-- ../../../manifests/cluster
+- ../../manifests/cluster
 patches:
 - target: {group: admissionregistration.k8s.io, kind: MutatingAdmissionPolicy.*, name: countersign-hold.*}
   patch: |

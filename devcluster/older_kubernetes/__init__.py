@@ -1,4 +1,4 @@
-"""Runs the short demo on conda-forge's older Kubernetes, so that a new user waits for no build.
+"""conda-forge's older Kubernetes, on which the demo and `make test` run without a build.
 
 That cluster has no holds, and its pods have no logs and run no commands or Jobs.
 """
@@ -8,21 +8,26 @@ from __future__ import annotations
 import os
 from pathlib import Path
 
-from devcluster import Cluster, Options, Source, start
 from devcluster.errors import NotDownloadedError
-from devcluster.install import USERS_MANIFEST
-from devcluster.programs.binaries import Binaries
 from devcluster.programs.builder import build, from_conda_forge
 from devcluster.programs.downloads import downloads_are_on
-from devcluster.programs.pins import DEMO_PACKAGES, Bundle
+from devcluster.programs.packages import conda_folder
+from devcluster.programs.pins import OLDER_PACKAGES, Bundle
 
-_FLAGS = (
+MANIFESTS = Path(__file__).parent
+"""The kustomization that it gets instead of `manifests/cluster`."""
+APISERVER_FLAGS = (
     "--feature-gates=MutatingAdmissionPolicy=true",
     "--runtime-config=admissionregistration.k8s.io/v1beta1=true",
     # With this feature, a watch without a resource version waits for a progress notification that
     # this etcd cannot send, and fails with "Too large resource version".
     "--feature-gates=WatchList=false",
 )
+
+
+def is_older(folder: Path) -> bool:
+    """Whether a folder has the programs of this older Kubernetes."""
+    return folder == conda_folder(OLDER_PACKAGES)
 
 
 def build_as_last_resort(bundle: Bundle) -> Path:
@@ -35,16 +40,4 @@ def build_as_last_resort(bundle: Bundle) -> Path:
     try:
         return build(bundle, may_compile=False)
     except NotDownloadedError:
-        return from_conda_forge(DEMO_PACKAGES) or build(bundle)
-
-
-def start_older(binaries: Binaries) -> Cluster:
-    """Start the older control plane, with the manifests that it accepts."""
-    cluster = start(Options(Source.AUTO, install=False, apiserver_flags=_FLAGS), binaries)
-    try:
-        cluster.kubectl("apply", "--filename", USERS_MANIFEST)
-        cluster.install(Path(__file__).parent)
-    except BaseException:
-        cluster.stop()
-        raise
-    return cluster
+        return from_conda_forge(OLDER_PACKAGES) or build(bundle)
