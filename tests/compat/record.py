@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import os
+import shutil
 import sqlite3
 import subprocess
 import sys
@@ -54,6 +55,8 @@ _NAMESPACES = (
     "urls",
     "url-waits",
     "commands",
+    "headers",
+    "reviews",
 )
 _KINDS = (
     "ServiceAccount",
@@ -98,8 +101,9 @@ def record(release: str, folder: Path, scratch: Path) -> None:
         answers = _record_databases(users, settings, folder, scratch)
         with released.operator(cluster, release, **settings) as operator:
             team = scenario.knowledge(users, "configmap")
-            archive = folder / "archive.jsonl"
+            archive = scratch / "archive.jsonl"  # The archive's report records its path.
             _archive(users, team, "--to", str(archive))
+            shutil.copy(archive, folder)
             answers["configmap"] = _answers(users, team, "--archive", str(archive))
             scenario.finished_requests(users)
             scenario.open_requests(users)
@@ -107,7 +111,9 @@ def record(release: str, folder: Path, scratch: Path) -> None:
             scenario.held_object(users)
             scenario.object_held_against_client_side_apply(users)
             scenario.chat_links(users, scratch)
+            scenario.own_approvals(users)
             scenario.url_checks(users)
+            scenario.url_checks_with_headers(users)
             scenario.interrupted_waits(users)
             scenario.copies_of_config_maps(users)
             scenario.interrupted_checks(users)

@@ -13,8 +13,10 @@ from devcluster import Cluster
 from devcluster.controllers import NODE_NAME
 from devcluster.operator_process import NAMESPACE
 from devcluster.system.ports import free_port
+from tests.support.cases.objects import apply
 from tests.support.cluster.caller import OWN
 from tests.support.cluster.holds import argo_cd_applies, in_git
+from tests.support.cluster.on_call import OnCall
 from tests.support.cluster.pod_accounts import let_edit
 from tests.support.cluster.policies import apply_policy
 from tests.support.cluster.team import JsonObject, Team, condition
@@ -275,6 +277,53 @@ def url_checks(users: Users) -> None:
     team.when("kept", lambda status: status.get("completedOn"), "to be complete")
     run(waits, "sleeping", "1s", "sleep 14m")
     waits.when("sleeping", lambda status: "waitingSince" in str(status.get("progress")), "to wait")
+
+
+def url_checks_with_headers(users: Users) -> None:
+    """Plans of format 8: two that are pending, and two that are observed.
+
+    Each request scales its own Deployment NAME, and checks the page of the host NAME.example with a
+    header. The exception is ``file``, which applies a file over a field that Helm manages.
+    """
+    checked = ("pending", "healthy", "harmful")
+    team = users.namespace("headers", *checked)
+    users.run(team, "admin", "setup", "--allow", "objects")
+    apply_policy(team, "two", signatures=2, match=_only("pending", "old"))
+
+    def run(name: str, period: str) -> None:
+        header = {"name": "Host", "value": f"www.{name}.example"}
+        check = {"name": "cart", "url": f"http://{name}.example/cart", "httpHeaders": [header]}
+        required = {"rollbackOnFailure": True, "observeFor": period}
+        urls = [check | {"expectStatus": 200}]
+        apply_policy(team, name, **required, urlChecks=urls, match=_only(name))
+        users.propose(team, name, _scale(name), approver="alice")
+
+    run("pending", "1s")
+    for name in ("healthy", "harmful"):
+        run(name, "10m")
+        team.when(name, lambda status: status.get("progress", {}).get("observedSince"))
+    team.patch("ConfigMap", "old", config_map("old"), form="apply", manager="helm")
+    team.propose("file", operation=apply(config_map("new"), config_map("old", colour="blue")))
+    team.planned("file")
+    users.run(team, "alice", "approve", "file", "-y")
+
+
+def own_approvals(users: Users) -> None:
+    """Olga's own requests: one with an open review, one with a closed one, and one that is pending.
+
+    Each request scales its own Deployment NAME.
+    """
+    names = ("open", "closed", "pending")
+    team = users.namespace("reviews", *names)
+    OnCall.of(team)
+    olga = ("--as=olga", "--as-group=on-call")
+    for name in names:
+        users.run(team, "admin", "propose", _scale(name), "--name", name, *olga)
+    for name in ("open", "closed"):
+        users.run(team, "admin", "approve", name, "--break-glass", "-m=It is down.", "-y", *olga)
+        team.ended(name)
+    users.run(team, "alice", "review", "closed", "--object", "-m=It could wait.")
+    team.when("closed", lambda status: status.get("completedOn"), "to be complete")
 
 
 async def _never_sent(_exchange: Exchange) -> Answer:

@@ -20,6 +20,7 @@ from tests.compat.scenario import install_relay
 from tests.conftest import OPERATOR_ENV
 from tests.support.cluster.caller import OWN, Answer, Caller, request_object
 from tests.support.cluster.holds import argo_cd_applies, in_git, lines, outcome
+from tests.support.cluster.on_call import OnCall
 from tests.support.cluster.plugin import People
 from tests.support.cluster.pod_accounts import run_as_pod, with_token
 from tests.support.cluster.roles import set_cluster_wide_roles
@@ -34,15 +35,16 @@ from tests.support.releases.released import (
     BEFORE_FORMAT_5,
     BEFORE_FORMAT_6,
     BEFORE_FORMAT_7,
+    BEFORE_FORMAT_8,
     BEFORE_STEPS,
     ROOT,
 )
 from tests.support.releases.stored import FOLDER, RECORDED, key_of, restore, stored
 from tests.support.services import databases
-from tests.support.services.shop_page import shop_page
+from tests.support.services.shop_page import ShopPage, shop_page
 
-EXPIRING = ("held", "held-client-side", "waits", "checks", "tests", "url-waits")
-"""The namespaces with holds, waits or running tests."""
+EXPIRING = ("held", "held-client-side", "waits", "checks", "tests", "url-waits", "reviews")
+"""The namespaces with holds, waits, running tests or open reviews."""
 
 
 @dataclass(frozen=True)
@@ -55,6 +57,8 @@ class Upgrade:
     """The objects as the release has left them, by ``key_of``."""
     served: dict[str, JsonObject]
     """The same from the API server, before the operator started."""
+    page: ShopPage
+    """It answers all URL checks."""
 
     def team(self, namespace: str) -> Team:
         return Team(self.cluster, namespace)
@@ -79,7 +83,7 @@ def upgrade(request: pytest.FixtureRequest) -> Iterator[Upgrade]:
             if each["kind"] == "Deployment":
                 when_its_pods_are_back(Team(cluster, each["metadata"]["namespace"]), each)
         cluster.start_operator(env=OPERATOR_ENV | page.as_proxy)
-        yield Upgrade(cluster, request.param, written, served)
+        yield Upgrade(cluster, request.param, written, served, page)
 
 
 def made_recent(objects: tuple[JsonObject, ...]) -> Iterator[JsonObject]:
@@ -114,6 +118,9 @@ with_format_6 = pytest.mark.parametrize(
 )
 with_format_7 = pytest.mark.parametrize(
     "upgrade", [release for release in RECORDED if release not in BEFORE_FORMAT_7], indirect=True
+)
+with_format_8 = pytest.mark.parametrize(
+    "upgrade", [release for release in RECORDED if release not in BEFORE_FORMAT_8], indirect=True
 )
 
 
@@ -500,11 +507,11 @@ def test_a_test_that_had_exited_does_not_run_again(upgrade: Upgrade) -> None:
 # --- URL checks, statements, early keeping and listed commands ------------------------------------
 
 
-def ended_with_format_7(upgrade: Upgrade, name: str, phase: str) -> JsonObject:
-    """Wait until a request has ended with the plan of format 7 that the release has stored."""
+def ended_with_format(number: int, upgrade: Upgrade, name: str, phase: str) -> JsonObject:
+    """Wait until a request has ended with the plan of that format that the release has stored."""
     namespace, _, short = name.partition("/")
     team, before = upgrade.team(namespace), upgrade.written[f"ApprovalRequest {name}"]["status"]
-    assert {step["format"] for step in planned_steps(before)} == {7}
+    assert {step["format"] for step in planned_steps(before)} == {number}
     assert before["phase"] not in TERMINAL
     status = team.ended(short)
     assert status["phase"] == phase, status["message"]
@@ -518,8 +525,8 @@ def test_the_last_approval_executes_the_plans_of_format_7(upgrade: Upgrade) -> N
     for name in ("pending", "stated"):
         digest = upgrade.written[f"ApprovalRequest urls/{name}"]["status"]["plan"]["digest"]
         upgrade.team("urls").sign(name, user="carol", plan=digest)
-    ended_with_format_7(upgrade, "urls/stated", "Succeeded")
-    [url] = ended_with_format_7(upgrade, "urls/pending", "Succeeded")["progress"]["urlChecks"]
+    ended_with_format(7, upgrade, "urls/stated", "Succeeded")
+    [url] = ended_with_format(7, upgrade, "urls/pending", "Succeeded")["progress"]["urlChecks"]
     assert (url["result"], url["rounds"][-1]["failures"]) == ("Same", 0)
     assert [upgrade.changes("urls", name) for name in ("pending", "stated")] == [1, 1]
 
@@ -535,14 +542,14 @@ def test_an_interrupted_observation_compares_a_url_with_the_baseline_of_the_rele
     """Its period ends ten minutes after the recording."""
     before = upgrade.written[f"ApprovalRequest urls/{name}"]["status"]["progress"]
     assert before["observedSince"]
-    [url] = ended_with_format_7(upgrade, f"urls/{name}", phase)["progress"]["urlChecks"]
+    [url] = ended_with_format(7, upgrade, f"urls/{name}", phase)["progress"]["urlChecks"]
     assert (url["rounds"][0], url["result"]) == (before["urlChecks"][0]["rounds"][0], result)
     assert upgrade.team("urls").get("Deployment", name)["spec"]["replicas"] == replicas
 
 
 @with_format_7
 def test_a_worse_url_ends_the_wait_that_the_release_has_begun(upgrade: Upgrade) -> None:
-    [url] = ended_with_format_7(upgrade, "url-waits/sleeping", "Failed")["progress"]["urlChecks"]
+    [url] = ended_with_format(7, upgrade, "url-waits/sleeping", "Failed")["progress"]["urlChecks"]
     assert url["result"] == "Worse"
     assert upgrade.team("url-waits").get("Deployment", "sleeping")["spec"]["replicas"] == 1
 
@@ -566,6 +573,71 @@ def test_a_listed_command_keeps_its_output_and_its_policy_still_lists_it(upgrade
     assert "echo hello" in People(team).run("agent", "history", "--commands").out
     again = People(team).run("agent", "exec", "deployment/web", "--", "echo", "hello")
     assert (again.status, again.out) == (0, "hello\n"), again.err
+
+
+# --- Headers of URL checks, own approvals and reviews ---------------------------------------------
+
+
+@with_format_8
+def test_the_last_approval_executes_the_plans_of_format_8(upgrade: Upgrade) -> None:
+    team = upgrade.team("headers")
+    for name in ("pending", "file"):
+        digest = upgrade.written[f"ApprovalRequest headers/{name}"]["status"]["plan"]["digest"]
+        team.sign(name, user="carol", plan=digest)
+    ended_with_format(8, upgrade, "headers/file", "Succeeded")
+    assert team.get("ConfigMap", "old")["data"] == {"colour": "blue"}
+    [url] = ended_with_format(8, upgrade, "headers/pending", "Succeeded")["progress"]["urlChecks"]
+    assert (url["result"], upgrade.changes("headers", "pending")) == ("Same", 1)
+    assert any(b"host: www.pending.example" in request.lower() for request in upgrade.page.requests)
+
+
+@with_format_8
+@for_each(
+    ("name", "phase", "result", "replicas"),
+    [("healthy", "Succeeded", "Same", 2), ("harmful", "Failed", "Worse", 1)],
+)
+def test_an_interrupted_observation_still_sends_the_headers_of_its_url_check(
+    name: str, phase: str, result: str, replicas: int, upgrade: Upgrade
+) -> None:
+    """Its period ends ten minutes after the recording."""
+    before = upgrade.written[f"ApprovalRequest headers/{name}"]["status"]["progress"]
+    assert before["observedSince"]
+    [url] = ended_with_format(8, upgrade, f"headers/{name}", phase)["progress"]["urlChecks"]
+    assert (url["rounds"][0], url["result"]) == (before["urlChecks"][0]["rounds"][0], result)
+    assert any(
+        f"host: www.{name}.".encode() in request.lower() for request in upgrade.page.requests
+    )
+    assert upgrade.team("headers").get("Deployment", name)["spec"]["replicas"] == replicas
+
+
+@with_format_8
+def test_a_colleague_closes_the_review_that_the_release_has_opened(upgrade: Upgrade) -> None:
+    team, old = upgrade.team("reviews"), upgrade.written["ApprovalRequest reviews/open"]["status"]
+    assert (old["approval"]["ownRequest"], old["review"]["state"]) == (True, "Open")
+    assert "reviews/open" in People(team).run("alice", "list", "--to-sign", "-o", "name").out
+    said = People(team).run("alice", "review", "open", "--accept")
+    assert said.status == 0, said.err
+    status = team.when("open", lambda status: status.get("completedOn"), "to be complete")
+    assert (status["review"]["state"], status["approval"]) == ("Accepted", old["approval"])
+    assert upgrade.changes("reviews", "open") == 0
+
+
+@with_format_8
+def test_a_closed_review_still_shows_the_objection(upgrade: Upgrade) -> None:
+    team, old = upgrade.team("reviews"), upgrade.written["ApprovalRequest reviews/closed"]["status"]
+    assert old["review"]["state"] == "Objected"
+    assert list(missing(old, team.request("closed")["status"])) == []
+    assert "It could wait." in " ".join(People(team).run("bob", "show", "closed").out.split())
+
+
+@with_format_8
+def test_the_requester_approves_alone_what_the_release_has_planned(upgrade: Upgrade) -> None:
+    team = upgrade.team("reviews")
+    digest = upgrade.written["ApprovalRequest reviews/pending"]["status"]["plan"]["digest"]
+    OnCall(team).sign("pending", plan=digest).accepted()
+    status = team.ended("pending")
+    assert (status["phase"], status["plan"]["digest"]) == ("Succeeded", digest), status["message"]
+    assert (status["review"]["state"], upgrade.changes("reviews", "pending")) == ("Open", 1)
 
 
 # --- Holds and chat links -------------------------------------------------------------------------
@@ -689,6 +761,16 @@ def dump(upgrade: Upgrade, store: str) -> str:
 def test_config_maps_and_an_archive_file_give_the_same_answers(upgrade: Upgrade) -> None:
     archive = FOLDER / upgrade.release / "archive.jsonl"
     assert_same_answers(upgrade, "configmap", "--archive", str(archive))
+
+
+@with_format_8
+def test_the_archive_s_report_tells_an_export_what_it_lacks(upgrade: Upgrade) -> None:
+    """The release has moved requests to a file, and to two databases."""
+    archive, people = FOLDER / upgrade.release / "archive.jsonl", People(upgrade.team("configmap"))
+    without = people.plain("history", "-A", "-o", "csv").err
+    with_file = people.plain("history", "-A", "-o", "csv", "--archive", str(archive)).err
+    assert ("archive.jsonl" in without, "archive.jsonl" in with_file) == (True, False)
+    assert "the table countersign_request" in with_file
 
 
 def test_sqlite_gives_the_same_answers(

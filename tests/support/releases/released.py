@@ -29,6 +29,7 @@ RELEASES = {
     "0.5.0": "f90b98265969b5f8cb91921a85092c323ff75504",
     "0.6.0": "d0a68c30b26f8c8c54d369cf43eafebe25f03c9e",
     "0.7.0": "23921b9c2f3fb992415d0fd40645d075613b5879",
+    "0.8.0": "b6c0a774d7bd72dbba593d1dfc74647b29bfbf59",
 }
 """The commit of each release, oldest first."""
 FIRST, *_, LATEST = RELEASES
@@ -42,6 +43,8 @@ BEFORE_FORMAT_6 = (*BEFORE_FORMAT_5, "0.5.0")
 """The releases without tests, and without the ``--timeout`` of a drain or deletion."""
 BEFORE_FORMAT_7 = (*BEFORE_FORMAT_6, "0.6.0")
 """The releases without URL checks, listed commands, ``notPasswords`` and ``cancel --keep``."""
+BEFORE_FORMAT_8 = (*BEFORE_FORMAT_7, "0.7.0")
+"""The releases without headers in URL checks, own approvals, reviews and the archive's report."""
 ROOT = Path(__file__).parents[3]
 
 
