@@ -23,7 +23,7 @@ EXAMPLES ?= brief
 IN_PARALLEL = -n $(WORKERS) --dist loadfile --no-loadscope-reorder
 JOBS = --no-print-directory --keep-going $(filter --output-sync,$(.FEATURES:%=--%)) --jobs
 # The unit tests run in two parts of about the same length, by the first letter of a folder or file.
-UNIT_PARTS := unit-a-l unit-m-z
+UNIT_PARTS := unit-a-k unit-l-z
 .DEFAULT_GOAL := help
 # Use the system's certificates, as every other program here does.
 export UV_SYSTEM_CERTS := 1

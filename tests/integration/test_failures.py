@@ -28,6 +28,7 @@ def test_dying_server(cluster):
 
 def output_of_pytest(folder, *options, **variables):
     env = {"PYTHONPATH": str(Path(__file__).parents[2]), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
+    env["PYTEST_ADDOPTS"] = ""  # Those of CI belong to a plugin that is not loaded here.
     return subprocess.run(
         [sys.executable, "-m", "pytest", "-p", "tests.support.failures", *options],
         cwd=folder,

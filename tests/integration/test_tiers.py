@@ -29,7 +29,7 @@ def test_other_skip(): pytest.skip("another reason")
 
 def output(folder, *options):
     (folder / "test_a.py").write_text(TESTS)
-    return output_of_pytest(folder, "-v", "-p", "tests.support.tiers", *options, PYTEST_ADDOPTS="")
+    return output_of_pytest(folder, "-v", "-p", "tests.support.tiers", *options)
 
 
 def test_only_the_option_leaves_out_extended_tests_and_never_a_core_test(tmp_path):

@@ -17,12 +17,9 @@ import yaml
 from tests.support.eventually import eventually
 from tests.unit.test_make import PROJECT, WITH_A_TARGET
 
-ALWAYS = {"lint", "lint-workflows", "site", "release-files", "test", "test-rest", "test-stored"}
-WITHOUT_A_TURN = {*ALWAYS, "test-chaos", "test-browser"}
-SHORT = {"test-twin-short", "test-oldest-short"}
-IN_TURN = {
-    *("test-image", "test-node", "test-argocd", "test-releases", "test-chart", "test-alerts"),
-    *SHORT,
+ALWAYS = {
+    *("lint", "lint-workflows", "site", "release-files", "test", "test-unit-slow", "test-rest"),
+    *("test-stored", "test-releases", "test-chaos", "test-browser", "test-chart"),
 }
 _NEEDED = "pgbouncer jq chromium chromium-headless-shell podman mmdebstrap newuidmap iptables ip"
 
@@ -34,21 +31,13 @@ class Ci:
         self.script = shutil.copy(PROJECT / ".ci" / "run", folder / ".ci")
         for name in (*_NEEDED.split(), "make"):
             self.program(name, "")
-        self.at_commit("00")
 
     def program(self, name: str, script: str) -> None:
         (self.folder / name).write_text(f"#!/bin/sh\n{script}\n", "utf-8")
         (self.folder / name).chmod(0o755)
 
-    def at_commit(self, start_of_hash: str) -> None:
-        self.program("git", f"echo {start_of_hash:f<40}")
-
-    def take_minutes(self, suite: str, minutes: int) -> None:
-        """Make the clock advance by that much during the suite, and stand still otherwise."""
-        clock = self.folder / "clock"
-        clock.write_text("1000000\n", "utf-8")
-        self.program("date", f"cat '{clock}'")
-        self.program("make", f"[ $1 != {suite} ] || echo {1_000_000 + minutes * 60} > '{clock}'")
+    def last_options(self) -> list[str]:
+        return (self.folder / "options").read_text("utf-8").split()
 
     def run(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         command = [self.script, *arguments]
@@ -57,75 +46,33 @@ class Ci:
 
 def results(output: str) -> dict[str, str]:
     """The result of each suite in the final table."""
-    return dict(re.findall(r"(?m)^(\S+) +(passed|FAILED|skipped) +\d+ +\d+$", output))
+    return dict(re.findall(r"(?m)^(\S+) +(passed|FAILED|skipped) +\d+ s$", output))
 
 
 @pytest.fixture
 def ci(tmp_path, monkeypatch):
     monkeypatch.setenv("PATH", str(tmp_path), prepend=os.pathsep)
+    monkeypatch.delenv("PYTEST_ADDOPTS", raising=False)
     return Ci(tmp_path)
 
 
-def test_the_commit_gives_two_suites_the_turn_and_the_others_are_named_as_left_out(ci):
-    turns = set()
-    for commit in ("08", "09", "0a", "ff"):
-        ci.at_commit(commit)
-        run = ci.run()
-        assert run.returncode == 0
-        turn = results(run.stdout).keys() & IN_TURN
-        assert len(turn) == 2
-        assert results(run.stdout) == dict.fromkeys({*WITHOUT_A_TURN, *turn}, "passed")
-        left_out = run.stdout.partition("Left out:")[2]
-        for suite in (*IN_TURN - turn, "test-twin", "test-delivery", "test-kind"):
-            assert f"{suite}: " in left_out
-        turns |= turn
-    assert turns == IN_TURN
-
-
-@pytest.mark.parametrize(
-    ("minutes", "too_long"),
-    [
-        (45, set()),
-        (46, {"test-argocd"}),
-        (60, {"test-argocd"}),
-        (61, {"test-argocd", "test-twin-short", "test-chaos", "test-browser"}),
-    ],
-)
-def test_a_slow_machine_leaves_out_and_names_the_suites_that_might_not_end_in_time(
-    ci, minutes, too_long
-):
-    ci.at_commit("01")
-    ci.take_minutes("test-rest", minutes)
+def test_it_runs_the_same_suites_without_their_extended_tests_unless_it_gets_arguments(ci):
+    ci.program("make", 'echo "$PYTEST_ADDOPTS" > options')
     run = ci.run()
-    assert run.returncode == 0
-    chosen = {*WITHOUT_A_TURN, "test-argocd", "test-twin-short"}
-    assert results(run.stdout) == dict.fromkeys(chosen - too_long, "passed")
-    left_out = run.stdout.partition("Left out:")[2]
-    assert set(re.findall(rf"(\S+): the run had taken {minutes} minutes", left_out)) == too_long
-
-
-def test_time_does_not_limit_all_suites_or_those_that_are_named(ci):
-    ci.take_minutes("lint", 200)
-    assert results(ci.run("--all").stdout).keys() == set(json.loads(ci.run("--list").stdout))
-    ci.take_minutes("lint", 200)
-    assert list(results(ci.run("lint", "test-chaos").stdout)) == ["lint", "test-chaos"]
-
-
-def test_a_suite_that_an_earlier_run_left_out_can_fail_the_next_run(ci):
-    ci.take_minutes("lint", 200)
-    assert results(ci.run().stdout).keys() == ALWAYS
-    ci.program("make", "[ $1 != test-chaos ]")
-    run = ci.run()
-    assert (run.returncode, results(run.stdout)["test-chaos"]) == (1, "FAILED")
+    assert (run.returncode, results(run.stdout)) == (0, dict.fromkeys(ALWAYS, "passed"))
+    assert {"--without-extended", "--require-core"} <= set(ci.last_options())
+    for argument in ("--all", "test-chaos"):
+        ci.run(argument)
+        assert "--without-extended" not in ci.last_options()
 
 
 def test_all_runs_every_suite_once_and_github_has_a_job_for_each(ci):
     started = re.findall(r"(?m)^(\S+): started$", ci.run("--all").stdout)
     targets = itertools.chain(*WITH_A_TARGET.values())
-    assert sorted(started) == sorted({*WITHOUT_A_TURN, *IN_TURN - SHORT, *targets, "test-oldest"})
+    assert sorted(started) == sorted({*ALWAYS, *targets, "test-oldest", "test-node"})
     assert sorted(json.loads(ci.run("--list").stdout)) == sorted(started)
     makefile = (PROJECT / "Makefile").read_text("utf-8")
-    assert [suite for suite in (*started, *SHORT) if f"\n{suite}:" not in makefile] == []
+    assert [suite for suite in started if f"\n{suite}:" not in makefile] == []
     jobs = yaml.safe_load((PROJECT / ".github/workflows/ci.yaml").read_text("utf-8"))["jobs"]
     assert ".ci/run --list" in jobs["list"]["steps"][-1]["run"]
     assert "needs.list.outputs.suites" in jobs["suite"]["strategy"]["matrix"]["suite"]
@@ -136,13 +83,6 @@ def test_it_runs_the_suites_that_are_named_or_none_if_one_is_unknown(ci):
     rejected = ci.run("lint", "release")
     assert (rejected.returncode, rejected.stdout) == (2, "")
     assert "test-chart" in rejected.stderr
-
-
-def test_without_a_commit_it_names_the_other_ways_to_run_it(ci):
-    ci.program("git", "exit 128")
-    run = ci.run()
-    assert (run.returncode, run.stdout) == (2, "")
-    assert "use --all" in run.stderr
     assert ".ci/run --all" in ci.run("--help").stdout
 
 
@@ -155,10 +95,10 @@ def test_it_continues_after_failures_and_ends_with_their_list(ci):
     run = ci.run()
     assert run.returncode == 1
     table = results(run.stdout)
-    assert table.keys() >= WITHOUT_A_TURN
+    assert table.keys() == ALWAYS
     assert [suite for suite, result in table.items() if result != "passed"] == list(failing)
-    ending = run.stdout.partition("Left out:")[2]
-    assert re.findall(r"FAILED (.*)", ending) == [f"{name}.py::test_a[x y]" for name in failing]
+    ending = run.stdout.partition("Results after")[2]
+    assert re.findall(r": FAILED (.*)", ending) == [f"{name}.py::test_a[x y]" for name in failing]
     assert re.findall(r"output of (.*)", run.stdout) == list(failing)
     for suite in table:
         assert f"output of {suite}\n" in (ci.folder / f".ci/logs/{suite}.log").read_text("utf-8")
@@ -183,7 +123,7 @@ def test_a_failed_test_is_named_while_its_suite_runs_and_a_signal_stops_the_suit
 def test_the_table_for_contributors_names_every_suite(ci):
     page = (PROJECT / "CONTRIBUTING.md").read_text("utf-8")
     rows = "".join(line for line in page.splitlines() if line.startswith("|"))
-    suites = [*json.loads(ci.run("--list").stdout), *SHORT]
+    suites = json.loads(ci.run("--list").stdout)
     assert [suite for suite in suites if not re.search(f"[` ]{suite}`", rows)] == []
 
 

@@ -17,6 +17,7 @@ from tests.support.cluster.team import TERMINAL, Team
 from tests.support.eventually import eventually
 from tests.support.releases import released
 
+EARLIER = [release for release in released.RELEASES if release != released.LATEST]
 SCALE = "kubectl scale deployment/web --replicas=2"
 
 
@@ -63,6 +64,7 @@ def undo_it(team: Team, release: str) -> None:
         team.when("scale-web", lambda status: status.get("undoneBy"), "to be marked as undone")
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("release", released.RELEASES)
 def test_its_plugin_works_with_this_versions_operator(upgraded: Cluster, release: str) -> None:
     team = opened(upgraded)
@@ -70,6 +72,7 @@ def test_its_plugin_works_with_this_versions_operator(upgraded: Cluster, release
     undo_it(team, release)
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("release", [each for each in released.RELEASES if each != released.FIRST])
 def test_it_protects_a_namespace_and_executes_there(upgraded: Cluster, release: str) -> None:
     team = opened(upgraded)
@@ -88,7 +91,10 @@ def test_it_protects_a_namespace_and_executes_there(upgraded: Cluster, release: 
     eventually(lambda: not rejected(), what="the protection to end")
 
 
-@pytest.mark.parametrize("release", released.RELEASES)
+@pytest.mark.parametrize(
+    "release",
+    [*(pytest.param(each, marks=pytest.mark.extended) for each in EARLIER), released.LATEST],
+)
 def test_its_operator_continues_after_a_downgrade(upgraded: Cluster, release: str) -> None:
     """It may ask for new approvals of what this version has planned, but that ends no request."""
     team = opened(upgraded)
@@ -108,6 +114,7 @@ def test_its_operator_continues_after_a_downgrade(upgraded: Cluster, release: st
         assert waiting_requests(upgraded) == waiting - {f"{team.namespace}/scale-web"}
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     "release", [each for each in released.RELEASES if each not in released.BEFORE_FORMAT_5]
 )

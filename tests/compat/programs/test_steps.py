@@ -26,6 +26,8 @@ from tests.support.objects.workloads import config_map, workload
 from tests.support.releases import released
 from tests.support.services.shop_page import shop_page
 
+pytestmark = pytest.mark.extended
+
 SCALE = "kubectl scale deployment/web --replicas=2"
 QUEUE = "kubectl set env deployment/web QUEUE=orders"
 SPECS = {"steps": steps(SCALE, QUEUE), "action": {"action": SCALE}}

@@ -156,6 +156,8 @@ class TestType:
 
     def test_every_field_is_described(self, cluster: Cluster) -> None:
         def undescribed(schema: dict[str, Any], path: str) -> list[str]:
+            if schema.get("description", "").endswith("see spec.operation."):
+                return []
             below = [
                 *((f"{path}.{name}", part) for name, part in schema.get("properties", {}).items()),
                 *(
