@@ -26,7 +26,8 @@ class ChangedField:
     object's containers had before; None if they are unknown. ``is_used_key`` is true if the field
     is a key of a ConfigMap or Secret that is removed although pods use it. ``removes_probe`` is
     true if it is the handler of a probe that gets no other one. ``original`` and ``result`` are the
-    whole object before and after the change; None if they are unknown.
+    whole object before and after the change; None if they are unknown. ``is_compared`` is true if
+    the package ``pods`` finds the access that the field gives, so that its path does not decide.
     """
 
     path: Path
@@ -37,6 +38,7 @@ class ChangedField:
     repositories: Collection[str] | None = None
     is_used_key: bool = False
     removes_probe: bool = False
+    is_compared: bool = False
     original: JsonObject | None = None
     result: JsonObject | None = None
 

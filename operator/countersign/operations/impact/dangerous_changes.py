@@ -10,6 +10,7 @@ from functools import partial
 from countersign.cluster.interface import JsonObject
 from countersign.operations.impact.changed_field import CONTAINERS, ChangedField
 from countersign.operations.impact.dangers import RULES, Rule
+from countersign.operations.impact.pods.templates import PodTemplate
 from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan import VALUE_LIMIT, Danger, PlanStep
@@ -68,10 +69,13 @@ def dangers_of_draft(
     kind, live = operation.one.kind, draft.live
     if draft.after is None:
         return _from_texts(operation, draft.changes, is_new=live is None)
-    differences: Iterable[Difference] = compare(live or {}, draft.after)
+    template = PodTemplate.of(operation.one)
+    if template and live is not None:  # So that a renamed container does not seem to lose a limit.
+        live = template.with_new_names(live, draft.after)
+    differences = list(compare(live or {}, draft.after))
     if live is None:
         written = {keys_of(change.field) for change in draft.changes}
-        differences = (d for d in differences if d.path in written or not _is_default(kind, d))
+        differences = [d for d in differences if d.path in written or not _is_default(kind, d)]
     repositories = None if live is None else _repositories(live)
     used = {(field, key) for field in ("data", "binaryData") for key in used_keys}
     changed = partial(
@@ -82,11 +86,21 @@ def dangers_of_draft(
         original=live or {},
         result=draft.after,
     )
-    return _matches(
-        changed(d.path, d.before, d.after, is_used_key=d.path in used)
+    by_path = _matches(
+        changed(
+            d.path,
+            d.before,
+            d.after,
+            is_used_key=d.path in used,
+            is_compared=template is not None and template.gives_powers(d.path),
+        )
         for d in differences
         if d.path[:2] != ("metadata", "managedFields")
     )
+    powers = template.new_powers(live, draft.after, differences) if template else ()
+    compared = dict.fromkeys((power.danger, path, power.sentence) for power, path in powers)
+    named = (DangerousChange(_BY_NAME[name], path_text(at), text) for name, at, text in compared)
+    return _sorted((*named, *by_path))
 
 
 def dangers_of_step(step: PlanStep) -> list[DangerousChange]:
@@ -129,6 +143,8 @@ def _applying_rules(field: ChangedField) -> Iterator[DangerousChange]:
     rules = (_BY_NAME["UsedKeyRemoved", None],) if is_key else RULES
     groups = set()
     for rule in rules:
+        if field.is_compared and rule.gives_access:
+            continue
         if (rule.raises or rule.reason) not in groups and rule.applies(field):
             groups.add(rule.raises or rule.reason)
             yield DangerousChange(rule, path_text(field.path), rule.clause(field))

@@ -1,6 +1,10 @@
 """The table of dangerous changes. It determines both the risk of a plan and its headline.
 
 docs/reference/risk.md describes the rules. The table is ordered, the most dangerous change first.
+
+A rule recognizes a change by the path of its field. That cannot tell what a renamed container or a
+removed ``readOnly`` does, so the package ``pods`` finds the privileges of built-in workloads, and
+names their rules. The paths remain for custom kinds, whose pods we cannot find.
 """
 
 from __future__ import annotations
@@ -58,6 +62,11 @@ class Rule:
     raises: Literal["privileges", "image"] | None = None
     spares_reverse: bool = False
     variant: str | None = None
+
+    @property
+    def gives_access(self) -> bool:
+        """Whether it is about privileges, Secrets, volumes or the repository of an image."""
+        return self.raises is not None or self.reason == "Claim"
 
 
 _privilege = partial(Rule, raises="privileges")

@@ -21,6 +21,8 @@ _EXTERNAL_SOURCES = (["spec", "data"], ["spec", "dataFrom"], ["spec", "secretSto
 """The fields that choose what an ExternalSecret copies."""
 _WIDE_SCOPES = tuple(f"sealedsecrets.bitnami.com/{each}-wide" for each in ("cluster", "namespace"))
 """With one of these, a requester can unseal a value that they have copied from Git."""
+_VAULT = "vault.hashicorp.com/"
+"""Any annotation of its injector can fetch a secret: a template, a role, a command or an image."""
 _READ_BY_PODS = frozenset({"secret", "secretKeyRef", "secretRef"})
 _NAMES_SECRET = re.compile(r"(?:existingSecret|.*[sS]ecretName)")
 _REFERENCE_ENDINGS = ("secret", "secrets", "secretref", "secretkeyref")
@@ -37,7 +39,7 @@ def gives_secret(field: ChangedField) -> bool:
     """
     if not field.is_change or field.before is ... or field.is_moved or _gives_no_access(field):
         return False
-    if _chooses_external_secret(field):
+    if _chooses_external_secret(field) or _renders_unsealed_values(field):
         return field.is_set
     key = _secret_key(field)
     return key is not None and not field.is_gone(_depth_of_reference(field, key))
@@ -47,6 +49,8 @@ def secret_reason(field: ChangedField) -> str:
     """Return the reason for the risk of a field for which ``gives_secret`` is true."""
     if _chooses_external_secret(field):
         return "it copies secrets from an external store"
+    if _renders_unsealed_values(field):
+        return "its template can reveal the values that it unseals"
     if field.names[-1] in _WIDE_SCOPES:
         return "it can unseal values that were sealed for another name"
     key, name = _secret_key(field) or "", _secret_name(field)
@@ -71,8 +75,9 @@ def _use_of_secret(field: ChangedField, key: str, name: str) -> str:
 
 
 def _secret_key(field: ChangedField) -> str | None:
-    """Return the outermost key of the path that has the word "secret"."""
-    return next((name for name in field.names if "secret" in name.lower()), None)
+    """Return the outermost key of the path that has the word "secret", or is Vault's."""
+    keys = (name for name in field.names if "secret" in name.lower() or name.startswith(_VAULT))
+    return next(keys, None)
 
 
 def _gives_no_access(field: ChangedField) -> bool:
@@ -83,7 +88,7 @@ def _gives_no_access(field: ChangedField) -> bool:
     if field.path[0] == "metadata" and field.kind != "Pod":  # Injectors read the metadata of pods.
         return True
     if (field.kind, *field.path[:2]) == ("SealedSecret", "spec", "template"):
-        return True  # It describes the Secret that the SealedSecret itself writes.
+        return not _renders_unsealed_values(field)  # The rest describes the Secret that it writes.
     return field.names[-2:-1] == ["annotations"] and bool(_CHECKSUM.fullmatch(field.names[-1]))
 
 
@@ -96,6 +101,11 @@ def _only_restricts_file(field: ChangedField) -> bool:
 
 def _chooses_external_secret(field: ChangedField) -> bool:
     return field.kind == "ExternalSecret" and field.names[:2] in _EXTERNAL_SOURCES
+
+
+def _renders_unsealed_values(field: ChangedField) -> bool:
+    """Sealed Secrets renders these with the decrypted values, and puts its errors into Events."""
+    return (field.kind, *field.path[:3]) == ("SealedSecret", "spec", "template", "data")
 
 
 def _depth_of_reference(field: ChangedField, key: str) -> int:

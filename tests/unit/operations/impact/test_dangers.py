@@ -94,26 +94,26 @@ def as_stored(request, dangers):
         (
             {"privileged": True},
             Risk.CRITICAL,
-            "a privileged container controls its node",
+            "container web is privileged, which gives it control of the node",
             "Runs a privileged container in web.",
         ),
-        ({"runAsUser": 0}, Risk.HIGH, "a container may run as root", "Lets web run as root."),
+        ({"runAsUser": 0}, Risk.HIGH, "container web may run as root", "Lets web run as root."),
         (
             {"runAsNonRoot": False},
             Risk.HIGH,
-            "a container may run as root",
+            "container web may run as root",
             "Lets web run as root.",
         ),
         (
             {"procMount": "Unmasked"},
             Risk.HIGH,
-            "procMount isolates a container less from its node",
+            "procMount isolates container web less from its node",
             "Weakens the isolation of web from its node.",
         ),
         (
             {"capabilities": {"add": ["NET_ADMIN"]}},
             Risk.HIGH,
-            "a container gets the capability NET_ADMIN",
+            "container web gets the capability NET_ADMIN",
             "Adds Linux capabilities to web.",
         ),
     ],
@@ -313,7 +313,7 @@ async def test_among_equal_risks_the_reason_is_that_of_the_worse_change():
     api = workload(name="api", uid="api", template={"spec": {"containers": [WEB]}})
     cut = "kubectl set resources deployment/api --limits=memory=64Mi"
     harness = await planned(cut, of_container(securityContext={"runAsUser": 0}), objects=[api])
-    assert summary(harness)[:2] == (Risk.HIGH, "a container may run as root")
+    assert summary(harness)[:2] == (Risk.HIGH, "container web may run as root")
 
 
 def test_one_rule_does_not_hide_another_one_on_the_same_field():

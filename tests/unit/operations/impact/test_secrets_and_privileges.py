@@ -246,6 +246,179 @@ def test_new_control_of_the_node_is_critical(after):
     assert assessed("Deployment", web(), after).risk is Risk.CRITICAL
 
 
+# --- What Pod Security does not cover. tests/integration/test_pod_security.py has the rest. --------
+
+
+def pod(*containers, **volumes):
+    """Each container is its name and its fields. Each volume is its name and its source."""
+    own = [{"name": name, "image": f"{name}:1", **fields} for name, fields in containers]
+    sources = [{"name": name, **source} for name, source in volumes.items()]
+    return {"spec": {"template": {"spec": {"containers": own, "volumes": sources}}}}
+
+
+def mounts(**mount):
+    return {"volumeMounts": [{"name": "v", "mountPath": "/v", **mount}]}
+
+
+def newly_mounted(source):
+    """A sidecar has a volume, and then `app` gets it too."""
+    return (
+        pod(("app", {}), ("side", mounts()), v=source),
+        pod(("app", mounts()), ("side", mounts()), v=source),
+    )
+
+
+def host(path):
+    return {"hostPath": {"path": path}}
+
+
+PLAIN = pod(("app", {}))
+STRICT = {"securityContext": {"runAsNonRoot": True}, "image": "app:1"}
+LIMITED = STRICT | {"resources": {"limits": {"cpu": "1"}}, "livenessProbe": {"grpc": {"port": 1}}}
+CONTROL = ", which can give control of the node"
+CLAIM = {"persistentVolumeClaim": {"claimName": "data"}}
+COPY = {"volumeClaimTemplate": {"spec": {"dataSource": {"name": "data-db-0"}}}}
+OWN_FOLDER = mounts(subPathExpr="$(DIR)")
+
+
+@for_each(
+    ("before", "after", "risk", "reason"),
+    [
+        (
+            pod(("app", mounts(subPath="hostname", readOnly=True)), v=host("/etc")),
+            pod(("app", mounts()), v=host("/etc")),
+            Risk.CRITICAL,
+            f"container app can now write the node's /etc{CONTROL}",
+        ),
+        (
+            pod(("app", mounts(subPath="app", readOnly=True)), v=host("/var/log")),
+            pod(("app", mounts(readOnly=True)), v=host("/var/log")),
+            Risk.HIGH,
+            "container app can now read the node's /var/log",
+        ),
+        (
+            pod(("app", OWN_FOLDER | {"env": [{"name": "DIR", "value": "a"}]}), v=host("/srv")),
+            pod(("app", OWN_FOLDER | {"env": [{"name": "DIR", "value": "b"}]}), v=host("/srv")),
+            Risk.HIGH,
+            "container app can now write the node's /srv",
+        ),
+        (
+            *newly_mounted(host("/run/containerd/containerd.sock")),
+            Risk.CRITICAL,
+            f"container app can now write the node's /run/containerd/containerd.sock{CONTROL}",
+        ),
+        (
+            *newly_mounted({"secret": {"secretName": "db"}}),
+            Risk.HIGH,
+            "container app reads Secret db",
+        ),
+        (*newly_mounted(CLAIM), Risk.HIGH, "container app can now write the volume v"),
+        (
+            pod(("app", {}), ("side", {"envFrom": [FROM_SECRET]})),
+            pod(("app", {"envFrom": [FROM_SECRET]}), ("side", {})),
+            Risk.HIGH,
+            "container app reads Secret db",
+        ),
+        (
+            PLAIN,
+            pod(("app", {}), v={"image": {"reference": "other/tool:1"}}),
+            Risk.HIGH,
+            "it mounts an image from the repository docker.io/other/tool",
+        ),
+        *(
+            (PLAIN, pod(("app", {}), v=source), Risk.HIGH, f"it mounts a volume of the type {kind}")
+            for source in ({"nfs": {"path": "/"}}, {"ephemeral": COPY}, {"notYetInvented": {}})
+            for kind in source
+        ),
+        (
+            pod(("app", {}), v=CLAIM),
+            PLAIN,
+            Risk.HIGH,
+            "it no longer mounts PersistentVolumeClaim data",
+        ),
+        (
+            pod(("app", STRICT)),
+            pod(("main", {"image": "app:1"})),
+            Risk.HIGH,
+            "container main may run as root",
+        ),
+        (
+            pod(("app", STRICT), ("side", {})),
+            pod(("app", STRICT), ("side", {}), ("new", {"image": "app:2"})),
+            Risk.HIGH,
+            "container new may run as root",
+        ),
+        (
+            PLAIN,
+            pod(("main", {"image": "other/app:1"})),
+            Risk.HIGH,
+            "an image comes from another repository, docker.io/other/app",
+        ),
+        (
+            web(securityContext={"runAsUser": 1000}),
+            web({"securityContext": {"runAsUser": 999}}, securityContext={"runAsUser": 1000}),
+            Risk.HIGH,
+            "container web runs with the user ID 999",
+        ),
+        (
+            confined(runAsUser=1000, runAsGroup=1000),
+            confined(runAsUser=1000, runAsGroup=0),
+            Risk.HIGH,
+            "container web runs with the group ID 0",
+        ),
+        *(
+            (
+                web(),
+                web(annotations={f"vault.hashicorp.com/{key}": "x"}),
+                Risk.HIGH,
+                f"vault.hashicorp.com/{key} may make a controller inject a secret",
+            )
+            for key in ("agent-inject-template-db", "role", "agent-image")
+        ),
+    ],
+)
+def test_what_a_container_can_newly_do_is_named(before, after, risk, reason):
+    found = assessed("Deployment", before, after)
+    assert (found.risk, found.reasons[0]) == (risk, reason)
+
+
+@for_each(
+    ("before", "after"),
+    [
+        (pod(("app", LIMITED)), pod(("main", LIMITED))),
+        (
+            pod(("app", mounts()), v=host("/etc")),
+            pod(("app", mounts(subPath="hostname", readOnly=True)), v=host("/etc")),
+        ),
+        *(
+            (pod(("app", mounts()), v=source), pod(("app", mounts(name="w")), w=source))
+            for source in (host("/etc"), {"secret": {"secretName": "db"}})
+        ),
+        (web(), web(securityContext={"runAsUser": 1000, "runAsGroup": 1000, "fsGroup": 1000})),
+        (pod(("app", STRICT)), pod(("app", STRICT), ("worker", STRICT))),
+        (PLAIN, pod(("app", mounts()), v={"ephemeral": {"volumeClaimTemplate": {"spec": {}}}})),
+        tuple(pod(("app", mounts()), v={"image": {"reference": f"tool:{n}"}}) for n in (1, 2)),
+    ],
+)
+def test_new_names_and_narrower_access_are_not_dangerous(before, after):
+    assert assessed("Deployment", before, after) == (Risk.MEDIUM, ("a Deployment is changed",))
+
+
+def test_the_template_of_a_sealed_secret_can_read_its_values():
+    rendering = {"spec": {"template": {"data": {"x": "{{ .dsn }}"}}}}
+    reason = "its template can reveal the values that it unseals"
+    assert assessed("SealedSecret", {"spec": {}}, rendering)[:1] == (Risk.CRITICAL,)
+    assert assessed("SealedSecret", {"spec": {}}, rendering).reasons[0] == reason
+
+
+def test_a_custom_kind_is_still_judged_by_the_paths_of_its_fields():
+    found = assessed("Database", web(), confined(privileged=True))
+    assert (found.risk, found.reasons[0]) == (
+        Risk.CRITICAL,
+        "a privileged container controls its node",
+    )
+
+
 # --- No path of medium changes leads to more than the pod had ---------------------------------------
 
 LOOSEST_LAST = {

@@ -1,0 +1,157 @@
+"""Compares what the pods of a workload can do before and after a change."""
+
+from __future__ import annotations
+
+from collections import defaultdict, deque
+from collections.abc import Callable, Collection, Iterable, Iterator
+from copy import deepcopy
+from dataclasses import dataclass, replace
+from functools import cache, cached_property
+
+from countersign.cluster.interface import JsonObject
+from countersign.cluster.objects import part
+from countersign.operations.impact.pods import data, settings
+from countersign.operations.impact.pods.power import (
+    OTHER_IMAGE,
+    Container,
+    Key,
+    Power,
+    containers_of,
+    short,
+)
+from countersign.operations.model.change import compact
+from countersign.operations.objects.images import repository_of
+
+_PLAIN_POD: JsonObject = {"spec": {"containers": [{}]}}
+
+
+@dataclass(frozen=True)
+class _Pod:
+    """The powers of a pod template. ``claim_templates`` name the claims of a StatefulSet."""
+
+    template: JsonObject
+    claim_templates: Collection[str] = ()
+
+    @cached_property
+    def volumes(self) -> dict[str, data.Volume]:
+        return data.volumes_of(self.template, self.claim_templates)
+
+    @cached_property
+    def shared(self) -> list[Power]:
+        """The powers that belong to the pod as a whole."""
+        of_volumes = (power for volume in self.volumes.values() for power in volume.powers)
+        of_settings = settings.settings_of_pod(self.template)
+        return [*of_settings, *data.pull_secrets(self.template), *of_volumes]
+
+    def of(self, container: Container) -> list[Power]:
+        """Return the powers of one container."""
+        return [
+            *_without_files(container),
+            *data.mounts(container, self.volumes),
+            _image(container),
+        ]
+
+
+def powers_of_new_object(template: JsonObject) -> list[Power]:
+    """Return what the pods of a new workload can do that a pod without any settings cannot.
+
+    There are no earlier images to compare with, and the volumes stand for their mounts.
+    """
+    plain = _Pod(_PLAIN_POD)
+    had = _keys((*plain.shared, *_without_files(next(containers_of(_PLAIN_POD)))))
+    own = (power for container in containers_of(template) for power in _without_files(container))
+    powers = (*own, *_Pod(template).shared)
+    return [power for power in powers if power.danger != OTHER_IMAGE and not power.is_among(had)]
+
+
+def changed_powers(
+    before: JsonObject, after: JsonObject, claim_templates: Collection[str] = ()
+) -> list[Power]:
+    """Return what pods can do with the template ``after``, and could not with ``before``.
+
+    A container is compared with the one of its name, so call ``with_new_names`` first. One that is
+    added is compared with the least that the others have, but can use the image of any of them.
+    Claims that the pods lose are included, because their data is then missing.
+    """
+    old, new = _Pod(before, claim_templates), _Pod(after, claim_templates)
+    containers = list(containers_of(before)) or containers_of(_PLAIN_POD)
+    had = {container.name: _keys(old.of(container)) for container in containers}
+    anywhere = _keys(old.shared).union(*had.values())
+
+    @cache
+    def have_all(keys: tuple[Key, ...]) -> bool:
+        return all(not own.isdisjoint(keys) for own in had.values())
+
+    def is_new(power: Power, container: Container) -> bool:
+        if container.name in had:
+            return not power.is_among(had[container.name])
+        if power.key == _image(container).key:
+            return power.key not in anywhere
+        return not have_all((power.key, *power.greater))
+
+    gained = [
+        power for each in containers_of(after) for power in new.of(each) if is_new(power, each)
+    ]
+    gained += (power for power in new.shared if not power.is_among(anywhere))
+    return [*gained, *_lost_claims(old, new)]
+
+
+def _without_files(container: Container) -> list[Power]:
+    return [*settings.settings_of_container(container), *data.secret_variables(container)]
+
+
+def _image(container: Container) -> Power:
+    repository = _repository(container)
+    sentence = f"an image comes from another repository, {short(repository)}"
+    return Power(("repository", repository), OTHER_IMAGE, sentence, (container.path("image"),))
+
+
+def _repository(container: Container) -> str:
+    return repository_of(str(container.spec.get("image", "")))
+
+
+def _keys(powers: Iterable[Power]) -> set[Key]:
+    return {power.key for power in powers}
+
+
+def _lost_claims(old: _Pod, new: _Pod) -> Iterator[Power]:
+    kept = {volume.source.get("claimName") for volume in new.volumes.values()}
+    for volume in old.volumes.values():
+        name = volume.source.get("claimName")
+        if name is not None and name not in kept:
+            sentence = f"it no longer mounts PersistentVolumeClaim {short(name)}"
+            yield from (replace(power, sentence=sentence) for power in volume.powers)
+
+
+def with_new_names(before: JsonObject, after: JsonObject) -> JsonObject:
+    """Return the template ``before``, with removed containers named like those that replace them.
+
+    A new name is matched with a removed container that is otherwise the same, then with one of the
+    same image repository, and then with any.
+    """
+    renamed = deepcopy(before)
+    old = {container.name: container for container in containers_of(renamed)}
+    new = {container.name: container for container in containers_of(after)}
+    removed = {name: container for name, container in old.items() if name not in new}
+    added = {name: container for name, container in new.items() if name not in old}
+    likenesses: tuple[Callable[[Container], str], ...] = (
+        lambda container: compact(container.spec | {"name": ""}),
+        _repository,
+        lambda _: "",
+    )
+    for likeness in likenesses:
+        alike = defaultdict[str, deque[str]](deque)
+        for name, container in removed.items():
+            alike[likeness(container)].append(name)
+        for name, container in list(added.items()):
+            if candidates := alike[likeness(container)]:
+                _rename(removed.pop(candidates.popleft()), name)
+                del added[name]
+    return renamed
+
+
+def _rename(container: Container, name: str) -> None:
+    annotations = part(container.template, "metadata", "annotations")
+    if profile := annotations.pop(settings.APPARMOR_ANNOTATION + container.name, None):
+        annotations[settings.APPARMOR_ANNOTATION + name] = profile
+    container.spec["name"] = name

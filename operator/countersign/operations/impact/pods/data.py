@@ -1,0 +1,209 @@
+"""The powers that come from what a pod can read or write: Secrets, volumes and the node's files."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from countersign.cluster.interface import JsonObject
+from countersign.cluster.objects import listed, part
+from countersign.operations.impact.pods.power import (
+    ACCESS,
+    CLAIM,
+    OTHER_IMAGE,
+    SECRET,
+    Container,
+    DangerName,
+    Key,
+    Power,
+    short,
+)
+from countersign.operations.model.change import compact
+from countersign.operations.objects.differences import Element, Path
+from countersign.operations.objects.images import repository_of
+from countersign.operations.objects.node_access import path_controls_node
+
+_OF_THE_POD_ITSELF = frozenset({"clusterTrustBundle", "configMap", "downwardAPI", "emptyDir"})
+"""The sources of volumes that give no access. Any other one does, also one that is added later."""
+_READ_ONLY = frozenset({"image", "projected", "secret"})
+_DEFAULT_MODE = 0o644
+_READ_BY_OTHERS = (0o040, 0o004)
+_EXISTING_DATA = ("dataSource", "dataSourceRef", "selector", "volumeName")
+"""Without these, the claim of an ephemeral volume gets a new, empty volume."""
+
+
+@dataclass(frozen=True)
+class Volume:
+    """A volume: the type and the fields of its source, and the access that this gives to a pod."""
+
+    kind: str
+    source: JsonObject
+    powers: Sequence[Power]
+
+
+def volumes_of(template: JsonObject, claim_templates: Collection[str] = ()) -> dict[str, Volume]:
+    """Return the volumes of a pod by their names, with those that a StatefulSet adds to it."""
+    volumes = {}
+    claims = [
+        {"name": name, "persistentVolumeClaim": {"claimName": name}} for name in claim_templates
+    ]
+    for volume in (*listed(part(template, "spec"), "volumes"), *claims):
+        name = str(volume.get("name"))
+        for kind in volume.keys() - {"name"}:
+            source, path = part(volume, kind), ("spec", "volumes", Element(name), kind)
+            volumes[name] = Volume(kind, source, list(_of_source(kind, source, path)))
+    return volumes
+
+
+def _of_source(kind: str, source: JsonObject, path: Path) -> Iterator[Power]:
+    match kind:
+        case _ if kind in _OF_THE_POD_ITSELF or _is_empty_claim(kind, source):
+            pass
+        case "projected":
+            mode = {"defaultMode": source.get("defaultMode", _DEFAULT_MODE)}
+            for index, entry in enumerate(listed(source, "sources")):
+                for inner in entry:
+                    at = (*path, "sources", Element(index), inner)
+                    yield from _of_source(inner, mode | part(entry, inner), at)
+        case "secret":
+            yield from _of_secret_volume(source, path)
+        case "serviceAccountToken":
+            sentence = "its pods get a token of their service account"
+            yield Power((kind, source.get("audience")), ACCESS, sentence, (path,))
+        case "hostPath":
+            yield _of_host_path(source, path)
+        case "image":
+            repository = repository_of(str(source.get("reference")))
+            sentence = f"it mounts an image from the repository {short(repository)}"
+            yield Power((kind, repository), OTHER_IMAGE, sentence, ((*path, "reference"),))
+        case _:
+            yield _of_storage(kind, source, path)
+
+
+def _is_empty_claim(kind: str, source: JsonObject) -> bool:
+    claim = part(source, "volumeClaimTemplate", "spec")
+    return kind == "ephemeral" and not any(map(claim.get, _EXISTING_DATA))
+
+
+def _of_secret_volume(source: JsonObject, path: Path) -> Iterator[Power]:
+    """A volume without ``items`` has all keys. Its modes decide which users can read them."""
+    name = source.get("secretName", source.get("name"))
+    sentence = f"its pods read Secret {short(name)}"
+    for item in listed(source, "items") or [{}]:
+        mode = item.get("mode", source.get("defaultMode", _DEFAULT_MODE))
+        for reader in (None, *(bit for bit in _READ_BY_OTHERS if mode & bit)):
+            key, whole = ("secret", name, item.get("key"), reader), ("secret", name, None, reader)
+            yield Power(key, SECRET, sentence, (path,), (whole,))
+
+
+def _of_host_path(source: JsonObject, path: Path) -> Power:
+    """A folder does not include a path in it here, because the kubelet follows symbolic links."""
+    folder = posixpath.normpath(str(source.get("path", "/")))
+    danger, sentence = _on_node(folder, f"it mounts {short(source.get('path'))} of the node")
+    key = ("hostPath", folder, source.get("type") or None)
+    return Power(key, danger, sentence, ((*path, "path"), path), (("hostPath", folder, None),))
+
+
+def _on_node(path: str, sentence: str) -> tuple[DangerName, str]:
+    if path_controls_node(path):
+        control = f"{sentence}, which can give control of the node"
+        return DangerName("HostPath", "NodeControl"), control
+    return DangerName("HostPath"), sentence
+
+
+def _of_storage(kind: str, source: JsonObject, path: Path) -> Power:
+    """Any other source, such as a claim, NFS or a CSI driver. Any field can choose its data."""
+    place = compact({key: value for key, value in source.items() if key != "readOnly"})
+    key, writable = (kind, place, bool(source.get("readOnly"))), (kind, place, False)
+    if kind == "persistentVolumeClaim":
+        sentence = f"it mounts PersistentVolumeClaim {short(source.get('claimName'))}"
+        return Power(key, CLAIM, sentence, (path,), (writable,))
+    danger = SECRET if "secret" in place.lower() else CLAIM
+    return Power(key, danger, f"it mounts a volume of the type {short(kind)}", (path,), (writable,))
+
+
+def pull_secrets(template: JsonObject) -> Iterator[Power]:
+    for entry in listed(part(template, "spec"), "imagePullSecrets"):
+        name = str(entry.get("name"))
+        sentence = f"images are pulled with Secret {short(name)}"
+        field = ("spec", "imagePullSecrets", Element(name))
+        yield Power(("imagePullSecrets", name), SECRET, sentence, (field,))
+
+
+def secret_variables(container: Container) -> Iterator[Power]:
+    """Yield the Secrets, or single keys of them, that a container has in its environment."""
+
+    def reading(reference: JsonObject, *field: str) -> Power:
+        name = reference.get("name")
+        sentence = f"container {container.described} reads Secret {short(name)}"
+        key, whole = ("variable", name, reference.get("key")), ("variable", name, None)
+        return Power(key, SECRET, sentence, (container.path(*field),), (whole,))
+
+    for index, source in enumerate(listed(container.spec, "envFrom")):
+        if "secretRef" in source:
+            yield reading(part(source, "secretRef"), "envFrom", Element(index), "secretRef")
+    for variable in listed(container.spec, "env"):
+        if reference := part(variable, "valueFrom", "secretKeyRef"):
+            yield reading(reference, "env", Element(variable.get("name")), "valueFrom")
+
+
+def mounts(container: Container, volumes: Mapping[str, Volume]) -> Iterator[Power]:
+    """Yield the parts of its pod's volumes that a container reads, or also writes."""
+    for list_name in ("volumeMounts", "volumeDevices"):
+        for mount in listed(container.spec, list_name):
+            if volume := volumes.get(name := str(mount.get("name"))):
+                field = container.path(list_name, Element(name))
+                yield from _of_mount(container, mount, volume, field)
+
+
+def _of_mount(
+    container: Container, mount: JsonObject, volume: Volume, field: Path
+) -> Iterator[Power]:
+    is_read_only = volume.kind in _READ_ONLY or volume.source.get("readOnly")
+    writes = not (is_read_only or mount.get("readOnly"))
+    folders = _sub_path(container, mount)
+    # The kubelet keeps a subPath inside its volume, so each folder includes those in it.
+    places = [(folders[:depth], may) for depth in range(len(folders) + 1) for may in {writes, True}]
+    for power in volume.powers:
+        danger, sentence = power.danger, _use_of(container, mount, volume, power, writes=writes)
+        if volume.kind == "hostPath":
+            danger, sentence = _on_node(_mounted_path(mount, volume), sentence)
+        sources = (power.key, *power.greater)
+        greater: tuple[Key, ...] = tuple((key, *place) for key in sources for place in places)
+        yield Power((power.key, folders, writes), danger, sentence, (field, *power.fields), greater)
+
+
+def _sub_path(container: Container, mount: JsonObject) -> tuple[str, ...]:
+    """The folders of a mount's ``subPath``. Variables choose those of a ``subPathExpr``."""
+    if expression := mount.get("subPathExpr"):
+        variables = listed(container.spec, "env")
+        used = [each for each in variables if f"$({each.get('name')})" in expression]
+        return (compact([expression, used]),)
+    # The API server accepts no "..", and deeper folders than these hardly exist.
+    folders = [
+        each for each in str(mount.get("subPath", "")).split("/", 32) if each not in ("", ".")
+    ]
+    return tuple(folders)
+
+
+def _mounted_path(mount: JsonObject, volume: Volume) -> str:
+    return posixpath.normpath(
+        f"{volume.source.get('path', '').rstrip('/')}/{mount.get('subPath', '')}"
+    )
+
+
+def _use_of(
+    container: Container, mount: JsonObject, volume: Volume, power: Power, *, writes: bool
+) -> str:
+    """Return the sentence for a container that newly has a power of one of its pod's volumes."""
+    who = container.described
+    if power.key[0] == "secret":
+        return f"container {who} reads Secret {short(power.key[1])}"
+    if volume.kind == "hostPath" and writes:
+        return f"container {who} can now write the node's {short(_mounted_path(mount, volume))}"
+    if volume.kind == "hostPath":
+        return f"container {who} can now read the node's {short(_mounted_path(mount, volume))}"
+    if writes:
+        return f"container {who} can now write the volume {short(mount.get('name'))}"
+    return f"container {who} can now read the volume {short(mount.get('name'))}"
