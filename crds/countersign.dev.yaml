@@ -3668,6 +3668,10 @@ spec:
                             required:
                             - reason
                             - field
+                        reachesNode:
+                          type: boolean
+                          description: 'For a workload or a ConfigMap: whether its pods have access to
+                            their node. Absent if that is unknown. Not part of the digest.'
                         risk:
                           type: string
                           description: The risk of this step, in a plan with steps or safeguards. Not

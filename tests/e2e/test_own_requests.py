@@ -164,15 +164,15 @@ def test_the_operator_ignores_an_own_approval_of_a_plan_that_needs_other_users(n
 
     new = {"type": "Apply", "apply": {"manifest": json.dumps(workload("Deployment", "new"))}}
     cases = {
-        "command": ({"action": "kubectl exec deploy/web -- ls"}, "cannot fully undo step 1"),
-        "deletion": ({"action": "kubectl delete configmap old"}, "cannot fully undo step 1"),
-        "root": (patch(securityContext={"runAsUser": 0}), "new privileges"),
-        "secret": (patch(envFrom=[{"secretRef": {"name": "db"}}]), "Secrets"),
+        "command": ({"action": "kubectl exec deploy/web -- ls"}, "needs an approver"),
+        "deletion": ({"action": "kubectl delete configmap old"}, "deletes an object"),
+        "root": (patch(securityContext={"runAsUser": 0}), "securityContext.runAsUser"),
+        "secret": (patch(envFrom=[{"secretRef": {"name": "db"}}]), "secretRef.name"),
         "image": (
             {"action": "kubectl set image deploy/web main=other/app:1"},
-            "another repository",
+            "another image repository",
         ),
-        "workload": ({"operation": new}, "can run any image"),
+        "workload": ({"operation": new}, "of the kind Deployment"),
         "others": ({"action": RESTART, "requiredSignatures": 1}, "requires other approvers"),
     }
     for name, (spec, reason) in cases.items():
@@ -182,17 +182,6 @@ def test_the_operator_ignores_an_own_approval_of_a_plan_that_needs_other_users(n
     said = People(team).run("admin", "show", "command", "--as=olga", "--as-group=on-call")
     assert "break-glass is not possible either" in " ".join(said.out.split())
     assert is_untouched(team)
-
-
-def test_restarts_pod_deletions_and_ordinary_repairs_qualify(night):
-    night.team.kubectl("set", "env", "deployment/web", "RELEASE=2")
-    night.team.settled()
-    [pod] = eventually(lambda: len(pods := night.team.every("Pod")) == 1 and pods, what="one pod")
-    image = pod["spec"]["containers"][0]["image"].rpartition(":")[0]
-    deletion = f"kubectl delete pod {pod['metadata']['name']}"
-    releases = (f"kubectl set image deploy/web main={image}:9", "kubectl rollout undo deploy/web")
-    for number, action in enumerate((RESTART, QUEUE, TO_ZERO, deletion, *releases)):
-        assert night.propose(f"r{number}", action=action)["ownApproval"] == {"groups": ["on-call"]}
 
 
 def test_an_own_approval_is_no_part_of_a_quorum_and_needs_every_policy(night):

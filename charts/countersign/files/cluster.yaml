@@ -5260,6 +5260,11 @@ spec:
                             of the digest.
                           minimum: 0
                           type: integer
+                        reachesNode:
+                          description: 'For a workload or a ConfigMap: whether its
+                            pods have access to their node. Absent if that is unknown.
+                            Not part of the digest.'
+                          type: boolean
                         replacesStuckPods:
                           description: The pods of this StatefulSet that the step
                             deletes if they are not ready and do not have the new

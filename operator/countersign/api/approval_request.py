@@ -24,6 +24,7 @@ from countersign.api.step_states import Step, progress_of, steps_of, suspension_
 from countersign.api.tasks import HOLD, REVERT_CHECK, pending
 from countersign.cluster.interface import ServiceAccount
 from countersign.errors import OUTCOME_UNKNOWN
+from countersign.operations.impact.stops import only_stops_workloads
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.target import FUTURE_UID
@@ -121,6 +122,16 @@ class ApprovalRequest(Model):
     def is_approved_by_requester(self) -> bool:
         """Whether the requester has approved the request alone, with break-glass."""
         return bool(self.status.approval and self.status.approval.own_request)
+
+    @property
+    def has_planned_downtime(self) -> bool:
+        """Whether it only stops workloads, so that a URL that goes down triggers no rollback.
+
+        That takes an approver who has agreed to the downtime. A requester cannot decide it alone.
+        """
+        plan = self.status.plan
+        is_stop = plan is not None and only_stops_workloads(plan.steps)
+        return is_stop and not self.is_approved_by_requester
 
     @property
     def awaits_review(self) -> bool:

@@ -77,7 +77,8 @@ def _step_state(request: ApprovalRequest, step: Step, progress: ExecutionProgres
     if _may_have_run_halfway(step, entry, progress):
         return ChangeState.UNKNOWN
     if reversal := _reversal_of(request, step, entry, progress):
-        return reversal
+        has_pods_left = reversal is ChangeState.ROLLED_BACK and step.index in paused_again(request)
+        return ChangeState.PARTIAL if has_pods_left else reversal
     is_in_doubt = step.applied is None or _may_be_stale_by_own_change(request, progress)
     may_be_lost = _has_lost_hold(request, step) or _may_have_been_overwritten(
         request, step, progress
@@ -85,6 +86,15 @@ def _step_state(request: ApprovalRequest, step: Step, progress: ExecutionProgres
     if is_in_doubt or (step.applied and may_be_lost):
         return ChangeState.UNKNOWN
     return ChangeState.APPLIED if step.applied else ChangeState.NONE
+
+
+def paused_again(request: ApprovalRequest) -> list[int]:
+    """Return the steps whose rollback has paused a rollout again, so that their new pods stay."""
+    plan, progress = request.status.plan, request.progress
+    if plan is None or progress is None:
+        return []
+    reversed_steps = (entry.step for entry in progress.rollback if entry.changed)
+    return [index for index in reversed_steps if plan.leaves_new_pods(plan.steps[index])]
 
 
 def _reversal_of(

@@ -17,11 +17,10 @@ from countersign.cluster.objects import listed, part
 from countersign.cluster.pods import Pod
 from countersign.evidence.drift import drift
 from countersign.evidence.net_change import net_steps
-from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.change import digest_of_changes, touches
 from countersign.operations.model.plan import MAX_NAMES, Plan, PlanStep
-from countersign.operations.model.workloads import Affected, How
+from countersign.operations.model.workloads import WORKLOADS, Affected, How
 from countersign.operations.objects.differences import differences
 from countersign.operations.objects.rollout_status import has_only_updated_pods
 from countersign.operations.reverse.dependencies import is_created

@@ -29,7 +29,6 @@ from countersign.evidence.comparison import needed_pods
 from countersign.evidence.leftovers import stopped_workloads
 from countersign.evidence.pod_state import NOT_READY
 from countersign.evidence.urls import CheckedUrl, checked_urls
-from countersign.operations.impact.stops import only_stops_workloads
 from countersign.operations.model.plan import Plan
 
 
@@ -42,7 +41,7 @@ def health_of(request: ApprovalRequest) -> Health | None:
     plan, progress = request.status.plan, request.progress
     if plan is None or progress is None:
         return None
-    if not _has_run(progress) or not _is_measured(plan):
+    if not _has_run(progress) or not _is_measured(request, plan):
         return None
     plan = with_arrivals(plan, (record.name for record in request.status.workloads))
     measurements = _Measurements(request, plan, progress)
@@ -73,7 +72,7 @@ def worse_urls(request: ApprovalRequest) -> list[CheckedUrl]:
         return []
     if request.phase.terminal or progress.failure is not None:
         return []
-    if only_stops_workloads(plan.steps):  # Its pages are meant to go down.
+    if request.has_planned_downtime:  # Its pages are meant to go down.
         return []
     return [url for url in checked_urls(plan, progress) if url.is_worse]
 
@@ -125,11 +124,11 @@ def _has_run(progress: ExecutionProgress) -> bool:
     return any(entry.may_have_changed or entry.state == "Succeeded" for entry in progress.steps)
 
 
-def _is_measured(plan: Plan) -> bool:
+def _is_measured(request: ApprovalRequest, plan: Plan) -> bool:
     """Whether a plan has workloads or checks that can show its health. A planned stop has none."""
     has_workload = bool(changed_workloads(plan, range(len(plan.steps))) or existing_workloads(plan))
     has_check = plan.safeguards.has_checks or any(step.is_test for step in plan.steps)
-    return (has_workload or has_check) and not only_stops_workloads(plan.steps)
+    return (has_workload or has_check) and not request.has_planned_downtime
 
 
 @dataclass(frozen=True)

@@ -29,11 +29,10 @@ from countersign.evidence.pod_state import STEADY, is_after, is_created_since
 from countersign.evidence.services import ServiceSnapshot, compare_service
 from countersign.evidence.symptoms import events_about, reason_to_look_up, with_causes
 from countersign.evidence.waits import matching
-from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.plan import MAX_NAMES, Plan, PlanStep
 from countersign.operations.model.target import Target
-from countersign.operations.model.workloads import Affected
+from countersign.operations.model.workloads import WORKLOADS, Affected
 
 _REST_PER_POD, _LONGEST_REST = timedelta(seconds=1), timedelta(minutes=1)
 """How long the pods of a quiet workload are not read. The time grows with the cost of reading them.

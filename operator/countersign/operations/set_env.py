@@ -15,7 +15,6 @@ from countersign.cluster.interface import JsonObject
 from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.pod_template import (
-    WORKLOADS,
     Container,
     OnlyContainer,
     TemplateOperation,
@@ -38,6 +37,7 @@ from countersign.operations.model.parameters import (
     write_pairs,
 )
 from countersign.operations.model.planned_change import PlannedChange
+from countersign.operations.model.workloads import WORKLOADS
 from countersign.operations.objects.secrets import contains_secret
 from countersign.text.untrusted import clip
 

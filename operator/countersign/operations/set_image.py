@@ -14,7 +14,6 @@ from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.pod_template import (
     ALL,
-    WORKLOADS,
     Container,
     TemplateOperation,
     containers_of,
@@ -32,6 +31,7 @@ from countersign.operations.model.parameters import (
     read_pairs,
 )
 from countersign.operations.model.planned_change import PlannedChange
+from countersign.operations.model.workloads import WORKLOADS
 from countersign.operations.objects.images import split_image
 from countersign.schema.models import LeanModel
 from countersign.text.untrusted import clip

@@ -17,7 +17,6 @@ from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.field_titles import quantities_title
 from countersign.operations.bases.pod_template import (
-    WORKLOADS,
     Container,
     OnlyContainer,
     TemplateOperation,
@@ -30,6 +29,7 @@ from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Operation, register
 from countersign.operations.model.parameters import MAX_ITEMS, Flag, Parameters, strings
 from countersign.operations.model.planned_change import PlannedChange
+from countersign.operations.model.workloads import WORKLOADS
 from countersign.operations.objects.differences import field_path
 from countersign.operations.objects.quantities import LONGEST, amount, same
 from countersign.text.untrusted import clip

@@ -13,18 +13,16 @@ from functools import cached_property
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.signature import Signature
 from countersign.api.status import Approval, ApprovalMode, OwnApproval
-from countersign.operations.impact.dangerous_changes import dangers_of_step
-from countersign.operations.model.change import keys_of
-from countersign.operations.model.plan import VALUE_LIMIT, Plan, PlanStep
+from countersign.operations.model.plan import VALUE_LIMIT, Plan
 from countersign.policy.approval_policy import ParsedPolicy
 from countersign.policy.facts import RequestFacts
+from countersign.policy.own_changes import why_not_covered
 from countersign.policy.requirements.break_glass import BreakGlassConditions
 from countersign.policy.requirements.exemptions import against_copies
-from countersign.policy.safeguard_gaps import gap_in_safeguards
+from countersign.policy.safeguard_gaps import gap_in_rollback
 from countersign.text.untrusted import clip
 
 _NO_POLICY = "no policy that matches all objects has breakGlass"
-_RBAC = "rbac.authorization.k8s.io/"
 
 
 @dataclass(frozen=True)
@@ -137,15 +135,11 @@ class Emergency:
         # Only a plan that records the requirement is rolled back if its requester cancels it.
         if not self.plan.safeguards.rollback_required:
             yield "its plan is older than the policy that requires a rollback, so propose it again"
-        if gap := gap_in_safeguards(self.plan, self.plan.safeguards):
-            yield f"its safeguards do not cover all of it. {gap.removesuffix('.')}"
         for number, step in enumerate(self.plan.steps, start=1):
-            if _gives_access(step):
-                yield f"step {number} can give new privileges, Secrets or volumes"
-            if _runs_other_image(step):
-                yield f"step {number} runs an image from another repository"
-            if _creates_pods(step):
-                yield f"step {number} creates an object that can run any image"
+            if why := why_not_covered(step):
+                yield f"step {number} needs an approver, because {why}"
+        if gap := gap_in_rollback(self.plan, self.plan.safeguards):
+            yield f"its safeguards do not cover all of it. {gap.removesuffix('.')}"
 
     def _against_own_request(self, policy: ParsedPolicy) -> str | None:
         """Return why a policy does not let requesters approve this request; None if it does."""
@@ -162,20 +156,3 @@ class Emergency:
 def _common_groups(rules: Sequence[BreakGlassConditions | None]) -> tuple[str, ...]:
     groups = [set(each.groups if each else ()) for each in rules]
     return tuple(sorted(set.intersection(*groups))) if groups else ()
-
-
-def _gives_access(step: PlanStep) -> bool:
-    """Whether a step can give pods or users access to something that they could not use before."""
-    rules = (danger.rule for danger in dangers_of_step(step))
-    is_rbac = step.target.api_version.startswith(_RBAC)
-    return is_rbac or any(rule.raises == "privileges" or rule.reason == "Claim" for rule in rules)
-
-
-def _runs_other_image(step: PlanStep) -> bool:
-    return any(danger.rule.raises == "image" for danger in dangers_of_step(step))
-
-
-def _creates_pods(step: PlanStep) -> bool:
-    """Whether a step creates an object with an image. It has no earlier one to compare with."""
-    fields = (keys_of(change.field) for change in step.in_full)
-    return step.target.uid is None and any("image" in keys for keys in fields)

@@ -15,7 +15,6 @@ from countersign.api.progress import ExecutionProgress
 from countersign.api.status import ApprovalMode
 from countersign.api.url_progress import UrlProgress
 from countersign.errors import OUTCOME_UNKNOWN
-from countersign.operations.impact.stops import only_stops_workloads
 from countersign.operations.model.change import digest_of
 from countersign.operations.model.checks import Page
 from countersign.operations.model.plan import Plan, PlanStep
@@ -262,6 +261,7 @@ def past_approval(
             urls=frozenset(check.page for check in plan.safeguards.url_checks),
             changed_until=steps_ended or (None if running else known.last_active),
         )
+    is_guarding = running and not request.has_planned_downtime
     return replace(
         known,
         automatic=approval is not None and approval.mode is ApprovalMode.AUTOMATIC,
@@ -271,7 +271,7 @@ def past_approval(
         running=running,
         ended_version=0 if running else known.ended_version or version,
         failed=_has_changed_nothing(request),
-        guarded_urls=_guarded_urls(plan, progress) if running and progress else (),
+        guarded_urls=_guarded_urls(plan, progress) if is_guarding and progress else (),
     )
 
 
@@ -279,7 +279,7 @@ def _guarded_urls(plan: Plan, progress: ExecutionProgress) -> tuple[GuardedUrl, 
     has_rollback = any(plan.steps[index].rollback for index in progress.possibly_applied)
     failure = progress.failure
     leaves_changes = failure is not None and not (failure.roll_back or failure.observe)
-    if not has_rollback or leaves_changes or only_stops_workloads(plan.steps):
+    if not has_rollback or leaves_changes:
         return ()
     measured = zip(plan.safeguards.url_checks, progress.url_checks, strict=False)
     return tuple(GuardedUrl(check.page, url) for check, url in measured)

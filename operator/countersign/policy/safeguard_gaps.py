@@ -16,14 +16,17 @@ _LONGEST_POSTPONEMENT = timedelta(minutes=2)
 
 def gap_in_safeguards(plan: Plan, safeguards: Safeguards) -> str | None:
     """Return why the dry run or a required safeguard does not cover all of a plan, if so."""
-    if any(step.needs_earlier_step for step in plan.steps):
-        return "The API server could not validate a step."
     if safeguards.url_checks and only_stops_workloads(plan.steps):
         return "It only stops workloads, so its URL checks trigger no rollback."
-    return _gap_in_rollback(plan, safeguards) if safeguards.rollback_required else None
+    return gap_in_rollback(plan, safeguards)
 
 
-def _gap_in_rollback(plan: Plan, safeguards: Safeguards) -> str | None:
+def gap_in_rollback(plan: Plan, safeguards: Safeguards) -> str | None:
+    """The same for a requester's own approval, under which a URL also guards a stop."""
+    if any(step.needs_earlier_step for step in plan.steps):
+        return "The API server could not validate a step."
+    if not safeguards.rollback_required:
+        return None
     if lasting := steps_without_rollback(plan):
         return f"A policy requires a rollback, which cannot fully undo step {lasting[0] + 1}."
     if any(entry.unobserved for step in plan.steps for entry in step.affects or ()):

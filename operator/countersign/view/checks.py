@@ -12,7 +12,6 @@ from countersign.evidence.urls import checked_urls
 from countersign.evidence.verdicts import checks_only_readiness
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
-from countersign.operations.impact.stops import only_stops_workloads
 from countersign.operations.model.checks import PlannedCheck
 from countersign.operations.model.plan import Plan
 from countersign.text.untrusted import escape, one_line
@@ -56,7 +55,7 @@ def checked_summary(request: ApprovalRequest, plan: Plan, language: Language) ->
             else None
         )
     text = Phrase("Checks the URL {names}.", "Checks the URLs {names}.")
-    if request.spec.undoes and plan.has_rollback and not only_stops_workloads(plan.steps):
+    if request.spec.undoes and plan.has_rollback and not request.has_planned_downtime:
         text = Phrase(
             "Checks the URL {names}, and rolls this undo back if it gets worse.",
             "Checks the URLs {names}, and rolls this undo back if one gets worse.",

@@ -12,7 +12,6 @@ from countersign.api.progress import ExecutionProgress, RollbackOutcome
 from countersign.evidence.changed_workloads import all_affected, workloads_of
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
-from countersign.operations.impact.stops import only_stops_workloads
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.safeguards import OBSERVE_SECONDS
 from countersign.operations.reverse.outlook import undo_outlook
@@ -152,6 +151,8 @@ def _lines(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator
             yield _OBSERVED.of(**observed)
     else:
         yield from _planned(plan, language)
+        if plan.safeguards.url_checks and not request.has_planned_downtime:
+            yield _WORSE_URL
 
 
 def _planned(plan: Plan, language: Language) -> Iterator[Phrase]:
@@ -171,8 +172,6 @@ def _planned(plan: Plan, language: Language) -> Iterator[Phrase]:
     else:
         yield Phrase("No step can be rolled back.")
     yield from _observation(plan, language)
-    if plan.safeguards.url_checks and not only_stops_workloads(plan.steps):
-        yield _WORSE_URL
 
 
 def _observation(plan: Plan, language: Language) -> Iterator[Phrase]:

@@ -235,6 +235,25 @@ def test_a_workload_that_was_paused_with_the_change_has_not_recovered(team):
     assert team.find("ConfigMap", "new"), "its pods still use it"
 
 
+@pytest.mark.parametrize("is_one_patch", [True, False])
+def test_the_pods_of_a_resumed_rollout_outlast_its_rollback_and_the_result_says_so(
+    team, is_one_patch
+):
+    team.add(workload("Deployment"))
+    team.kubectl("rollout", "pause", "deployment/web")
+    template = {"spec": {"containers": [{"name": "main", "image": "example/web:bad"}]}}
+    both = json.dumps({"spec": {"paused": False, "template": template}})
+    two = ("kubectl set image deploy/web main=example/web:bad", "kubectl rollout resume deploy/web")
+    observed(team, **steps(*([f"kubectl patch deploy/web -p '{both}'"] if is_one_patch else two)))
+    assert "does not bring back the old pods" in " ".join(
+        People(team).run("alice", "show", "fix").out.split()
+    )
+    status = rolled_back(team)
+    assert "example/web:bad" in {pod["spec"]["containers"][0]["image"] for pod in team.every("Pod")}
+    assert status["outcome"]["change"] == "Partial"
+    assert "The new pods of web stay until you resume the rollout." in status["message"]
+
+
 def test_a_step_that_another_writer_has_overwritten_is_not_offered_for_an_undo(team):
     team.add(workload("Deployment"))
     observed(team, **steps(QUEUE))

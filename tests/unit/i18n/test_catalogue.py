@@ -118,7 +118,17 @@ NO_SENTENCES = {
     "source oci",
 }
 TECHNICAL = {
-    *("Command", "Field", "Role", "_Parser", "frozenset", "re.compile", "rule", "schema"),
+    *(
+        "Command",
+        "Covered",
+        "Field",
+        "Role",
+        "_Parser",
+        "frozenset",
+        "re.compile",
+        "rule",
+        "schema",
+    ),
     "suggested",
     *("AssertionError", "TakenOverError", "TypeError", "ValueError"),
 }

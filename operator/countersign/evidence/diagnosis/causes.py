@@ -30,9 +30,9 @@ from countersign.evidence.symptoms import (
     shorten,
     symptom,
 )
-from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.model.affected_pods import PodSearch
 from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.workloads import WORKLOADS
 
 log = structlog.get_logger()
 

@@ -19,7 +19,6 @@ from countersign.evidence.reader import Evidence
 from countersign.lifecycle.planning.affected_services import affected_services
 from countersign.lifecycle.planning.plan_builder import PlanBuilder
 from countersign.lifecycle.planning.rollback_plan import RollbackPlanner
-from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.impact.blast_radius import FoundPods, Impact
 from countersign.operations.model.affected_pods import continued_rollout
 from countersign.operations.model.operation import Draft
@@ -27,6 +26,7 @@ from countersign.operations.model.plan import MAX_AFFECTED, MAX_NAMES, Plan, Pla
 from countersign.operations.model.workloads import (
     LABELS_LIMIT,
     MAX_LISTED,
+    WORKLOADS,
     Affected,
     How,
     WorkloadState,

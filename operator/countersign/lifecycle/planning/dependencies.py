@@ -13,10 +13,10 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import listed, part
 from countersign.cluster.pod_spec import references
-from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.change import changes_template
 from countersign.operations.model.operation import Draft, Operation
+from countersign.operations.model.workloads import WORKLOADS
 from countersign.operations.objects.conventions import NOT_SEEN
 from countersign.operations.objects.rollout_status import rollout_progress
 

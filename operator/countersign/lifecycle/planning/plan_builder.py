@@ -256,6 +256,7 @@ class PlanBuilder:
                 "verified_after": awaited,
                 "workload": _replacing_workload(operation, draft),
                 "dangers": step.dangers(assessor),
+                "reaches_node": assessor.reaches_node(operation, draft),
                 "needs_earlier_step": step.needs_earlier_step or None,
             }
             if self._simulation is not None:

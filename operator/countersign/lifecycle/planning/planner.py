@@ -127,7 +127,7 @@ class Planner:
             *_not_passwords_warning(stated or ()),
             *certain_failures,
             *await missing_config_maps(api, drafts, steps),
-            *await url_warnings(safeguards.url_checks, steps, self._rounds_of, now),
+            *await url_warnings(safeguards, steps, self._rounds_of, now),
             *holds,
             *(Notice.of("DoubtfulCheck", text) for text in waits.warnings),
             *builder.warnings,

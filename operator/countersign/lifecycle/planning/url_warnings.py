@@ -12,6 +12,7 @@ from countersign.network.url_rounds import UrlRounds
 from countersign.operations.impact.stops import only_stops_workloads
 from countersign.operations.model.checks import PlannedUrlCheck
 from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.safeguards import Safeguards
 from countersign.schema.models import format_seconds
 from countersign.schema.notices import URL_FAILING, Notice
 
@@ -21,14 +22,20 @@ RoundsOf: TypeAlias = Callable[[PlannedUrlCheck], UrlRounds]
 
 
 async def url_warnings(
-    checks: Sequence[PlannedUrlCheck],
+    safeguards: Safeguards,
     steps: Sequence[PlanStep],
     rounds_of: RoundsOf | None,
     now: datetime,
 ) -> list[Notice]:
     """Return a warning for each URL that fails now, or one if the plan ignores all URLs."""
+    checks = safeguards.url_checks
     if checks and only_stops_workloads(steps):
         text = "This request only stops workloads, so a URL that goes down triggers no rollback."
+        if safeguards.rollback_required:  # No other plan can be approved by its requester.
+            text = (
+                "This request only stops workloads, so a URL that goes down triggers a rollback "
+                "only if the requester has approved it alone."
+            )
         return [Notice.of("UrlsIgnored", text)]
     if rounds_of is None or not checks:
         return []

@@ -18,7 +18,6 @@ from countersign.operations.model.parameters import CONTAINER_PATTERN, Flag
 from countersign.operations.model.roles import ROLLOUTS
 from countersign.text.untrusted import clip
 
-WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet")
 ALL = "*"
 _LISTS = ("containers", "initContainers")
 _NAMES_SHOWN = 16

@@ -21,11 +21,13 @@ from countersign.operations.impact.dangerous_changes import (
 )
 from countersign.operations.impact.data_loss import deletion_risk
 from countersign.operations.impact.pod_code import account_of_new_code
+from countersign.operations.impact.pods.templates import PodTemplate
 from countersign.operations.impact.restarts import removed_keys, removed_keys_in_use
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan import MeasuredRadius
 from countersign.operations.model.risk import Reason, Risk, highest
 from countersign.operations.model.target import Target
+from countersign.operations.objects.node_access import node_access
 
 _PROTECTED_NAMESPACES = frozenset({"default", "countersign-system", "openshift"})
 _PROTECTED_PREFIXES = ("kube-", "openshift-", "gke-managed-")
@@ -66,6 +68,21 @@ class Assessor:
         if draft.is_rollback:
             return []
         return dangers_of_draft(operation, draft, removed_keys_in_use(draft, self.using))
+
+    def reaches_node(self, operation: Operation, draft: Draft) -> bool | None:
+        """Whether the pods of a workload, or those that use a ConfigMap, have access to their node.
+
+        It is None if that is unknown, and for other kinds.
+        """
+        target = operation.one
+        if template := PodTemplate.of(target):
+            return any(node_access(template.spec_in(each)) for each in (draft.live, draft.after))
+        if target.kind != "ConfigMap":
+            return None
+        specs = {pod.spec for pod in self.using if target.name in pod.spec.references(target.kind)}
+        if any(node_access(spec.to_json()) for spec in specs):
+            return True
+        return False if self.has_all_pods else None
 
     def assess(self, drafts: Sequence[tuple[Operation, Draft]]) -> Assessment:
         """Return the highest risk of the drafts that change something, or of all if none does.

@@ -29,7 +29,7 @@ from countersign.operations.model.affected_pods import (
     AffectedPods,
     Disruption,
     PodSearch,
-    waiting_for,
+    that_refer_to,
 )
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan import (
@@ -169,7 +169,7 @@ async def measure(
 
 def _affected(drafts: Iterable[tuple[Operation, Draft]]) -> list[AffectedPods]:
     return [
-        waiting_for(operation.one)
+        that_refer_to(operation.one)
         if draft.live is None
         else operation.affected_pods(draft.changes, draft.live)
         for operation, draft in drafts

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from countersign.cluster.objects import listed, number, part
-from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.model.affected_pods import continued_rollout, rollout
 from countersign.operations.model.operation import Draft
+from countersign.operations.model.workloads import WORKLOADS
 from countersign.operations.objects.rollout_status import wanted_pods
 
 

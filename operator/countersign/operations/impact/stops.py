@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.workloads import WORKLOADS
 
 
 def only_stops_workloads(steps: Iterable[PlanStep]) -> bool:

@@ -138,30 +138,24 @@ def that_use(target: Target, changes: Sequence[Change]) -> AffectedPods:
     Labels and annotations do not matter to them, except those of a service account, which can
     grant a cloud role.
     """
-    kind, name = target.group_kind, target.name
-    matters = [
-        each for each in changes if kind == "ServiceAccount" or not each.field.startswith(_MARKS)
-    ]
-    if kind not in USED_BY_PODS or not matters:
-        return NO_PODS
-
-    def uses(pod: Pod) -> bool:
-        return pod.is_active and name in pod.spec.references(kind)
-
-    # They go on, but if the object was deleted, their replacements cannot start.
-    return AffectedPods(search=PodSearch(target.namespace, uses, NOT_ENDED, stops=False))
+    is_account = target.group_kind == "ServiceAccount"
+    matters = any(is_account or not each.field.startswith(_MARKS) for each in changes)
+    return that_refer_to(target) if matters else NO_PODS
 
 
-def waiting_for(target: Target) -> AffectedPods:
-    """The pods that refer to a new object, such as a ConfigMap, and have not started without it."""
+def that_refer_to(target: Target) -> AffectedPods:
+    """The pods that refer to an object, such as a ConfigMap, which may not exist yet.
+
+    Pods wait for a missing object, unless their reference is optional. They keep running if an
+    object is deleted, but their replacements cannot start.
+    """
     if (kind := target.group_kind) not in USED_BY_PODS:
         return NO_PODS
 
-    def waits(pod: Pod) -> bool:
+    def refers(pod: Pod) -> bool:
         return pod.is_active and target.name in pod.spec.references(kind)
 
-    search = PodSearch(target.namespace, waits, fields="status.phase=Pending", stops=False)
-    return AffectedPods(search=search)
+    return AffectedPods(search=PodSearch(target.namespace, refers, NOT_ENDED, stops=False))
 
 
 def on_node(live: JsonObject, matches: Callable[[Pod], bool], labels: str = "") -> AffectedPods:

@@ -97,8 +97,11 @@ def changes_template(changes: Sequence[Change]) -> bool:
 
 def starts_rollout(changes: Sequence[Change]) -> bool:
     """Whether a workload gets a new pod template, or its paused rollout is resumed."""
-    resumes = any(change.field == "spec.paused" and change.before == "true" for change in changes)
-    return resumes or changes_template(changes)
+    return resumes_rollout(changes) or changes_template(changes)
+
+
+def resumes_rollout(changes: Sequence[Change]) -> bool:
+    return any(change.field == "spec.paused" and change.before == "true" for change in changes)
 
 
 def texts(changes: Iterable[Change]) -> list[tuple[str, str | None, str | None]]:

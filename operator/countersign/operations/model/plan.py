@@ -15,6 +15,7 @@ from countersign.operations.model.change import (
     digest_of,
     digest_of_changes,
     replica_change,
+    resumes_rollout,
     starts_rollout,
     texts,
 )
@@ -130,6 +131,11 @@ class PlanStep(Model):
         description="The dangerous changes of this step. Absent in older plans. "
         "Not part of the digest.",
         json_schema_extra={"maxItems": 16_384},
+    )
+    reaches_node: bool | None = Field(
+        default=None,
+        description="For a workload or a ConfigMap: whether its pods have access to their node. "
+        "Absent if that is unknown. Not part of the digest.",
     )
     risk: Risk | None = Field(
         default=None,
@@ -514,6 +520,10 @@ class Plan(Model):
         if len(self.steps) == 1 and not radius.affected:
             return radius.pods > 0
         return any(each.pods for each in radius.affected if each.name == target.described)
+
+    def leaves_new_pods(self, step: PlanStep) -> bool:
+        """Whether the pods that ``step`` starts outlast its reverse, which pauses their rollout."""
+        return resumes_rollout(step.in_full) and self.replaces_pods(step)
 
     def awaiting(self, index: int) -> list[int]:
         """The indexes of the earlier steps that are verified after this one."""

@@ -9,6 +9,7 @@ from pydantic import Field
 from countersign.cluster.metadata import Workload
 from countersign.schema.models import LeanModel, Model
 
+WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet")
 FAULT_LIMIT = 128
 MAX_LISTED = 32
 LABELS_LIMIT = 1024

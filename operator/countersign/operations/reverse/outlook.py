@@ -84,7 +84,7 @@ def _limit(plan: Plan, step: PlanStep) -> Phrase | None:
         return Phrase("Deleted data stays lost.")
     if step.target.uid is None and step.target.kind in ("Job", "Pod"):
         return Phrase("An undo deletes the Job or pod, but does not reverse what it did.")
-    if plan.replaces_pods(step) and not step.changes_template:
+    if plan.leaves_new_pods(step):
         return Phrase("Pausing the rollout again does not bring back the old pods.")
     if step.undo is not None and step.undo.spares_secret:
         return Phrase(

@@ -7,13 +7,13 @@ from typing import NamedTuple
 
 from countersign.api.causes import Cause, Failure
 from countersign.api.outcome import ChangeState
+from countersign.evidence.change_state import paused_again
 from countersign.evidence.leftovers import (
     command_may_still_run,
     stopped_workloads,
     unverified_steps,
 )
 from countersign.i18n.phrase import Phrase
-from countersign.operations.impact.stops import only_stops_workloads
 from countersign.operations.model.operation import Polled
 from countersign.view.result.facts import Facts, Pods, short_name
 
@@ -126,6 +126,8 @@ def _unchanged(facts: Facts) -> Phrase:
 
 def _in_part(facts: Facts) -> ChangeClause | None:
     """Account for the steps that are not in place. The alarms name those that are, or may be."""
+    if paused_again(facts.request):
+        return ChangeClause(Phrase("the change was rolled back, but not in all pods"), _SO)
     if rolled_back := facts.steps_that_are(ChangeState.ROLLED_BACK):
         text = Phrase("step {numbers} was rolled back", "steps {numbers} were rolled back")
         return ChangeClause(facts.about_steps(text, rolled_back), _SO)
@@ -164,7 +166,7 @@ def _stopped(facts: Facts) -> Iterator[Phrase]:
     names = [short_name(name) for name in stopped_workloads(facts.plan, facts.progress)]
     if not names or facts.request.undone_by:
         return
-    if not facts.has_ended and not only_stops_workloads(facts.plan.steps):
+    if not facts.has_ended and not facts.request.has_planned_downtime:
         text = Phrase("{names} is scaled to 0 replicas.", "{names} are scaled to 0 replicas.")
         yield facts.about(text, names)
     elif (left := left_stopped(facts)) is not None:
@@ -242,7 +244,10 @@ def _unfinished_rollback(facts: Facts) -> Iterator[Phrase]:
         yield Phrase("The rollback failed.")
     elif any(not entry.has_ended for entry in entries):
         yield Phrase("The rollback was stopped.")
-    if incomplete := incomplete_rollbacks(facts):
+    if paused := paused_again(facts.request):
+        text = Phrase("The new pods of {names} stay until you resume the rollout.")
+        yield facts.about(text, (facts.plan.steps[index].target.name for index in paused))
+    elif incomplete := incomplete_rollbacks(facts):
         text = Phrase("The rollback of {names} is not complete.")
         yield facts.about(text, (short_name(pods.name) for pods in incomplete))
 

@@ -37,6 +37,7 @@ from tests.support.objects.builders import policy, under
 from tests.support.objects.workloads import config_map
 from tests.support.virtual_time import START, LoopClock, in_virtual_time
 from tests.unit.evidence.timelines import CRASHING
+from tests.unit.policy import test_emergency
 
 pytestmark = pytest.mark.slow
 
@@ -310,6 +311,24 @@ async def test_a_request_that_only_stops_a_workload_is_not_rolled_back_for_its_u
     assert verdict == UNVERIFIED
     assert [notice.reason for notice in harness.request.status.plan.notices] == ["UrlsIgnored"]
     assert "failed before too" not in harness.message
+
+
+@pytest.mark.parametrize(
+    ("url", "replicas", "outcome"),
+    [(served_by_pods, 2, ("Healthy", "RolledBack")), (lambda _: 200, 0, ("Healthy", "Applied"))],
+)
+@in_virtual_time
+async def test_a_stop_that_its_requester_approves_is_rolled_back_for_a_url(url, replicas, outcome):
+    harness = await proposed(STOP.having(url=url, rollback="required"))
+    harness.policies.circumstances = under(test_emergency.team())
+    spec = harness.request.spec.model_copy(update={"requested_by": "olga"})
+    harness.request = harness.request.model_copy(update={"spec": spec})
+    await harness.reconcile()
+    assert await test_emergency.objection(harness) is None
+    await harness.execute()
+    stored = harness.request.status.outcome
+    assert (stored.health, stored.change) == outcome, harness.message
+    assert harness.workload.live["spec"]["replicas"] == replicas
 
 
 @in_virtual_time

@@ -27,7 +27,6 @@ from countersign.lifecycle.execution.observation.url_answers import (
     needs_full_round,
     with_answers,
 )
-from countersign.operations.impact.stops import only_stops_workloads
 from countersign.operations.model.checks import PlannedUrlCheck
 from countersign.schema.models import format_seconds
 from countersign.timing.stopping import StoppedError, unless_stopped
@@ -252,10 +251,10 @@ class UrlWatch:
 def _may_be_down_on_purpose(journal: Journal) -> bool:
     """Whether a failing URL is expected, because the request has stopped workloads.
 
-    That is so if the plan does nothing else, or if a workload is stopped for a command that may
-    still be running.
+    That is so if approvers have agreed to a plan that does nothing else, or if a workload is
+    stopped for a command that may still be running.
     """
     plan, progress = journal.plan, journal.progress
     if command_may_still_run(plan, progress) and stopped_workloads(plan, progress):
         return True
-    return only_stops_workloads(plan.steps)
+    return journal.request.has_planned_downtime

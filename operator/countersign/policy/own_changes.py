@@ -1,0 +1,220 @@
+"""The changes that a requester can approve alone, under ``ownRequests``.
+
+This is a list of what is allowed, because a list of what is forbidden lets through everything that
+no one has thought of. docs/reference/policies.md has the same table, and threats.md the reasons.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+
+from countersign.cluster.kinds import built_in
+from countersign.operations.impact.dangerous_changes import DangerousChange, dangers_of_step
+from countersign.operations.model.change import Change, is_path, keys_of
+from countersign.operations.model.operation import OPERATIONS
+from countersign.operations.model.plan import PlanStep
+from countersign.operations.objects.differences import EMPTIED, LAST_APPLIED
+from countersign.operations.objects.revisions import TEMPLATE_GENERATION
+from countersign.text.untrusted import clip
+
+_WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
+_FIELD_LIMIT = 256
+_GENERATED_NAME = re.compile(r"(.+)-[2456789bcdfghkmt]{4,10}")
+"""A name that ends with a hash. Kustomize writes its hashes with these characters only."""
+
+# A field is matched as its keys, each followed by a line break, which no key of these kinds has.
+_ANY, _REST = ".*", r"(?s:.*)"
+_POD = ("spec", "template", "spec")
+_CONTAINER = (*_POD, "containers|initContainers", _ANY)
+_MARKS = r"app\.kubernetes\.io/version|helm\.sh/chart|checksum/.+|kubernetes\.io/change-cause"
+_PROBE = (*_CONTAINER, "livenessProbe|readinessProbe|startupProbe")
+
+
+def _field(*keys: str, with_subfields: bool = False) -> str:
+    """Return the pattern of a field. Each argument is the pattern of one key of its path."""
+    return "".join(f"(?:{key})\n" for key in keys) + (_REST if with_subfields else "")
+
+
+def _matches(pattern: str, change: Change) -> bool:
+    keys = keys_of(change.field) if is_path(change.field) else ()
+    is_plain = bool(keys) and not any("\n" in key for key in keys)
+    return is_plain and re.fullmatch(pattern, "".join(f"{key}\n" for key in keys)) is not None
+
+
+def _is_turned_on(change: Change) -> bool:
+    return change.after == "true"
+
+
+def _is_replaced(change: Change) -> bool:
+    """An image that appears or disappears belongs to a container that is added or removed."""
+    return change.before is not None and change.after is not None
+
+
+@dataclass(frozen=True)
+class Covered:
+    """One kind of change that a requester can approve alone. ``name`` is its text in the manual.
+
+    ``near_node`` is true if it is also covered for pods that have access to their node. That is so
+    only if the requester cannot choose with it what those pods run.
+    """
+
+    kinds: tuple[str, ...]
+    name: str
+    fields: tuple[str, ...]
+    only_if: Callable[[Change], bool] = lambda _: True
+    near_node: bool = False
+
+    def includes(self, change: Change) -> bool:
+        return any(_matches(field, change) for field in self.fields) and self.only_if(change)
+
+
+_RESTART = ("spec", "template", "metadata", "annotations", r"kubectl\.kubernetes\.io/restartedAt")
+_RESOURCES = (*_CONTAINER, "resources", "limits|requests", "cpu|memory|ephemeral-storage")
+COVERED = (
+    Covered(_WORKLOADS, "a restart", (_field(*_RESTART),), near_node=True),
+    Covered(_WORKLOADS, "replicas", (_field("spec", "replicas"),), near_node=True),
+    Covered(
+        _WORKLOADS, "CPU, memory and ephemeral storage", (_field(*_RESOURCES),), near_node=True
+    ),
+    Covered(_WORKLOADS, "pausing", (_field("spec", "paused"),), _is_turned_on),
+    Covered(
+        _WORKLOADS, "the tag or digest of an image", (_field(*_CONTAINER, "image"),), _is_replaced
+    ),
+    Covered(
+        _WORKLOADS,
+        "variables with literal values",
+        (_field(*_CONTAINER, "env", _ANY, "name|value"), _field(*_CONTAINER, "env", "order")),
+    ),
+    Covered(
+        _WORKLOADS,
+        "references to ConfigMaps",
+        (
+            _field(*_CONTAINER, "env", _ANY, "valueFrom", "configMapKeyRef", _ANY),
+            _field(*_CONTAINER, "envFrom", _ANY, "configMapRef", _ANY),
+            _field(*_POD, "volumes", _ANY, "configMap", with_subfields=True),
+            _field(*_POD, "volumes", _ANY, "projected", "sources", _ANY, "configMap", _ANY),
+        ),
+    ),
+    Covered(_WORKLOADS, "command and arguments", (_field(*_CONTAINER, "command|args"),)),
+    Covered(
+        _WORKLOADS,
+        "probes without a `host`",
+        (_field(*_PROBE, with_subfields=True),),
+        lambda change: keys_of(change.field)[-1] != "host",
+    ),
+    Covered(
+        _WORKLOADS,
+        "the labels and annotations `app.kubernetes.io/version`, `helm.sh/chart`, `checksum/*` and "
+        "`kubernetes.io/change-cause`",
+        (
+            _field("metadata", "labels|annotations", _MARKS),
+            _field("spec", "template", "metadata", "labels|annotations", _MARKS),
+        ),
+    ),
+    Covered(("ConfigMap",), "changing its data", (_field("data|binaryData", _ANY),)),
+    Covered(
+        ("HorizontalPodAutoscaler",),
+        "its bounds and targets",
+        (
+            _field("spec", "minReplicas|maxReplicas|targetCPUUtilizationPercentage"),
+            _field("spec", "metrics", _ANY, _ANY, "target", _ANY),
+        ),
+    ),
+    Covered(("CronJob",), "suspending it", (_field("spec", "suspend"),), _is_turned_on),
+)
+"""The covered changes of fields. ``why_not_covered`` adds revisions, pods and new ConfigMaps."""
+
+
+def why_not_covered(step: PlanStep) -> str | None:
+    """Return why a step needs an approver, as a clause about "it"; None if it does not."""
+    return next(_objections(step), None) if step.changes else None
+
+
+def _objections(step: PlanStep) -> Iterator[str]:
+    target = step.target
+    if built_in(target.kind, target.api_version) is None:
+        yield f"it changes an object of the custom kind {target.kind}"
+    elif step.is_deletion and target.kind == "Pod":
+        if step.workload is None:
+            yield "it deletes a pod that no controller recreates"
+    elif step.is_deletion or target.uid is None:
+        if step.is_deletion or target.kind != "ConfigMap":
+            yield f"it creates or deletes an object of the kind {target.kind}"
+        yield from _against_new_code(step)
+    elif step.operation.restores_revision or _undoes_a_return(step):
+        yield from _against_new_code(step)
+    else:
+        yield from _against_fields(step)
+    # Covered fields can still give access: an image has a repository, and a revision has it all.
+    for danger in dangers_of_step(step):
+        if danger.rule.gives_access and not _has_only_new_hash(step, danger):
+            field = _named(danger.field)
+            if danger.rule.raises == "image":
+                yield f"{field} names another image repository"
+            else:
+                yield f"{field} can give new privileges, Secrets or volumes"
+
+
+def _against_fields(step: PlanStep) -> Iterator[str]:
+    rows = [row for row in COVERED if step.target.kind in row.kinds]
+    for change in step.in_full:
+        if _is_bookkeeping(step, change):
+            continue
+        reverse = Change(field=change.field, before=change.after, after=change.before)
+        forms = (change, reverse) if step.undone_operation else (change,)
+        row = next((row for row in rows if any(map(row.includes, forms))), None)
+        if row is None:
+            yield f"it changes {_named(change.field)}, which is not on the list for own requests"
+        elif not row.near_node:
+            yield from _against_new_code(step)
+    # While a workload has no pods, a change to its ConfigMap is not known to reach their node.
+    if step.reaches_node and step.replicas and step.replicas.before == 0:
+        yield "it starts pods that have access to their node"
+
+
+def _against_new_code(step: PlanStep) -> Iterator[str]:
+    """Yield an objection if a step that chooses what pods run may reach their node with it."""
+    has_pods = step.target.kind in (*_WORKLOADS, "ConfigMap")
+    if step.reaches_node:
+        yield "it can change what runs in pods that have access to their node"
+    elif step.reaches_node is None and has_pods:
+        yield "it can change what runs in pods, and its plan does not show if they reach their node"
+
+
+def _is_bookkeeping(step: PlanStep, change: Change) -> bool:
+    """Whether a change only records others: those of a file, a template or a map's content."""
+    keys = keys_of(change.field)
+    if keys == ("metadata", "annotations", LAST_APPLIED):
+        return bool(step.operation.manifest)
+    if keys == ("metadata", "annotations", TEMPLATE_GENERATION):
+        return step.changes_template
+    return change.before == EMPTIED and change.after in ("{}", "[]")
+
+
+def _undoes_a_return(step: PlanStep) -> bool:
+    """Whether a step undoes a ``rollout undo``, and so restores the revision before that."""
+    undone = OPERATIONS.get(step.undone_operation or "")
+    return undone is not None and undone.restores_revision
+
+
+def _has_only_new_hash(step: PlanStep, danger: DangerousChange) -> bool:
+    """Whether a step returns to the previous revision, and with it to another generated Secret."""
+    operation = step.operation
+    is_previous = operation.restores_revision and operation.depends_on_present
+    is_previous = is_previous or _undoes_a_return(step)
+    is_name = keys_of(danger.field)[-1] in ("name", "secretName")
+    if not (is_previous and is_name and danger.rule.variant == "Secret"):
+        return False
+    change = next((change for change in step.in_full if change.field == danger.field), None)
+    if change is None:
+        return False
+    before, after = (
+        _GENERATED_NAME.fullmatch(name or "") for name in (change.before, change.after)
+    )
+    return before is not None and after is not None and before[1] == after[1]
+
+
+def _named(field: str) -> str:
+    return clip(field, _FIELD_LIMIT)
