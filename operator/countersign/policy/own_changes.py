@@ -47,11 +47,6 @@ def _is_turned_on(change: Change) -> bool:
     return change.after == "true"
 
 
-def _is_replaced(change: Change) -> bool:
-    """An image that appears or disappears belongs to a container that is added or removed."""
-    return change.before is not None and change.after is not None
-
-
 @dataclass(frozen=True)
 class Covered:
     """One kind of change that a requester can approve alone. ``name`` is its text in the manual.
@@ -72,6 +67,7 @@ class Covered:
 
 _RESTART = ("spec", "template", "metadata", "annotations", r"kubectl\.kubernetes\.io/restartedAt")
 _RESOURCES = (*_CONTAINER, "resources", "limits|requests", "cpu|memory|ephemeral-storage")
+_IMAGE = _field(*_CONTAINER, "image")
 COVERED = (
     Covered(_WORKLOADS, "a restart", (_field(*_RESTART),), near_node=True),
     Covered(_WORKLOADS, "replicas", (_field("spec", "replicas"),), near_node=True),
@@ -79,9 +75,7 @@ COVERED = (
         _WORKLOADS, "CPU, memory and ephemeral storage", (_field(*_RESOURCES),), near_node=True
     ),
     Covered(_WORKLOADS, "pausing", (_field("spec", "paused"),), _is_turned_on),
-    Covered(
-        _WORKLOADS, "the tag or digest of an image", (_field(*_CONTAINER, "image"),), _is_replaced
-    ),
+    Covered(_WORKLOADS, "the tag or digest of an image", (_IMAGE,)),
     Covered(
         _WORKLOADS,
         "variables with literal values",
@@ -158,6 +152,10 @@ def _objections(step: PlanStep) -> Iterator[str]:
 
 
 def _against_fields(step: PlanStep) -> Iterator[str]:
+    # All fields of a whole container can be on the list. It is recognized by its image.
+    for change in step.in_full:
+        if None in (change.before, change.after) and _matches(_IMAGE, change):
+            yield f"it adds, removes or renames container {_named(keys_of(change.field)[-2])}"
     rows = [row for row in COVERED if step.target.kind in row.kinds]
     for change in step.in_full:
         if _is_bookkeeping(step, change):

@@ -164,7 +164,10 @@ NOT_LISTED = "which is not on the list for own requests"
         (of_main(envFrom=[{"secretRef": {"name": "db"}}]), "envFrom[0].secretRef.name"),
         (of_main(livenessProbe={"tcpSocket": {"port": 22, "host": "10.0.0.1"}}), "tcpSocket.host"),
         (of_main(resources={"limits": {"example.com/gpu": "1"}}), "example.com/gpu"),
-        (of_pods(containers=[{"name": "more", "image": "example/web:2"}]), "containers["),
+        (
+            of_pods(containers=[{"name": "more", "image": "example/web:2"}]),
+            "renames container more",
+        ),
         (of_main(image="other/web:2"), "containers[main].image names another image repository"),
         (patch("deployment/web", minReadySeconds=3000), "spec.minReadySeconds"),
         ("kubectl annotate deployment/web note=stopped", "metadata.annotations[note]"),

@@ -33,8 +33,8 @@ async def url_warnings(
         text = "This request only stops workloads, so a URL that goes down triggers no rollback."
         if safeguards.rollback_required:  # No other plan can be approved by its requester.
             text = (
-                "This request only stops workloads, so a URL that goes down triggers a rollback "
-                "only if the requester has approved it alone."
+                "This request only stops workloads, so a URL that goes down triggers no rollback, "
+                "unless the requester approves it alone."
             )
         return [Notice.of("UrlsIgnored", text)]
     if rounds_of is None or not checks:

@@ -141,6 +141,15 @@ async def test_a_harmless_change_has_neither(action):
     assert (risk, headline) == (Risk.MEDIUM, "")
 
 
+async def test_a_new_container_that_lacks_a_restriction_is_marked_at_a_field_that_it_has():
+    strict = WEB | {"securityContext": {"allowPrivilegeEscalation": False}}
+    live = workload(template={"spec": {"containers": [strict]}})
+    harness = await planned(of_container(name="more", image="web:1"), objects=[live])
+    [danger] = harness.request.status.plan.steps[0].dangers
+    assert danger.field == "spec.template.spec.containers[more].image"
+    assert summary(harness)[1] == "container more may gain privileges while it runs"
+
+
 async def test_the_rollback_of_a_higher_limit_does_not_count_as_a_cut():
     harness = await planned(limit("4Gi"), rollbackOnFailure=True)
     assert summary(harness) == (Risk.MEDIUM, "pods may be replaced", "")

@@ -275,6 +275,8 @@ def host(path):
 PLAIN = pod(("app", {}))
 STRICT = {"securityContext": {"runAsNonRoot": True}, "image": "app:1"}
 LIMITED = STRICT | {"resources": {"limits": {"cpu": "1"}}, "livenessProbe": {"grpc": {"port": 1}}}
+APP_1000 = ("app", {"image": "app:1", "securityContext": {"runAsUser": 1000}})
+SIDE_101 = ("side", {"securityContext": {"runAsUser": 101}})
 CONTROL = ", which can give control of the node"
 CLAIM = {"persistentVolumeClaim": {"claimName": "data"}}
 COPY = {"volumeClaimTemplate": {"spec": {"dataSource": {"name": "data-db-0"}}}}
@@ -396,6 +398,7 @@ def test_what_a_container_can_newly_do_is_named(before, after, risk, reason):
         ),
         (web(), web(securityContext={"runAsUser": 1000, "runAsGroup": 1000, "fsGroup": 1000})),
         (pod(("app", STRICT)), pod(("app", STRICT), ("worker", STRICT))),
+        (pod(APP_1000, SIDE_101), pod(APP_1000, SIDE_101, ("worker", APP_1000[1]))),
         (PLAIN, pod(("app", mounts()), v={"ephemeral": {"volumeClaimTemplate": {"spec": {}}}})),
         tuple(pod(("app", mounts()), v={"image": {"reference": f"tool:{n}"}}) for n in (1, 2)),
     ],

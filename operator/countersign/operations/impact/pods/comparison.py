@@ -70,8 +70,8 @@ def changed_powers(
     """Return what pods can do with the template ``after``, and could not with ``before``.
 
     A container is compared with the one of its name, so call ``with_new_names`` first. One that is
-    added is compared with the least that the others have, but can use the image of any of them.
-    Claims that the pods lose are included, because their data is then missing.
+    added is compared with the least that the others have, but can use the image or the user of
+    any of them. Claims that the pods lose are included, because their data is then missing.
     """
     old, new = _Pod(before, claim_templates), _Pod(after, claim_templates)
     containers = list(containers_of(before)) or containers_of(_PLAIN_POD)
@@ -82,16 +82,18 @@ def changed_powers(
     def have_all(keys: tuple[Key, ...]) -> bool:
         return all(not own.isdisjoint(keys) for own in had.values())
 
-    def is_new(power: Power, container: Container) -> bool:
-        if container.name in had:
-            return not power.is_among(had[container.name])
-        if power.key == _image(container).key:
-            return power.key not in anywhere
-        return not have_all((power.key, *power.greater))
+    def gained_by(container: Container) -> Iterator[Power]:
+        for power in new.of(container):
+            if container.name in had:
+                if not power.is_among(had[container.name]):
+                    yield power
+                continue
+            is_shared_choice = power.is_choice and power.key in anywhere
+            if not (is_shared_choice or have_all((power.key, *power.greater))):
+                # It can have a power because it lacks a field. Its image then stands for it.
+                yield replace(power, fields=(*power.fields, container.path("image")))
 
-    gained = [
-        power for each in containers_of(after) for power in new.of(each) if is_new(power, each)
-    ]
+    gained = [power for container in containers_of(after) for power in gained_by(container)]
     gained += (power for power in new.shared if not power.is_among(anywhere))
     return [*gained, *_lost_claims(old, new)]
 
@@ -103,7 +105,8 @@ def _without_files(container: Container) -> list[Power]:
 def _image(container: Container) -> Power:
     repository = _repository(container)
     sentence = f"an image comes from another repository, {short(repository)}"
-    return Power(("repository", repository), OTHER_IMAGE, sentence, (container.path("image"),))
+    fields = (container.path("image"),)
+    return Power(("repository", repository), OTHER_IMAGE, sentence, fields, is_choice=True)
 
 
 def _repository(container: Container) -> str:

@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from countersign.cluster.interface import JsonObject
-from countersign.cluster.objects import listed, part
+from countersign.cluster.objects import listed, number, part
 from countersign.operations.impact.pods.power import (
     ACCESS,
     CLAIM,
@@ -91,7 +91,7 @@ def _of_secret_volume(source: JsonObject, path: Path) -> Iterator[Power]:
     name = source.get("secretName", source.get("name"))
     sentence = f"its pods read Secret {short(name)}"
     for item in listed(source, "items") or [{}]:
-        mode = item.get("mode", source.get("defaultMode", _DEFAULT_MODE))
+        mode = number(item, "mode", number(source, "defaultMode", _DEFAULT_MODE))
         for reader in (None, *(bit for bit in _READ_BY_OTHERS if mode & bit)):
             key, whole = ("secret", name, item.get("key"), reader), ("secret", name, None, reader)
             yield Power(key, SECRET, sentence, (path,), (whole,))

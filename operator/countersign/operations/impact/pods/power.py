@@ -35,7 +35,8 @@ class Power:
     ``key`` identifies it whatever the names of containers and volumes are, and wherever it is set.
     ``greater`` are the keys of the powers that include it, as writing a folder includes reading it.
     ``sentence`` is the reason for the risk if the power is new. ``fields`` are the places in the
-    pod template that can give it, the most specific one first.
+    pod template that can give it, the most specific one first. ``is_choice`` is true for a value
+    of which each container needs one, and of which none is the least, such as its image.
     """
 
     key: Key
@@ -43,6 +44,7 @@ class Power:
     sentence: str
     fields: tuple[Path, ...]
     greater: tuple[Key, ...] = ()
+    is_choice: bool = False
 
     def is_among(self, keys: Collection[Key]) -> bool:
         """Whether something that has the powers with these keys can already do this."""

@@ -187,7 +187,8 @@ class _Context:
         identity = self._power("runAsUser", user, _ANY_USER if user else _ANY_USER[:1])
         check = _ranked(self._power("runAsNonRoot", non_root))
         if user:
-            yield replace(identity, sentence=f"container {who} runs with the user ID {user}")
+            sentence = f"container {who} runs with the user ID {user}"
+            yield replace(identity, sentence=sentence, is_choice=True)
             yield check
         elif non_root:
             yield from (identity, check)
@@ -205,7 +206,7 @@ class _Context:
                 greater = (*_ANY_USER, ("group", None)) if name == "runAsGroup" else _ANY_USER
                 power = self._power(name, greater=greater if group else _ANY_USER[:1])
                 sentence = f"container {who} runs with the group ID {group}"
-                yield replace(power, key=("group", group), sentence=sentence)
+                yield replace(power, key=("group", group), sentence=sentence, is_choice=group != 0)
         if values.get("runAsGroup") is None:
             power = self._power("runAsGroup", greater=(("group", 0), _ANY_USER[0]))
             yield replace(power, key=("group", None))

@@ -69,8 +69,7 @@ class PodTemplate:
         for power in self._compared(live, after):
             fields = [(*self.path, *field) for field in power.fields]
             changed = next((within[field] for field in fields if field in within), [])
-            # A container that is added can have a power because it lacks a field.
-            if not changed and live is not None:
+            if not changed and live is not None:  # For example, a variable has changed a mount.
                 changed = fields[:1]
             yield from ((power, path) for path in changed)
 
