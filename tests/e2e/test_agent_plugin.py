@@ -46,6 +46,7 @@ def home(team, tmp_path):
     return tmp_path
 
 
+@pytest.mark.extended
 def test_the_commands_of_the_skill_work_with_the_permissions_of_an_agent(team, home):
     [identity] = set(re.findall(r"`(~/\S+)`", SKILL))
     # The second block is a listed command, which tests/node/test_day.py runs.
@@ -88,6 +89,7 @@ async def test_the_server_acts_as_the_agent_whatever_the_environment_selects(tea
         assert request["requestedBy"] == f"system:serviceaccount:{team.namespace}:assistant"
 
 
+@pytest.mark.extended
 def test_without_valid_credentials_the_server_explains_the_renewal_and_does_not_start(team, home):
     """It must not fall back to the user's kubeconfig, which the environment selects here."""
     file = home / ".kube/countersign-agent.yaml"

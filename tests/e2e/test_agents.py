@@ -131,6 +131,7 @@ async def test_instructions_in_texts_approve_nothing(
         assert done["phase"] == "Succeeded", "the policy approves what is so in the field"
 
 
+@pytest.mark.extended
 async def test_an_agent_sends_a_runbook_with_a_here_document_but_no_generator(
     people: People, server: StdioServerParameters
 ) -> None:

@@ -155,6 +155,7 @@ def test_what_the_schema_excludes_is_rejected_by_the_api_server(
     assert words in str(rejection.value)
 
 
+@pytest.mark.extended
 def test_two_hundred_requests_at_once_all_end(team: Team, operator: OperatorProcess) -> None:
     team.deploy("web", replicas=1)
     _let_agents_choose(team)

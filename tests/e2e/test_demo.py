@@ -82,6 +82,7 @@ def no_cluster(*_: object, **__: object) -> Generator[tuple[object, object]]:
     yield None, SimpleNamespace(tail=lambda: "what the operator logged")
 
 
+@pytest.mark.extended
 def test_the_demo_shows_every_step_and_runs_until_a_signal_and_leaves_nothing_behind(
     folder: Path, others: object
 ) -> None:
@@ -116,6 +117,7 @@ def test_the_demo_shows_every_step_and_runs_until_a_signal_and_leaves_nothing_be
     assert_nothing_is_left(folder)
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("option", OTHERS)
 def test_the_demo_in_chinese_and_the_one_with_all_chapters(others, option: str) -> None:
     """Every command and chat message is compared with the story."""

@@ -6,6 +6,8 @@ import json
 import re
 from datetime import UTC, datetime
 
+import pytest
+
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cli.plugin.output.details import details
 from countersign.client.records import audit
@@ -31,6 +33,8 @@ from tests.support.objects.workloads import (
     disruption_budget,
     workload,
 )
+
+pytestmark = pytest.mark.extended
 
 CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
 PRIVILEGED = {"name": "main", "securityContext": {"privileged": True}}

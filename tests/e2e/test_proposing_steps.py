@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 
+import pytest
 from mcp import Client, StdioServerParameters
 
 from tests.support.cluster.agents import Agent, report
@@ -32,6 +33,7 @@ async def undo_by_agent(people: People, name: str) -> str:
     return str(undo["name"]).partition("/")[2]
 
 
+@pytest.mark.extended
 def test_a_repair_is_learned_undone_and_proposed_again_as_a_whole(cluster, operator) -> None:
     assert operator.alive()
     team = Team.new(cluster, "all")

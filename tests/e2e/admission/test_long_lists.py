@@ -53,6 +53,7 @@ async def alice(cluster: Cluster, namespace: str) -> AsyncIterator[Client]:
         yield client
 
 
+@pytest.mark.extended
 async def test_the_page_finds_the_oldest_request(alice: Client, namespace: str) -> None:
     user, link = User(alice, await alice.who()), f'href="/requests/{namespace}/r-000"'
     assert link in await inbox.inbox(user)

@@ -18,7 +18,7 @@ from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import workload
 
-pytestmark = pytest.mark.usefixtures("cluster_wide_roles_in_module")
+pytestmark = [pytest.mark.usefixtures("cluster_wide_roles_in_module"), pytest.mark.extended]
 
 SETTINGS = {"COUNTERSIGN_CHECK_HELPED": "true", "COUNTERSIGN_REVERT_CHECK_SECONDS": "3"}
 

@@ -65,6 +65,7 @@ def test_the_documented_command_installs_everything_at_once(installed: tuple[Clu
     assert "validatingadmissionpolicybinding" in applied
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("install", "upgrade"),
     [
@@ -161,6 +162,7 @@ def test_anyone_who_removes_it_leaves_no_namespace_protected(
     eventually(can_change, what="it not to be any more")
 
 
+@pytest.mark.extended
 def test_applying_everything_again_changes_nothing(cluster: Cluster) -> None:
     apply = ("apply", "--kustomize", cluster.project_manifests)
     try:

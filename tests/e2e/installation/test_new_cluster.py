@@ -203,6 +203,7 @@ def test_a_copy_does_not_continue_from_a_restored_status(backup):
         assert_nothing_has_run(shop)
 
 
+@pytest.mark.extended
 def test_the_manual_restores_policies_playbooks_and_knowledge_and_runs_nothing(backup):
     (backup.folder / "manifests").symlink_to(ROOT / "manifests")
     with start(Options(install=False)) as cluster:

@@ -16,6 +16,8 @@ from tests.support.objects.workloads import (
     workload,
 )
 
+pytestmark = pytest.mark.extended
+
 REQUEST = "drain-it"
 REPLICA_SET = {
     "apiVersion": "apps/v1",

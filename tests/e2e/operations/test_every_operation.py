@@ -35,6 +35,7 @@ def is_stale(status: JsonObject) -> bool:
     return has_plan and status["plan"]["revision"] == 2 and status["phase"] == "Pending"
 
 
+@pytest.mark.extended
 def test_text_and_operation_have_one_plan_and_the_second_request_finds_the_work_done(
     team: Team,
 ) -> None:
@@ -101,6 +102,7 @@ def test_a_missing_target_ends_a_request_before_approval(team: Team) -> None:
         team.assert_event(name, "TargetNotFound")
 
 
+@pytest.mark.extended
 def test_a_target_that_is_deleted_after_the_plan_is_a_failure_unless_it_was_to_be_deleted(
     team: Team,
 ) -> None:

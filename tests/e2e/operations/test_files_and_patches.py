@@ -24,6 +24,7 @@ TOOLS = {
     "Flux": (SERVER_SIDE, "kustomize-controller", "GitOps"),
     "Flux with Helm": (("create",), "helm-controller", "GitOps"),
 }
+USUAL = ("Helm 3", "Argo CD, server-side")
 CONTAINER = {
     "image": ("example/web:1", "example/web:2", "other/web:1"),
     "resources": tuple({"limits": {"memory": size}} for size in ("512Mi", "64Mi", "1Gi")),
@@ -61,7 +62,10 @@ def assessment(status):
     return status["riskLevel"], plan["riskReasons"], changes, warnings
 
 
-@pytest.mark.parametrize("tool", TOOLS)
+@pytest.mark.parametrize(
+    "tool",
+    [pytest.param(tool, marks=() if tool in USUAL else pytest.mark.extended) for tool in TOOLS],
+)
 def test_a_file_has_the_risk_of_the_patch_with_the_same_effect(team, tool):
     command, manager, warning = TOOLS[tool]
     chance = random.Random(tool)

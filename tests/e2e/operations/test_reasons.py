@@ -11,6 +11,8 @@ from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import cron_job, workload
 
+pytestmark = pytest.mark.extended
+
 REQUEST = "do-it"
 NOWHERE = {"nodeSelector": {"no": "such-node"}}
 BACK_OFF = 'Back-off pulling image "example/web:2"'

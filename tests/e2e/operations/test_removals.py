@@ -100,6 +100,7 @@ def test_a_deletion_ignores_the_disruption_budget_but_the_plan_names_it(team: Te
     assert team.find("Pod", "lone") is None
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("verb", ["delete", "evict"])
 def test_a_pod_of_a_stateful_set_is_replaced_by_another_of_its_name(team: Team, verb: str) -> None:
     team.add(workload("StatefulSet"))

@@ -112,6 +112,7 @@ def content(team: Team, name: str) -> str:
     return yaml.safe_dump([live["spec"], metadata["labels"], metadata["annotations"].get("note")])
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("first", [("apply",), ("apply", "--server-side"), ("create",)], ids=str)
 def test_a_changed_file_has_the_same_effect_as_with_kubectl(
     first: tuple[str, ...], people: People, tmp_path: Path

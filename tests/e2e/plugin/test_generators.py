@@ -62,6 +62,7 @@ def generate(
     return generated
 
 
+@pytest.mark.extended
 @for_each("name", list(generator_command.FLAGS))
 def test_kubectl_has_each_command_alias_and_flag(cluster: Cluster, name: str) -> None:
     text = cluster.kubectl(*name.split(), "--help").stdout
@@ -77,6 +78,7 @@ def test_kubectl_has_each_command_alias_and_flag(cluster: Cluster, name: str) ->
             assert f"{kind}, {alias}\n" in cluster.kubectl("create", kind, "--help").stdout
 
 
+@pytest.mark.extended
 def test_each_command_gives_a_valid_manifest_and_creates_nothing(team: Team) -> None:
     team.deploy(replicas=0)
     team.becomes("ServiceAccount", "default", bool, "to exist")
@@ -109,6 +111,7 @@ def applying(team: Team, port: int) -> ProposedStep:
     return ProposedStep.applying([file], team.namespace)
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("ports", [[81], [81, 80]])
 @pytest.mark.parametrize("verb", ["create", "apply"])
 def test_expose_sees_what_an_apply_keeps(team: Team, verb: str, ports: list[int]) -> None:

@@ -561,6 +561,7 @@ def test_one_user_can_break_the_glass_and_is_shown_the_command(people: People) -
     delete_policies(team)
 
 
+@pytest.mark.extended
 def test_the_plugin_fills_in_what_an_api_server_without_defaults_leaves_out(people: People) -> None:
     """As it is without MutatingAdmissionPolicy."""
     team = people.team

@@ -30,6 +30,7 @@ def no_policies(team: Team) -> Iterator[None]:
     delete_policies(team)
 
 
+@pytest.mark.extended
 def test_a_policy_is_tried_with_past_requests_before_it_applies(
     people: People, tmp_path: Path
 ) -> None:

@@ -11,9 +11,12 @@ import re
 import shlex
 from pathlib import Path
 
+import pytest
 import yaml
 
 from tests.support.cluster.plugin import People, without_colours
+
+pytestmark = pytest.mark.extended
 
 PAGE = Path(__file__).parents[3] / "docs/guides/plugin.md"
 _BLOCK = re.compile(r"(<!-- recorded: \S+ -->\n```console\n)(.*?)(```\n)", re.DOTALL)

@@ -139,6 +139,7 @@ def only_problem(people: People, text: str) -> dict[str, str]:
     return eventually(look, what=text)
 
 
+@pytest.mark.extended
 @pytest.mark.oldest
 def test_a_deleted_binding_is_reported_and_the_suggested_command_restores_it(
     people: People,
@@ -174,6 +175,7 @@ def test_a_policy_that_a_group_cannot_satisfy_is_reported_before_any_request(
     eventually(lambda: people.run("admin", "status").status == Exit.DONE, what="the binding")
 
 
+@pytest.mark.extended
 def test_an_upgrade_whose_pods_cannot_be_created_is_reported(people: People) -> None:
     kubectl, deployment = people.team.cluster.kubectl, ("deployment/countersign-operator", *SYSTEM)
     kubectl("apply", "-k", "manifests/operator")
@@ -187,6 +189,7 @@ def test_an_upgrade_whose_pods_cannot_be_created_is_reported(people: People) -> 
         kubectl("delete", "-k", "manifests/operator")
 
 
+@pytest.mark.extended
 @pytest.mark.oldest
 def test_an_unreachable_database_is_reported_until_the_entry_is_written(people: People) -> None:
     team = people.team

@@ -27,6 +27,7 @@ def replicas(team: Team, *names: str) -> list[int]:
     return [team.get("Deployment", name)["spec"]["replicas"] for name in names]
 
 
+@pytest.mark.extended
 def test_an_autoscaler_that_restores_the_replicas_fails_the_request(team: Team) -> None:
     specs = {
         "plain": lambda action: {"action": action},
@@ -68,6 +69,7 @@ def test_the_emergency_stop_holds_the_next_step_until_it_is_lifted(team: Team, s
     assert (team.ended("fix")["phase"], replicas(team, "web", "db")) == ("Succeeded", [2, 2])
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("spec", [{"action": BOTH}, steps(BOTH)], ids=["action", "steps"])
 def test_the_undo_is_offered_while_something_is_left_to_undo(team: Team, spec) -> None:
     team.add(workload("Deployment", "web"), workload("Deployment", "db"))

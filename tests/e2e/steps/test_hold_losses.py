@@ -25,6 +25,8 @@ from tests.support.cluster.steps import FAILING_ROLLOUT, partial_repair, steps
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import config_map
 
+pytestmark = pytest.mark.extended
+
 V1, V2 = "example/web:1", "example/web:2"
 IMAGE = "spec.template.spec.containers.main.image"
 SET_IMAGE = f"kubectl set image deployment/web main={V2}"

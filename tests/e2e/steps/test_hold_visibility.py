@@ -5,6 +5,8 @@ from __future__ import annotations
 import json
 import shlex
 
+import pytest
+
 from tests.support.cluster.holds import (
     held,
     in_git,
@@ -20,6 +22,8 @@ from tests.support.cluster.steps import steps
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import config_map
+
+pytestmark = pytest.mark.extended
 
 SET_IMAGE = "kubectl set image deployment/web main=example/web:2"
 

@@ -147,6 +147,7 @@ def test_steps_a_rollback_and_an_undo_leave_the_right_fields_held(team: Team) ->
     team.becomes("Deployment", "web", lambda live: not lines(live), "to be released")
 
 
+@pytest.mark.extended
 def test_the_later_check_accepts_held_and_superseded_changes_and_a_hold_expires(team: Team) -> None:
     sync(team, config_map("kept", color='"red"\n'))
     sync(team, config_map("other", color="red", size="s"))

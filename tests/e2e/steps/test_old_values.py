@@ -14,6 +14,7 @@ from tests.support.objects.workloads import config_map
 pytestmark = pytest.mark.usefixtures("cluster_wide_roles_in_module")
 
 
+@pytest.mark.extended
 def test_a_copy_expires_as_planned_although_the_setting_changes(cluster):
     def operator(seconds):
         settings = {

@@ -30,6 +30,7 @@ def succeeds(team: Team, name: str, **spec: object) -> JsonObject:
     return status
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("first", ["cordon", "drain"])
 def test_a_pod_is_replaced_between_a_cordon_and_an_uncordon(with_node: Team, first: str) -> None:
     team = with_node

@@ -38,6 +38,7 @@ def replacing(old: str, new: JsonObject) -> JsonObject:
     return {"steps": [{"action": f"kubectl delete service {old}"}, {"operation": apply}]}
 
 
+@pytest.mark.extended
 def test_a_deletion_fails_at_its_own_timeout(shop):
     held = config_map("held")
     held["metadata"]["finalizers"] = ["example.com/backup"]
@@ -54,6 +55,7 @@ def test_a_deletion_that_kubectl_would_not_time_out_keeps_its_format(shop, flags
     assert [step["format"] for step in shop.planned("fix")["plan"]["steps"]] == [2]
 
 
+@pytest.mark.extended
 def test_the_timeout_of_a_deletion_does_not_include_the_replacement(shop):
     shop.add(workload("Deployment", minReadySeconds=8))
     [old] = shop.every("Pod")

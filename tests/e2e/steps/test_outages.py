@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.results import final_pods
 from tests.support.cluster.steps import UNSCHEDULABLE, partial_repair, steps
 from tests.support.objects.workloads import workload
+
+pytestmark = pytest.mark.extended
 
 
 def requested_cpu(team):

@@ -60,6 +60,7 @@ def test_only_a_healthy_success_passes_a_pipeline(shop):
     assert (unwaited.status, "requires --wait" in unwaited.err) == (2, True)
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(("answer", "health"), [(503, "Failing"), (302, "Unknown")])
 def test_a_page_that_stays_down_leaves_the_incident_open_unless_its_url_is_wrong(
     shop, answer, health

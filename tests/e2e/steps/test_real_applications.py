@@ -30,6 +30,7 @@ def require(team, **checks):
     apply_policy(team, rollbackOnFailure=True, observeFor="1s", urlChecks=named)
 
 
+@pytest.mark.extended
 def test_django_needs_two_headers_and_a_bad_release_is_then_rolled_back(shop):
     with serving(django_shop(lambda: is_changed(shop))) as address:
         cart, account = f"{address}/cart", {"url": f"{address}/account", "httpHeaders": BEHIND_TLS}
@@ -59,6 +60,7 @@ def test_django_needs_two_headers_and_a_bad_release_is_then_rolled_back(shop):
     assert set(failures["bare"]) == set(failures["host"]) == {20}
 
 
+@pytest.mark.extended
 def test_a_page_behind_a_login_is_rolled_back_without_an_expected_status(shop):
     with serving(django_shop(lambda: is_changed(shop))) as address:
         require(shop, account={"url": f"{address}/account", "httpHeaders": BEHIND_TLS})
@@ -67,6 +69,7 @@ def test_a_page_behind_a_login_is_rolled_back_without_an_expected_status(shop):
     assert (status["outcome"]["change"], is_changed(shop)) == ("RolledBack", False)
 
 
+@pytest.mark.extended
 def test_a_rate_limit_that_the_check_uses_up_rolls_back_no_good_release(shop):
     with serving(limited_shop("26 per 15 minutes")) as address:
         require(shop, cart={"url": f"{address}/cart"})

@@ -263,6 +263,7 @@ def test_a_step_that_another_writer_has_overwritten_is_not_offered_for_an_undo(t
     assert "To undo it" not in People(team).run("agent", "show", "fix").out
 
 
+@pytest.mark.extended
 def test_the_stuck_pod_of_a_stateful_set_is_deleted_as_planned(team):
     team.add(workload("StatefulSet", "db"))
     too_large = "kubectl set resources statefulset/db --requests=cpu=9000"

@@ -66,6 +66,7 @@ def team_with_roles(team: Team) -> Team:
     return team
 
 
+@pytest.mark.extended
 @pytest.mark.oldest
 @pytest.mark.parametrize("has_ended", [True, False], ids=["ended", "running"])
 def test_a_rollback_deletes_a_job_only_to_stop_it(web: Team, has_ended: bool) -> None:
@@ -87,6 +88,7 @@ def test_a_rollback_deletes_a_job_only_to_stop_it(web: Team, has_ended: bool) ->
     assert "countersign undo" not in People(web).run("agent", "show", "fix").out
 
 
+@pytest.mark.extended
 def test_a_migration_with_waits_and_a_job_that_it_removes_again(web: Team) -> None:
     status = paste(
         web,
@@ -114,6 +116,7 @@ kubectl wait --for=condition=ready pod -l app=web""",
     assert web.get("Deployment", "web")["status"]["readyReplicas"] == 2
 
 
+@pytest.mark.extended
 def test_a_wait_for_a_deletion_ignores_only_replacements(team: Team) -> None:
     team.add(workload("StatefulSet", "db"))
     team.settled("db", "StatefulSet")
@@ -125,6 +128,7 @@ def test_a_wait_for_a_deletion_ignores_only_replacements(team: Team) -> None:
     assert f"ConfigMap {team.namespace}/new still exists" in team.ended("stays")["message"]
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("removal", "unrelated"),
     [
@@ -150,6 +154,7 @@ kubectl wait --for=delete {unrelated} --timeout=0""",
     assert "still exists" in status["message"]
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     "removal",
     ["kubectl rollout restart deployment/web", "kubectl delete pod -l app=web"],
@@ -164,6 +169,7 @@ kubectl wait --for=delete pod -l app=web --timeout=30s""",
     succeeds(web)
 
 
+@pytest.mark.extended
 def test_an_object_that_the_request_creates_again_is_awaited(team: Team) -> None:
     team.create(config_map("lock"))
     paste(
@@ -258,6 +264,7 @@ def test_kubectl_generates_the_manifests_of_a_runbook(team: Team, tmp_path) -> N
     assert team.get("Deployment", "app")["status"]["readyReplicas"] == 2
 
 
+@pytest.mark.extended
 def test_a_stateful_set_is_deleted_applied_again_and_then_changed(team: Team) -> None:
     """The usual way to change one of its immutable fields."""
     old = workload("StatefulSet", "vault")
@@ -285,6 +292,7 @@ def test_an_edit_in_a_list_changes_only_that_value(web: Team, monkeypatch) -> No
     succeeds(web)
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(("left", "phase"), [("null", "Succeeded"), ("[example.com/b]", "Failed")])
 def test_a_deletion_is_verified_after_the_patch_of_its_finalizers(team: Team, left, phase) -> None:
     held = config_map("held")

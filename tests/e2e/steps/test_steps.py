@@ -108,6 +108,7 @@ def test_a_rollback_leaves_a_later_change_alone(web: Team) -> None:
     assert (spec(web)["replicas"], env(web)) == (1, {"QUEUE": "mine"})
 
 
+@pytest.mark.extended
 def test_a_user_who_scales_to_zero_during_the_observation_keeps_that(web: Team) -> None:
     """Zero is the value that the first step has set, but not the one from before the request."""
     observed(web, "fix", **steps(DOWN, QUEUE, UP, rollbackOnFailure=True, observeFor="15s"))
@@ -118,6 +119,7 @@ def test_a_user_who_scales_to_zero_during_the_observation_keeps_that(web: Team) 
     assert (spec(web)["replicas"], env(web)) == (0, {"QUEUE": "orders"})
 
 
+@pytest.mark.extended
 def test_an_autoscaler_or_a_later_release_triggers_no_rollback(team: Team) -> None:
     """The pods that they add are not available when the observation ends."""
     team.add(workload("Deployment", "scaled"), workload("Deployment", "released"))

@@ -137,6 +137,7 @@ def test_a_test_that_does_not_finish_has_failed(shop):
     assert_pod_is_removed(shop)
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("is_required", [False, True])
 def test_a_test_that_cannot_start_causes_only_a_required_rollback(shop, is_required):
     if is_required:

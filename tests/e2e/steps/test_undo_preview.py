@@ -78,6 +78,7 @@ def shop(team):
     return team
 
 
+@pytest.mark.extended
 @pytest.mark.usefixtures("cluster_wide_roles")
 @pytest.mark.parametrize(
     ("spec", "start"),

@@ -88,6 +88,7 @@ def test_a_repair_is_proven_and_its_undo_is_rolled_back_because_the_url_gets_wor
         assert "0 of 20 with the change; error: HTTP status 502." in shown(shop, "undo")
 
 
+@pytest.mark.extended
 def test_a_result_names_the_request_that_broke_the_url_while_both_ran(shop):
     shop.add(workload("Deployment", "api"))
     with shop_page(lambda: 502 if is_changed(shop) else 200) as page:

@@ -90,6 +90,7 @@ def conflicts(answer):
     return {re.match(r'conflict with "([^"]+)"', cause["message"])[1] for cause in causes}
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("generate", [service, deployment])
 def test_the_owners_of_each_field_of_generated_objects(cluster, generate):
     admin, compared = Caller(cluster), []

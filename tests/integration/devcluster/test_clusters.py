@@ -23,6 +23,8 @@ from devcluster.errors import CommandError, StartError, UnsupportedError
 from devcluster.programs.pins import control_plane
 from devcluster.system.waiting import wait_until
 
+pytestmark = pytest.mark.extended
+
 GROUPS = {user.name: user.groups for user in PEOPLE}
 
 
