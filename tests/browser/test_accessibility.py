@@ -81,6 +81,7 @@ def incident(name: str, summary: str) -> dict[str, Any]:
     return {"apiVersion": version, "kind": "Incident", "metadata": {"name": name}, "spec": spec}
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("name", "scheme", "size"),
     [("light", "light", DESK), ("dark", "dark", DESK), ("phone", "light", PHONE)],

@@ -91,6 +91,7 @@ def test_the_requester_has_no_button_and_cannot_forge_one(web: Team, opened: Ope
     assert web.request("restart-web")["status"]["plan"]["digest"] == digest
 
 
+@pytest.mark.extended
 def test_two_users_see_each_other_s_signatures_without_reloading(web: Team, opened: Open) -> None:
     web.propose("restart-web", action=RESTART, requiredSignatures=2)
     web.planned("restart-web")
@@ -115,6 +116,7 @@ HIDDEN = """(hidden) => {
 """What a page sees when another tab is shown, which Chromium does not simulate."""
 
 
+@pytest.mark.extended
 def test_many_requests_can_be_open_in_tabs(web: Team, opened: Open) -> None:
     """A browser opens only six connections to a server."""
     web.propose("restart-web", action=RESTART, requiredSignatures=2)

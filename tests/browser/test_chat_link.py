@@ -22,6 +22,8 @@ from tests.support.eventually import eventually
 from tests.support.services.chat_services import TOKENS, FakeSlack, FakeTelegram, bots
 from tests.support.services.oidc_provider import CLIENT, OidcProvider, log_in
 
+pytestmark = pytest.mark.extended
+
 
 @dataclass(frozen=True)
 class Chat:

@@ -19,6 +19,8 @@ from tests.support.cluster.steps import FAILING_ROLLOUT, steps
 from tests.support.cluster.team import Team
 from tests.support.objects.workloads import config_map, workload
 
+pytestmark = pytest.mark.extended
+
 PHONE, DESK = {"width": 390, "height": 664}, {"width": 1440, "height": 800}
 """What a browser leaves for the page, on screens of 390 by 844 and 1440 by 900 pixels."""
 EXPECTED = {

@@ -20,6 +20,8 @@ from tests.support.cluster.server_process import start_server
 from tests.support.cluster.team import JsonObject, Team
 from tests.support.services import node_js
 
+pytestmark = pytest.mark.extended
+
 INSPECTOR = node_js.FOLDER / "node_modules" / ".bin" / "mcp-inspector"
 RESTART = "kubectl rollout restart deployment/web"
 

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import PHONE
 from tests.browser.test_approving import RESTART, Open, approve, show
 from tests.support.cluster.team import Team
+
+pytestmark = pytest.mark.extended
 
 
 def test_a_page_goes_on_after_a_proxy_in_front_of_it_has_answered_with_errors(

@@ -19,6 +19,8 @@ from tests.browser.test_approving import RESTART, Open, approve, show
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.team import Team
 
+pytestmark = pytest.mark.extended
+
 STUCK = "kubectl set resources deployment/web --requests=memory=70000Gi"
 
 

@@ -102,6 +102,7 @@ def test_a_logged_in_user_approves_under_the_same_name_as_in_kubectl(
     expect(page.get_by_role("heading")).to_have_text("You are logged out")
 
 
+@pytest.mark.extended
 def test_a_strict_provider_lets_users_in_as_well(cluster: Cluster) -> None:
     cluster.kubectl("apply", "-k", "manifests/server/impersonation")
     port = free_port()
@@ -168,6 +169,7 @@ def test_a_session_ends_with_its_token(
     )
 
 
+@pytest.mark.extended
 def test_a_comment_outlasts_the_session(
     web: Team, start: Start, visitor: Callable[[], Page]
 ) -> None:

@@ -24,6 +24,7 @@ def expect_healthy_rollback(page: Page) -> None:
     expect(page.locator(".changed .became")).to_have_text("Rolled back")
 
 
+@pytest.mark.extended
 def test_the_page_follows_the_steps_and_their_rollback(
     cluster: Cluster, operator: OperatorProcess, opened: Open
 ) -> None:
@@ -66,6 +67,7 @@ def test_an_approver_stops_a_repair_and_rolls_it_back(cluster, operator, opened)
     expect_healthy_rollback(page)
 
 
+@pytest.mark.extended
 def test_an_approver_keeps_an_observed_change_and_its_hold(cluster, operator, opened):
     web = Team.new(cluster, account="all")
     sync(web)
@@ -93,6 +95,7 @@ def test_an_approver_keeps_an_observed_change_and_its_hold(cluster, operator, op
     check(page, "kept-phone")
 
 
+@pytest.mark.extended
 def test_the_page_draws_a_url_that_got_worse_and_came_back(cluster, operator, opened):
     web = Team.new(cluster, account="all")
     web.deploy()

@@ -20,6 +20,8 @@ from tests.support.objects.messages import wanted
 from tests.support.services.chat_services import buttons
 from tests.support.services.node_js import node_server
 
+pytestmark = pytest.mark.extended
+
 TOKEN = "42:token"
 _PROGRAM = """
 import Server from "telegram-test-api";

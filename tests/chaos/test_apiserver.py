@@ -19,6 +19,8 @@ from tests.chaos.crowd import Crowd, numbered
 from tests.chaos.history import APPROVALS, History, is_a_life
 from tests.chaos.moments import CARRYING_OUT, Footsteps, chance
 
+pytestmark = pytest.mark.extended
+
 TOGETHER = 20
 PATIENT = {"limit": 10, "delay": "2s"}
 SHORT = 5.0

@@ -37,6 +37,8 @@ from tests.support.network.fault_proxy import (
     slow,
 )
 
+pytestmark = pytest.mark.extended
+
 RETRY = {"limit": 2, "delay": "100ms"}
 REQUEST_TIMEOUT = 20.0
 """Longer than anything here takes on a busy machine; the slow answer comes after it."""

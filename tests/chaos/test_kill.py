@@ -14,6 +14,8 @@ from tests.chaos.history import APPROVALS, History, is_a_life
 from tests.chaos.moments import CARRYING_OUT, PLANNING, Footsteps, chance, steps_to_next
 from tests.support.cluster.own_operators import kill
 
+pytestmark = pytest.mark.extended
+
 KILLS, TOGETHER, HELD_BACK = 20, 50, 5
 
 

@@ -5,11 +5,14 @@ from __future__ import annotations
 import json
 from typing import Any
 
+import pytest
 import yaml
 
 from devcluster import Cluster, Options, start
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
+
+pytestmark = pytest.mark.extended
 
 
 def install(cluster: Cluster, objects: list[dict[str, Any]], *, served: bool) -> None:

@@ -8,6 +8,8 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from devcluster import Cluster
 from tests.chaos.conftest import SETTINGS, StartOperator
 from tests.chaos.repairs import SYSTEM, Repair
@@ -15,6 +17,8 @@ from tests.support.cluster.own_operators import kill
 from tests.support.cluster.team import JsonObject, condition
 from tests.support.eventually import eventually
 from tests.support.services.http_receivers import Hook
+
+pytestmark = pytest.mark.extended
 
 
 def _role(cluster: Cluster) -> JsonObject:

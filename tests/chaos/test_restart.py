@@ -53,6 +53,7 @@ def waits_for(reason: str, status: JsonObject) -> bool:
     return bool(condition(status, "Approved").get("reason") == reason)
 
 
+@pytest.mark.extended
 def test_a_new_operator_reads_no_request_that_was_complete_long_before(
     cluster: Cluster, start_operator: StartOperator, audit: AuditTrail
 ) -> None:
@@ -170,6 +171,7 @@ def crashed(cluster: Cluster) -> Iterator[Crashed]:
         yield Crashed(crowd, before)
 
 
+@pytest.mark.extended
 def test_what_expired_while_no_operator_ran_is_found(crashed: Crashed) -> None:
     assert crashed.before["expires"]["phase"] == "Pending"
     assert crashed.after("expires")["phase"] == "Expired"
@@ -205,6 +207,7 @@ def peak_megabytes(operator: OperatorProcess) -> int:
     return int(kilobytes) // 1024
 
 
+@pytest.mark.extended
 @pytest.mark.timeout(600)
 def test_hundreds_of_simultaneous_approvals_use_little_memory(
     cluster: Cluster, start_operator: StartOperator
@@ -222,6 +225,7 @@ def test_hundreds_of_simultaneous_approvals_use_little_memory(
         assert peak_megabytes(operator) - idle < MOST_MEGABYTES
 
 
+@pytest.mark.extended
 def test_a_wait_outlives_its_operator(cluster: Cluster, start_operator: StartOperator) -> None:
     team = Team.new(cluster, "all")
     first = start_operator("first")

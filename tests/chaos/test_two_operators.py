@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 import httpx
+import pytest
 
 from devcluster import Cluster, OperatorProcess
 from tests.chaos.conftest import SETTINGS, StartOperator
@@ -69,6 +70,7 @@ def test_a_standby_takes_over_when_the_leader_is_killed(
     assert leads(second)
 
 
+@pytest.mark.extended
 def test_a_leader_that_gets_sigterm_releases_its_lease_immediately(
     cluster: Cluster, start_operator: StartOperator
 ) -> None:
@@ -85,6 +87,7 @@ def test_a_leader_that_gets_sigterm_releases_its_lease_immediately(
     assert kinds[-3:] == [first.name, "", second.name]
 
 
+@pytest.mark.extended
 def test_a_leader_that_gets_sigterm_finishes_its_executions(
     cluster: Cluster, start_operator: StartOperator
 ) -> None:

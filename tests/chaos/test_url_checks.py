@@ -7,11 +7,15 @@ import itertools
 import time
 from contextlib import ExitStack
 
+import pytest
+
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.steps import env_of, steps
 from tests.support.cluster.team import Team
 from tests.support.objects.workloads import workload
 from tests.support.services.shop_page import HANG, shop_page
+
+pytestmark = pytest.mark.extended
 
 ROUND = 20
 BEFORE = 1 + ROUND

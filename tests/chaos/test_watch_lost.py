@@ -19,6 +19,8 @@ from tests.support.network.fault_proxy import (
     silence,
 )
 
+pytestmark = pytest.mark.extended
+
 SETTINGS = {"COUNTERSIGN_SWEEP_SECONDS": "2"}
 """A watch may be silent for twice as long."""
 

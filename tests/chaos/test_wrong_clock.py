@@ -70,6 +70,7 @@ def test_cooldown_and_rate_limit_are_counted_from_the_real_time_of_an_execution(
     assert team.executed("second", action=RESTART)["phase"] == "Succeeded"
 
 
+@pytest.mark.extended
 def test_a_pending_request_does_not_expire_before_its_time(
     team: Team, ahead: OperatorProcess, start_operator: StartOperator
 ) -> None:

@@ -164,6 +164,7 @@ def is_measuring(status: JsonObject) -> bool:
     return any(each.get("passed") for each in status.get("progress", {}).get("checks", ()))
 
 
+@pytest.mark.extended
 def test_checks_decide_the_outcome_also_across_a_crash(
     cluster: Cluster, monitoring: Monitoring
 ) -> None:

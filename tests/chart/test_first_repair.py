@@ -15,6 +15,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
+import pytest
 import yaml
 from mcp import Client, StdioServerParameters
 
@@ -27,6 +28,8 @@ from tests.support.eventually import answers, eventually
 from tests.support.services.chat_services import GROUP, TELEGRAM_TOKEN, FakeTelegram, buttons
 from tests.support.services.helm import CHART, NAMESPACE
 from tests.support.services.shop_page import shop_page
+
+pytestmark = pytest.mark.extended
 
 ROOT = CHART.parents[1]
 PAGE = (ROOT / "docs/getting-started/first-repair.md").read_text("utf-8")

@@ -150,6 +150,7 @@ def test_an_upgrade_keeps_the_index_open_to_all_users_until_the_values_close_it(
     helm.run("uninstall", "countersign", *NAMESPACE)
 
 
+@pytest.mark.extended
 def test_the_documented_upgrade_works_after_the_documented_downgrade(
     cluster: Cluster, helm: Helm
 ) -> None:
@@ -208,6 +209,7 @@ def test_approvals_cannot_be_forged_between_an_uninstall_and_the_next_installati
     assert "countersign" not in cluster.kubectl("get", kinds, "-o=name").stdout
 
 
+@pytest.mark.extended
 def test_helm_takes_over_from_kustomize_and_back_in_the_middle_of_an_approval(
     cluster: Cluster, helm: Helm, tmp_path: Path
 ) -> None:
@@ -241,6 +243,7 @@ kubectl delete secrets -n countersign-system -l owner=helm,name=countersign
     operator.terminate()
 
 
+@pytest.mark.extended
 def test_anyone_who_has_tried_it_without_an_image_can_install_it(
     cluster: Cluster, helm: Helm
 ) -> None:

@@ -127,6 +127,7 @@ def query_result(prometheus: str, query: str) -> list[JsonObject]:
     return list(found["data"]["result"])
 
 
+@pytest.mark.extended
 def test_every_query_has_an_answer_from_the_metrics_of_a_running_operator(prometheus: str) -> None:
     ask = partial(query_result, prometheus)
     for title, query in PANELS.items():
@@ -144,6 +145,7 @@ def test_every_query_has_an_answer_from_the_metrics_of_a_running_operator(promet
     assert {rule["name"]: rule["health"] for rule in group["rules"]} == dict.fromkeys(ALERTS, "ok")
 
 
+@pytest.mark.extended
 def test_the_leader_reports_unanswered_requests_and_overdue_reviews_until_they_are_answered(
     prometheus: str, cluster: Cluster
 ) -> None:

@@ -7,6 +7,7 @@ import re
 import shlex
 from copy import deepcopy
 
+import pytest
 import yaml
 
 from devcluster import Options, start
@@ -84,6 +85,7 @@ def install_crds_of_others(cluster):
         cluster.kubectl("create", "-f-", input=json.dumps(crd))
 
 
+@pytest.mark.extended
 def test_every_feature_can_be_turned_on_and_off_in_a_release_that_helm_3_has_installed(tmp_path):
     everything = yaml.safe_load(BLOCKS[0]) | FEATURES
     team = everything["teams"]["shop"] = everything["teams"]["shop"] | MORE_FOR_THE_TEAM

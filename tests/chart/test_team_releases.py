@@ -13,6 +13,8 @@ from tests.support.objects.manifests import MANIFESTS, documents
 from tests.support.objects.workloads import config_map, workload
 from tests.support.services.helm import Helm
 
+pytestmark = pytest.mark.extended
+
 ARGS = json.dumps([{"op": "add", "path": "/spec/template/spec/containers/0/args/-", "value": "-v"}])
 IMAGE = "kubectl set image deployment/web main=example/web:fix"
 REPAIR = (

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
+import pytest
 import yaml
 
 from devcluster import Options, start
@@ -61,6 +62,7 @@ def test_in_the_recommended_team_one_approver_sees_the_workload_and_undoes_alone
         assert shop.get("Deployment", "web")["spec"]["replicas"] == 3
 
 
+@pytest.mark.extended
 def test_the_guide_works_with_helm_and_with_namespaces_that_exist(tmp_path: Path) -> None:
     values, more, _, _, policy, _ = map(yaml.safe_load, BLOCKS)
     del values["teams"]["shop"]["policy"]
