@@ -127,11 +127,12 @@ class ApprovalRequest(Model):
     def has_planned_downtime(self) -> bool:
         """Whether it only stops workloads, so that a URL that goes down triggers no rollback.
 
-        That takes an approver who has agreed to the downtime. A requester cannot decide it alone.
+        Only an approver can agree to that. A requester who decides alone does not lift URL checks.
         """
         plan = self.status.plan
-        is_stop = plan is not None and only_stops_workloads(plan.steps)
-        return is_stop and not self.is_approved_by_requester
+        if plan is None or not only_stops_workloads(plan.steps):
+            return False
+        return not (self.is_approved_by_requester and plan.safeguards.url_checks)
 
     @property
     def awaits_review(self) -> bool:
