@@ -23,7 +23,9 @@ EXAMPLES ?= brief
 IN_PARALLEL = -n $(WORKERS) --dist loadfile --no-loadscope-reorder
 JOBS = --no-print-directory --keep-going $(filter --output-sync,$(.FEATURES:%=--%)) --jobs
 # The unit tests run in two parts of about the same length, by the first letter of a folder or file.
-UNIT_PARTS := unit-a-k unit-l-z
+UNIT_PARTS := core-unit-a-k core-unit-l-z
+# The files in folder $(2) that have tests with the mark $(1).
+marked = $(sort $(shell grep -rl --include='test_*.py' 'mark\.$(1)' $(2)))
 .DEFAULT_GOAL := help
 # Use the system's certificates, as every other program here does.
 export UV_SYSTEM_CERTS := 1
@@ -41,25 +43,23 @@ demo: $(SYNCED) ## Run the demo on a temporary control plane (FULL=1 has all cha
 test: $(SYNCED) ## Run the fast unit tests, and the core tests on a real control plane
 	@assets=$$($(RUN)/python -m devcluster obtain) && \
 	  echo "Running the tests in three parts, each of which prints its results when it ends" && \
-	  KUBEBUILDER_ASSETS=$$assets $(MAKE) $(JOBS)=3 core-e2e $(UNIT_PARTS:%=core-%)
+	  KUBEBUILDER_ASSETS=$$assets $(MAKE) $(JOBS)=3 core-e2e $(UNIT_PARTS)
 
 test-unit: $(SYNCED) ## Run only the fast unit tests
-	@$(MAKE) $(JOBS)=2 $(UNIT_PARTS:%=core-%)
+	@$(MAKE) $(JOBS)=2 $(UNIT_PARTS)
 
 test-unit-slow: $(SYNCED) ## Run the other unit tests (EXAMPLES=thorough tries all generated examples)
-	@$(MAKE) $(JOBS)=2 $(UNIT_PARTS:%=slow-%)
+	@$(RUN)/pytest -n 2 --dist loadfile -m slow --hypothesis-profile $(EXAMPLES) \
+	  $(call marked,slow,tests/unit)
 
 # Each part collects only its own files, whereas each of pytest's workers would collect them all.
 core-e2e:
-	@$(RUN)/pytest -q -rfE -m core $$(grep -rl --include='test_*.py' 'mark\.core' tests/e2e | sort)
+	@$(RUN)/pytest -q -rfE -m core $(call marked,core,tests/e2e)
 
-core-unit-% slow-unit-%: UNIT_FILES = $(wildcard tests/unit/[$*]*/ tests/unit/test_[$*]*.py)
 # The end-to-end tests take longest, so they get the CPU first.
 core-unit-%:
-	@nice $(RUN)/pytest -q -m core --hypothesis-profile $(EXAMPLES) $(UNIT_FILES)
-
-slow-unit-%:
-	@$(RUN)/pytest -q -m slow --hypothesis-profile $(EXAMPLES) $(UNIT_FILES)
+	@nice $(RUN)/pytest -q -m core --hypothesis-profile $(EXAMPLES) \
+	  $(wildcard tests/unit/[$*]*/ tests/unit/test_[$*]*.py)
 
 test-rest: $(SYNCED) ## Run the integration and end-to-end tests that `make test` leaves out
 	@$(RUN)/python -m devcluster build

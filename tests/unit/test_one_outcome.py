@@ -20,8 +20,9 @@ from countersign.view.result.build import result_of
 from countersign.view.state import state_of
 from tests.support.fakes.api_server.clients import body_of
 from tests.support.fakes.pages import served_by_pods
+from tests.support.harnesses import timelines
 from tests.support.harnesses.interfaces import in_text, shown_outcomes
-from tests.support.harnesses.timelines import NEW_IMAGE, proposed, timed_verdict, wrong_praise
+from tests.support.harnesses.timelines import NEW_IMAGE, proposed, timed_verdict
 from tests.support.objects.builders import incident
 from tests.support.properties import sampled
 from tests.support.virtual_time import in_virtual_time
@@ -227,7 +228,11 @@ async def check_timeline(timeline, endings):
     await check_interfaces(harness, harness.request)
     health_at_the_end, health = moments[-1].outcome[0], harness.request.status.outcome.health
     assert health != "Healthy" or health_at_the_end == "Healthy"
-    endings[timeline.name] = Ending(verdict + wrong_praise(timeline, harness), message)
+    endings[timeline.name] = Ending(verdict, message)
+
+
+def expected_results(timeline):
+    return WRONG[timeline.name][:1] if timeline.name in WRONG else timeline.right
 
 
 @pytest.fixture(scope="module")
@@ -246,8 +251,18 @@ def ending_of():
 @pytest.mark.parametrize("timeline", sampled(TIMELINES), ids=lambda timeline: timeline.name)
 def test_a_timeline_has_one_true_outcome_and_a_right_verdict_unless_listed(timeline, ending_of):
     ending = ending_of(timeline)
-    expected = WRONG[timeline.name][:1] if timeline.name in WRONG else timeline.right
-    assert ending.verdict in expected, ending.message
+    verdicts = [each.removesuffix(", helped") for each in expected_results(timeline)]
+    assert ending.verdict in verdicts, ending.message
+
+
+@pytest.mark.parametrize(
+    "timeline", sampled(each for each in TIMELINES if not each.may_help), ids=lambda each: each.name
+)
+@in_virtual_time
+async def test_the_later_check_credits_no_useless_change_unless_listed(timeline):
+    """This runs without an incident, whose open alert would prevent the credit anyway."""
+    result, harness = await timelines.result_of(timeline)
+    assert result in expected_results(timeline), harness.message
 
 
 @pytest.mark.parametrize("timeline", sampled(WITH_PAGES), ids=lambda timeline: timeline.name)

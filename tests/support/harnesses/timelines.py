@@ -124,22 +124,18 @@ async def result_of(timeline):
     harness = await proposed(timeline)
     await harness.approve()
     await harness.execute(down=timeline.operator_down, canceled_at=timeline.canceled_at)
-    verdict = timed_verdict(timeline, harness)
+    result = timed_verdict(timeline, harness)
     if not timeline.may_help:
         await harness.follow_up()
-    return verdict + wrong_praise(timeline, harness), harness
+        helped = harness.request.status.helped
+        result += ", helped" if helped and helped.answer == "Yes" else ""
+    return result, harness
 
 
 def timed_verdict(timeline, harness):
     """Return the verdict right after the execution, followed by `late` if the rollback was."""
     is_late = (harness.record.rolled_back or 0) > timeline.within
     return f"{harness.verdict}, late" if is_late else harness.verdict
-
-
-def wrong_praise(timeline, harness):
-    """Return `, helped` if the later check has credited a change that cannot have helped."""
-    helped = harness.request.status.helped
-    return ", helped" if not timeline.may_help and helped and helped.answer == "Yes" else ""
 
 
 async def proposed(timeline):
