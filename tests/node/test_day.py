@@ -6,7 +6,6 @@ policy observes every change for two minutes.
 
 from __future__ import annotations
 
-import json
 import re
 import shlex
 import traceback
@@ -74,7 +73,6 @@ def get_through_the_night(day):
         day.run("olga", f"{approve} -y")
         return key, day.status(key, "Finished")
 
-    other_port = json.dumps([{"op": "add", "path": "/spec/ports/0/targetPort", "value": 9999}])
     release = deployment(replicas=2)
     container(release)["image"] = "localhost/web:deaf"
     container(release)["readinessProbe"]["tcpSocket"]["port"] = 9090
@@ -85,8 +83,7 @@ def get_through_the_night(day):
     assert (status["phase"], status["outcome"]["health"]) == ("Succeeded", "Healthy")
     assert day.run("olga", page) == "the cart\n"
 
-    harmful = shlex.quote(f"kubectl patch service web --type=json -p '{other_port}'")
-    mistake, status = alone(f"kubectl countersign propose {harmful}")
+    mistake, status = alone("kubectl countersign propose 'kubectl scale deploy/web --replicas=0'")
     assert (status["outcome"]["change"], day.run("olga", page)) == ("RolledBack", "the cart\n")
 
     inbox = day.run("sam", day.command("Find open reviews"))
@@ -94,7 +91,7 @@ def get_through_the_night(day):
     accept = day.command("Accept a colleague's change", NAME=repair)
     assert day.attempt("olga", accept).returncode
     day.run("sam", accept)
-    day.run("sara", day.command("Object to it", NAME=mistake, REASON="'The port was a guess.'"))
+    day.run("sara", day.command("Object to it", NAME=mistake, REASON="'That was not the worker.'"))
     for key, state in {repair: "Accepted", mistake: "Objected"}.items():
         day.wait(
             f"wait approval/{key.split('/')[1]} --for=jsonpath={{.status.review.state}}={state}"
