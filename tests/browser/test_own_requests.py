@@ -28,7 +28,7 @@ def test_an_engineer_approves_alone_and_a_colleague_objects(cluster, operator, o
 
     page = opened("alice", size=PHONE)
     show(page, team, "image")
-    expect(page.get_by_role("main")).to_contain_text("runs an image from another repository")
+    expect(page.get_by_role("main")).to_contain_text("names another image repository")
     expect(page.locator("#ask-break-glass")).to_have_count(0)
     show(page, team, "fix")
     expect(page.locator("#ask-break-glass")).to_be_in_viewport(ratio=1)

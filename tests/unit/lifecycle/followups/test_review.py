@@ -33,7 +33,7 @@ def team(name="team", rules=RULES, **require):
 
 async def signed_alone(*policies, **entry):
     notifier = FakeNotifier()
-    action = "kubectl label deployment/web team=a"
+    action = "kubectl annotate deployment/web kubernetes.io/change-cause=night"
     harness = ReconcilerHarness(
         clock=LoopClock(), notifier=notifier, action=action, requested_by="olga"
     )
