@@ -149,7 +149,10 @@ def test_a_request_of_an_earlier_release_has_a_true_outcome_or_an_unknown_one(na
     if result is not None:
         assert outcome.change == "Unknown" or (outcome.change != "None") == result.changed
         is_recovered = request.progress.recovery is not None
-        assert outcome.health != "Healthy" or verified == "True" or is_recovered
+        if result.health is not None:  # Since 0.8.0, a release stores what it has measured.
+            assert outcome.health == request.status.outcome.health
+        else:
+            assert outcome.health != "Healthy" or verified == "True" or is_recovered
     # Release 0.3.0 did not wait for the workloads after a rollback.
     is_unmeasured = name.endswith("steps/back of 0.3.0")
     if expected := "Unknown RolledBack" if is_unmeasured else RECORDED.get(request.key):
