@@ -15,6 +15,7 @@ from pathlib import Path
 
 import pytest
 
+from countersign.cluster.admission import ACTIVATION_TIME
 from devcluster import Cluster, Options, start
 from tests.compat.scenario import install_relay
 from tests.conftest import OPERATOR_ENV
@@ -80,7 +81,8 @@ def upgrade(request: pytest.FixtureRequest) -> Iterator[Upgrade]:
         if reviewed := written.get("ApprovalRequest reviews/open"):
             # A review counts only if its admission policy is older than the request, as it is
             # after a real upgrade. This cluster's policy has only just been created.
-            reviewed["metadata"]["creationTimestamp"] = f"{datetime.now(UTC):%FT%TZ}"
+            created = datetime.now(UTC) + ACTIVATION_TIME
+            reviewed["metadata"]["creationTimestamp"] = f"{created:%FT%TZ}"
         restore(cluster, written.values())
         served = {key: when_served(cluster, each) for key, each in written.items()}
         for each in written.values():
