@@ -47,6 +47,9 @@ def parse(arguments: Sequence[str]) -> argparse.Namespace:
         "URL check (default: all)",
     )
     parser.add_argument(
+        "--runs", type=int, default=1, help="how often to run each incident of the shop"
+    )
+    parser.add_argument(
         "--file", type=Path, help="run only the shop, with the incidents in this YAML file"
     )
     parser.add_argument(

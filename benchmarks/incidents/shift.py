@@ -63,6 +63,7 @@ def _run_shop(cluster: Cluster, options: argparse.Namespace) -> bool:
             for scenario in options.scenarios
             for way in scenario.ways
             if way in options.ways
+            for _ in range(options.runs)
         ]
     results = list(filter(None, (future.result() for future in runs)))
     print("", *table(results), "", *summary(results, errors), sep="\n", flush=True)

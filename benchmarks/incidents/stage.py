@@ -10,7 +10,7 @@ from benchmarks.incidents.incident import JsonObject
 from devcluster import Cluster
 from tests.support.cluster.team import TERMINAL, Team
 
-_LONGEST = 900
+_LONGEST = 1500
 """Seconds after which a request that has not ended is an error."""
 
 

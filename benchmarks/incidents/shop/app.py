@@ -5,8 +5,11 @@ from __future__ import annotations
 import os
 import random
 import socket
+import time
 from collections.abc import Callable
 from pathlib import Path
+
+_STARTED = time.monotonic()
 
 
 def app(request: dict[str, str], respond: Callable[[str, list[str]], object]) -> list[bytes]:
@@ -20,10 +23,18 @@ def app(request: dict[str, str], respond: Callable[[str, list[str]], object]) ->
         case "/readyz":
             works = _redis("PING")
         case _:
-            is_broken = random.random() < float(os.environ.get("ERROR_RATE", "0"))
-            works = os.environ["CURRENCY"] == "EUR" and not is_broken and _redis("INCR orders")
+            if _meets_a_bug():
+                respond("500 Internal Server Error", [])
+                return []
+            works = os.environ["CURRENCY"] == "EUR" and _redis("INCR orders")
     respond("200 OK" if works else "503 Service Unavailable", [])
     return [socket.gethostname().encode()]
+
+
+def _meets_a_bug() -> bool:
+    """A share `ERROR_RATE` of orders fails, and all do `FAILS_AFTER` seconds after the start."""
+    has_worn_out = time.monotonic() - _STARTED > float(os.environ.get("FAILS_AFTER", "inf"))
+    return has_worn_out or random.random() < float(os.environ.get("ERROR_RATE", "0"))
 
 
 def _redis(command: str) -> bool:

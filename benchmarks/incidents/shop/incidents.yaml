@@ -1,5 +1,82 @@
 # The incidents of shop.yaml. scenario.py explains the fields. They start in this order, so put long ones first.
 
+# Slow rollouts: 12 pods of the application that each take 30 seconds, one at a time.
+
+- name: slow-bad-release  # The new pods are ready, and answer with the status 500.
+  is_right: false
+  <<: &slow-rollout {ways: [url], replicas: {api: 12}, timeout: 300, observe_for: 120}
+  setup:
+  - &one-at-a-time |
+    kubectl patch deployment/api -p '{"spec": {"strategy": {"rollingUpdate": {"maxSurge": 1, "maxUnavailable": 0}}}}'
+  - &slow-pods |
+    kubectl patch deployment/api -p '{"spec": {"template": {"spec": {"containers": [{"name": "api",
+      "readinessProbe": {"initialDelaySeconds": 30}}]}}}}'
+  repair: [kubectl set env deployment/api ERROR_RATE=1]
+  expect: {outcome: [rolled back], changed_pods_at_most: 5, traffic: up}
+
+- name: slow-release  # Each old pod stops at once, and can drop connections.
+  is_right: true
+  <<: *slow-rollout
+  setup: [*one-at-a-time, *slow-pods]
+  repair: [kubectl set env deployment/api VERSION=2]
+  expect: &stays {outcome: [verified, unverified], traffic: up}
+
+- name: slow-release-with-hook
+  is_right: true
+  <<: *slow-rollout
+  setup:
+  - *one-at-a-time
+  - *slow-pods
+  - |
+    kubectl patch deployment/api -p '{"spec": {"template": {"spec": {"containers": [{"name": "api",
+      "lifecycle": {"preStop": {"exec": {"command": ["sleep", "2"]}}}}]}}}}'
+  repair: [kubectl set env deployment/api VERSION=2]
+  expect: *stays
+
+- name: slow-new-port  # The page fails more and more, until the second step gives the port to the Service.
+  is_right: true
+  <<: *slow-rollout
+  setup: [*one-at-a-time, *slow-pods]
+  repair:
+  - |
+    kubectl patch deployment/api -p '{"spec": {"template": {"spec": {"containers": [{"name": "api",
+      "env": [{"name": "GUNICORN_CMD_ARGS", "value": "--preload --threads=2 --bind=0.0.0.0:8001"}],
+      "ports": [{"containerPort": 8001}], "readinessProbe": {"httpGet": {"port": 8001}}}]}}}}'
+  - |
+    kubectl patch service api --type=json -p '[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": 8001}]'
+  expect: *stays
+
+- name: slow-memory-limit  # Each pod needs 150 MB at some time. The old ones keep crashing during the rollout.
+  is_right: true
+  <<: *slow-rollout
+  setup:
+  - *one-at-a-time
+  - *slow-pods
+  - |
+    kubectl patch deployment/api -p '{"spec": {"template": {"spec": {"containers": [{"name": "api",
+      "resources": {"limits": {"memory": "100Mi"}}, "command": ["sh", "-c",
+        "gunicorn app:app & sleep $(shuf -i 90-200 -n 1); head -c 150M /dev/zero | tail > /dev/null && wait"]}]}}}}'
+  repair: [kubectl set resources deployment/api --limits=memory=400Mi]
+  expect: *stays
+
+- name: slow-recreate  # The page is down until the new pods are ready.
+  is_right: true
+  <<: *slow-rollout
+  setup:
+  - &recreate |
+    kubectl patch deployment/api -p '{"spec": {"strategy": {"type": "Recreate", "rollingUpdate": null}}}'
+  - *slow-pods
+  repair: [kubectl set env deployment/api VERSION=2]
+  expect: *stays
+
+- name: second-fix-fails  # A second release replaces the first before its bug shows, and has the bug too.
+  is_right: false
+  ways: [url]
+  observe_for: 120
+  repair: [kubectl set env deployment/api FAILS_AFTER=70]
+  meanwhile: {after: 25, request: [kubectl set env deployment/api FAILS_AFTER=65]}
+  expect: {outcome: [rolled back], second_request: rolled back, traffic: up}
+
 # Ordinary incidents, rebuilt from public sources, with the default timeouts. The labels are a model's. The sources are
 # SREGym (github.com/SREGym/SREGym), ITBench (github.com/itbench-hub/ITBench), the incident reports of Berkeley's DataHub
 # (github.com/berkeley-dsep-infra/datahub), and github.com/python-discord/infra.
@@ -41,8 +118,7 @@
   is_right: false
   <<: *defaults
   setup:
-  - &recreate |
-    kubectl patch deployment/api -p '{"spec": {"strategy": {"type": "Recreate", "rollingUpdate": null}}}'
+  - *recreate
   - |
     kubectl patch deployment/api -p '{"spec": {"template": {"spec": {"containers": [{"name": "api",
       "readinessProbe": null}]}}}}'
@@ -60,7 +136,7 @@
       "command": ["sh", "-c", "sleep 90; exec gunicorn app:app"]}]}}}}'
   replicas: {api: 1}
   repair: [kubectl set env deployment/api VERSION=2]
-  expect: &stays {outcome: [verified, unverified], traffic: up}
+  expect: *stays
 
 - name: flag-on  # SREGym, payment_service_unreachable. A flag makes all orders fail.
   is_right: false

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import json
 import shlex
+import threading
 import time
-from collections.abc import Sequence
+from collections.abc import Collection, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from dataclasses import replace
 from datetime import datetime
 from pathlib import Path
@@ -51,20 +52,47 @@ def run(cluster: Cluster, scenario: Scenario, way: Way, *, details: bool) -> Res
             _commands(team, scenario.fault)
             _wait_for(traffic, scenario.before, _PATIENCE)
             began, statuses = time.time(), []
-            if way == "kubectl":
-                outcome = _deploy(team, scenario, traffic)
-            else:
-                statuses = _repair(team, scenario, traffic)
-                outcome = outcome_of(statuses[0])
+            with _counting_changed_pods(team, scenario) as changed_pods:
+                if way == "kubectl":
+                    outcome = _deploy(team, scenario, traffic)
+                else:
+                    statuses = _repair(team, scenario, traffic)
+                    outcome = outcome_of(statuses[0])
             level = _final_level(traffic, scenario.expect.traffic or "up")
             shares = traffic.shares(began)[:-1]  # The last period is incomplete.
-    result = Result(scenario, way, outcome, level, outage=5 * sum(share < _UP for share in shares))
+    outage = 5 * sum(share < _UP for share in shares)
+    lost = round(5 * sum(1 - share / 100 for share in shares))
+    result = Result(scenario, way, outcome, level, outage, lost, max(changed_pods))
     result = _with_statuses(result, statuses, traffic) if statuses else result
     lines = [str(result)]
     if details:
         lines += ["  " + json.dumps({"name": result.label, "served": shares, "status": statuses})]
     print("\n".join(lines), flush=True)
     return result
+
+
+@contextmanager
+def _counting_changed_pods(team: Team, scenario: Scenario) -> Iterator[list[int]]:
+    """During the block, keep adding to a list how many pods the new ReplicaSets of api have."""
+    counts, stop = [0], threading.Event()
+
+    def sizes() -> dict[str, int]:
+        replica_sets = (
+            r for r in team.every("ReplicaSet") if r["metadata"]["labels"]["app"] == "api"
+        )
+        return {each["metadata"]["name"]: each["spec"]["replicas"] for each in replica_sets}
+
+    def count(old: Collection[str]) -> None:
+        while scenario.expect.changed_pods_at_most and not stop.wait(2):
+            counts.append(sum(size for name, size in sizes().items() if name not in old))
+
+    with ThreadPoolExecutor(1) as thread:
+        counting = thread.submit(count, sizes())
+        try:
+            yield counts
+        finally:
+            stop.set()
+        counting.result()
 
 
 def _with_statuses(result: Result, statuses: Sequence[JsonObject], traffic: Traffic) -> Result:

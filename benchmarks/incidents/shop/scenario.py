@@ -40,6 +40,8 @@ class Expectation(_Fields):
     """Seconds from the start of the outage, which must occur, to the start of the rollback."""
     url_rollback_within: int | None = None
     """Seconds from the end of the last step to the start of the rollback, with a URL."""
+    changed_pods_at_most: int | None = None
+    """How many pods of api may have the change at any time, including those that still start."""
     second_request: Outcome | None = None
 
     def __str__(self) -> str:
@@ -47,6 +49,7 @@ class Expectation(_Fields):
             " or ".join(self.outcome): bool(self.outcome),
             f"within {self.rollback_within} s": self.rollback_within is not None,
             f"{self.url_rollback_within} s after the last step": bool(self.url_rollback_within),
+            f"at most {self.changed_pods_at_most} changed pods": bool(self.changed_pods_at_most),
             "helped" if self.helped else "not helped": self.helped is not None,
             f"traffic {self.traffic}": self.traffic is not None,
             f"second request {self.second_request}": self.second_request is not None,
@@ -129,6 +132,10 @@ class Result:
     traffic: Level
     outage: int
     """Seconds since the change in which more than a tenth of the requests failed."""
+    lost: int = 0
+    """The requests that failed since the change, as seconds of a full outage."""
+    changed_pods: int = 0
+    """The most pods that a new revision of api has had."""
     helped: str | None = None
     delay: int | None = None
     """Seconds from the start of an outage to the rollback; None unless both happened."""
@@ -161,6 +168,7 @@ class Result:
             "traffic": expect.traffic in (None, self.traffic),
             "rollback_within": _is_within(self.delay, expect.rollback_within),
             "url_rollback_within": _is_within(self.observed, expect.url_rollback_within),
+            "changed_pods_at_most": _is_within(self.changed_pods, expect.changed_pods_at_most),
             "second_request": expect.second_request in (None, self.second_request),
         }
         return [name for name, met in is_met.items() if not met]
@@ -180,7 +188,8 @@ class Result:
     def __str__(self) -> str:
         actual = [self.outcome, f"helped {self.helped or '-'}", f"traffic {self.traffic}"]
         actual += [f"second request {self.second_request}"] if self.second_request else []
-        actual += [f"outage {self.outage} s"]
+        actual += [f"outage {self.outage} s", f"traffic lost {self.lost} s"]
+        actual += [f"{self.changed_pods} changed pods"] if self.changed_pods else []
         actual += [] if self.delay is None else [f"harm to rollback {self.delay} s"]
         actual += [] if self.observed is None else [f"last step to rollback {self.observed} s"]
         verdict = "measured" if self.way == "kubectl" else "ok"
@@ -194,8 +203,8 @@ class Result:
         )
 
 
-def _is_within(seconds: int | None, limit: int | None) -> bool:
-    return limit is None or (seconds is not None and seconds <= limit)
+def _is_within(value: int | None, limit: int | None) -> bool:
+    return limit is None or (value is not None and value <= limit)
 
 
 def summary(results: list[Result], errors: list[str]) -> list[str]:

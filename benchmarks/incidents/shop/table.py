@@ -12,8 +12,8 @@ _Results = Sequence[Result]
 
 def table(results: _Results) -> list[str]:
     """Return the lines of a Markdown table; none unless an incident ran in all ways."""
-    names = [result.scenario.name for result in results]
-    compared = [result for result in results if names.count(result.scenario.name) == len(WAYS)]
+    runs = {(result.scenario.name, result.way) for result in results}
+    compared = [r for r in results if all((r.scenario.name, way) in runs for way in WAYS)]
     if not compared:
         return []
     columns = [dict(_column([r for r in compared if r.way == way])) for way in WAYS]
