@@ -56,9 +56,10 @@ class PermittedReader:
         if unseen:
             self.unseen.append(f"You may not read {unseen}.")
 
-    async def policies(self) -> tuple[ParsedPolicy, ...]:
-        path = ObjectPath(API_VERSION, POLICY_PLURAL, None)
-        return parse_policies(listed(await self.get(path, "ApprovalPolicies"), "items"))
+    async def policies(self) -> tuple[ParsedPolicy, ...] | None:
+        """All ApprovalPolicies; None if the user may not read them."""
+        found = await self.get(ObjectPath(API_VERSION, POLICY_PLURAL, None), "ApprovalPolicies")
+        return None if found is None else parse_policies(listed(found, "items"))
 
     async def namespaces(self) -> NamespaceLabels:
         found = await self.get(ObjectPath("v1", "namespaces", None), "the labels of namespaces")

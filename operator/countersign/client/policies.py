@@ -96,8 +96,7 @@ async def policies_in(client: Client, namespace: str) -> list[ParsedPolicy] | No
     A policy keeps its namespace selector only if the user may not read the namespace's labels.
     """
     reader = PermittedReader(client)
-    policies = await reader.policies()
-    if reader.unseen:
+    if (policies := await reader.policies()) is None:
         return None
     live = await reader.get(ObjectPath("v1", "namespaces", None, namespace))
     if live is None:

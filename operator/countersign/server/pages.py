@@ -116,7 +116,7 @@ async def menu(user: User) -> Menu:
     inbox, incidents = await gather(
         inbox_of(user.client, pending, user.person), _has_incidents(reader, read.results)
     )
-    stops = _stops(pending, policies)
+    stops = _stops(pending, policies or ())
     return Menu(
         inbox.requests,
         stops,

@@ -52,6 +52,7 @@ async def rules(user: User) -> str:
     # Without permission to read namespaces, the page is about policies alone.
     namespaces = PermittedReader(user.client).namespaces()
     menu, policies, labels_of = await gather(pages.menu(user), reader.policies(), namespaces)
+    policies = policies or ()
     protected = [
         (name, page_text(PROTECTED[labels[PROTECTION_LABEL]]))
         for name, labels in sorted(labels_of.known.items())

@@ -21,6 +21,7 @@ from countersign.client.installation.enforcement import (
     missing_admission,
     read_admission,
 )
+from countersign.client.installation.rollback_default import without_rollback
 from countersign.client.installation.storage import Storage, read_storage
 from countersign.client.installation.thresholds import (
     RequiredGroups,
@@ -101,6 +102,7 @@ class Inventory:
     operator: Operator
     manifests: str | None
     policies: Sequence[ParsedPolicy]
+    without_rollback: tuple[str, ...]
     namespaces: NamespaceLabels
     accounts: Accounts | None
     approvers: ApproverBindings
@@ -139,7 +141,7 @@ async def read_inventory(client: Client, operator_namespace: str) -> Inventory:
         read_approvers(reader, reader.scope),
     )
     in_use = accounts.executing if accounts is not None else ()
-    required = list(required_approvals(policies, namespaces, in_use, approvers.cover))
+    required = list(required_approvals(policies or (), namespaces, in_use, approvers.cover))
     enforcement, workloads, unrecorded, unmet, storage = await gather(
         reader.enforcement(manifests, mutating=mutating),
         read_workloads(reader, operator_namespace),
@@ -154,7 +156,8 @@ async def read_inventory(client: Client, operator_namespace: str) -> Inventory:
         waiting=await reader.waiting(requests),
         operator=operator,
         manifests=manifests,
-        policies=policies,
+        policies=policies or (),
+        without_rollback=() if policies is None else without_rollback(policies, namespaces, in_use),
         namespaces=namespaces,
         accounts=accounts,
         approvers=approvers,

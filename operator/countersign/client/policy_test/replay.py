@@ -131,7 +131,7 @@ async def replay(client: Client, tested: Sequence[ParsedPolicy], back: timedelta
     if not namespaces.complete and scope is not None:
         namespaces = await _labels_of(reader, scope)
     now = client.now()
-    history = _History(tested, present, namespaces, now - back)
+    history = _History(tested, present or (), namespaces, now - back)
     async for page in client.pages(scope, _NOT_RUNNING):
         for each in page:
             history.add(read_or_none(each), now)

@@ -84,6 +84,17 @@ def _lines(found: Installation, options: str) -> Iterator[Line]:
         yield indented(*row.spans)
     for text in (*found.missing_features, *found.unseen):
         yield line((text, "dim"))
+    yield from _without_rollback(found.without_rollback)
+
+
+def _without_rollback(namespaces: Sequence[str]) -> Iterator[Line]:
+    """Yield the advice on a rollback. Its lack is the default, and so is no problem."""
+    from countersign.client.installation.rollback_default import advice, rollback_policy
+
+    if namespaces:
+        yield line()
+        yield indented(advice(_shortened(namespaces)))
+        yield from (line("  ", (text, "cyan")) for text in rollback_policy(namespaces[0]))
 
 
 def _protected(found: Installation) -> str:

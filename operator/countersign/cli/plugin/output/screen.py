@@ -50,6 +50,10 @@ class Screen:
         """Write sentences to standard error: hints, and whatever is not the result."""
         _write(self._error_console, [sentences(*parts)])
 
+    def example(self, texts: Iterable[str]) -> None:
+        """Write lines that a hint shows for copying to standard error, without wrapping them."""
+        _write(self._error_console, (line("  ", (text, "cyan")) for text in texts))
+
     def error(self, message: str) -> None:
         """Write an error to standard error, in a pipe as one line."""
         self.info(("error:", "bold red"), f" {' '.join(message.split())}")
