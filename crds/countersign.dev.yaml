@@ -3686,6 +3686,10 @@ spec:
                           description: How many pods of its target the step replaces or removes, in a
                             plan with steps or safeguards. Not part of the digest.
                           minimum: 0
+                        rollingUpdate:
+                          type: boolean
+                          description: True if the step rolls out a Deployment with the strategy RollingUpdate,
+                            in a plan with steps or safeguards. Not part of the digest.
                         rollback:
                           type: boolean
                           description: True if a failure of the request runs the undo of this step.
@@ -4495,6 +4499,21 @@ spec:
                           type: integer
                           description: The most updated and available pods of its rollout so far.
                           minimum: 0
+                        reached:
+                          type: object
+                          description: How far its rollout had got when a worse URL ended it.
+                          properties:
+                            updated:
+                              type: integer
+                              description: The pods with the change, including starting ones.
+                              minimum: 0
+                            desired:
+                              type: integer
+                              description: The number of pods that the workload should have.
+                              minimum: 0
+                          required:
+                          - updated
+                          - desired
                         waited:
                           type: integer
                           description: How many of the waits after the step have ended.
@@ -4652,6 +4671,20 @@ spec:
                           type: integer
                           description: How many measurements had no usable data.
                           minimum: 0
+                        improved:
+                          type: integer
+                          description: How many measurements were outside the threshold, but at least
+                            halfway to it from the baseline. They fail the check at its end, and trigger
+                            no rollback.
+                          minimum: 0
+                        baseline:
+                          type: string
+                          description: 'For the latest value outside the threshold: the value of its series
+                            when the first step started.'
+                          maxLength: 32
+                        noBaseline:
+                          type: boolean
+                          description: True if it has failed only in series that had no such value.
                         value:
                           type: string
                           description: The latest value. Of several series, it is the one closest to the
@@ -4729,8 +4762,8 @@ spec:
                             403. Server errors are then worse than the baseline.
                         noBaseline:
                           type: boolean
-                          description: True if the first round met a rate limit, so that it is no baseline.
-                            The URL can then become neither worse nor better.
+                          description: True if the first round is no baseline, because it met a rate limit
+                            or the operator was delayed. The URL can then become neither worse nor better.
                         rateLimitIsFailure:
                           type: boolean
                           description: True if the status 429 began in the first two rounds after the
@@ -4739,6 +4772,14 @@ spec:
                           type: boolean
                           description: True if so many rounds met a rate limit that the URL cannot be
                             judged.
+                        operatorDelayed:
+                          type: boolean
+                          description: True if the URL cannot be judged, because the operator lacked the
+                            CPU time for its baseline or for enough rounds.
+                        workedBeforeRollout:
+                          type: boolean
+                          description: 'If other changes precede the request''s last rollout: whether
+                            a round just before that rollout was no worse than the baseline.'
                         result:
                           type: string
                           description: Absent until it is decided.
@@ -4758,6 +4799,36 @@ spec:
                           maxLength: 320
                       required:
                       - rounds
+                  laterRequests:
+                    type: object
+                    description: Set once the request has had to wait for a later one.
+                    properties:
+                      since:
+                        type: string
+                        description: When the first wait started. All end an hour later.
+                        format: date-time
+                      running:
+                        type: array
+                        description: The requests that this one waits for.
+                        maxItems: 32
+                        items:
+                          type: string
+                          maxLength: 253
+                      steps:
+                        type: array
+                        description: The indexes of the steps whose values they have replaced.
+                        maxItems: 32
+                        items:
+                          type: integer
+                      ended:
+                        type: array
+                        description: The requests that it no longer waits for.
+                        maxItems: 32
+                        items:
+                          type: string
+                          maxLength: 253
+                    required:
+                    - since
                   failure:
                     type: object
                     description: The first failure.
@@ -4966,6 +5037,21 @@ spec:
                           type: integer
                           description: The most updated and available pods of its rollout so far.
                           minimum: 0
+                        reached:
+                          type: object
+                          description: How far its rollout had got when a worse URL ended it.
+                          properties:
+                            updated:
+                              type: integer
+                              description: The pods with the change, including starting ones.
+                              minimum: 0
+                            desired:
+                              type: integer
+                              description: The number of pods that the workload should have.
+                              minimum: 0
+                          required:
+                          - updated
+                          - desired
                         waited:
                           type: integer
                           description: How many of the waits after the step have ended.
@@ -5131,6 +5217,21 @@ spec:
                           type: integer
                           description: The most updated and available pods of its rollout so far.
                           minimum: 0
+                        reached:
+                          type: object
+                          description: How far its rollout had got when a worse URL ended it.
+                          properties:
+                            updated:
+                              type: integer
+                              description: The pods with the change, including starting ones.
+                              minimum: 0
+                            desired:
+                              type: integer
+                              description: The number of pods that the workload should have.
+                              minimum: 0
+                          required:
+                          - updated
+                          - desired
                         waited:
                           type: integer
                           description: How many of the waits after the step have ended.
@@ -5257,6 +5358,10 @@ spec:
                           type: string
                           description: Why it is not known to have recovered.
                           maxLength: 1024
+                        changedPods:
+                          type: integer
+                          description: How many of its pods still have the reversed template.
+                          minimum: 1
                         command:
                           type: string
                           description: The command that deletes the pods that keep it from recovering.

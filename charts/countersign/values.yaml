@@ -44,9 +44,10 @@ operator:
   # Channels and routes (docs/reference/notifications.md). The keys of the Secret countersign-notifications are
   # mounted as files in /etc/countersign/secrets.
   notifications: {}
-  # There is no CPU limit, because a throttled leader can lose its Lease.
+  # There is no CPU limit, because a throttled leader can lose its Lease. With a lower CPU request, a busy node delays
+  # the operator too much to check URLs.
   resources:
-    requests: {cpu: 50m, memory: 96Mi}
+    requests: {cpu: 200m, memory: 96Mi}
     limits: {memory: 512Mi}
   serviceAccount:
     annotations: {}

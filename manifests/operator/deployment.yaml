@@ -81,7 +81,8 @@ spec:
           timeoutSeconds: 5
         resources:
           requests:
-            cpu: 50m
+            # With less, a busy node delays the operator too much to check URLs.
+            cpu: 200m
             memory: 96Mi
           # No CPU limit: a throttled leader can lose its Lease.
           limits:

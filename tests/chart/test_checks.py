@@ -7,6 +7,7 @@ import ssl
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
+from math import inf
 from pathlib import Path
 from typing import Any
 
@@ -129,8 +130,10 @@ async def test_queries_need_the_settings_and_names_stay_text(monitoring: Monitor
     async with prometheus.connected() as query:
         for template in ('errors{app="$(name)"}', "errors{app=~'$(name)'}"):
             found = [await query(filled(template, {"name": each}), now) for each in names]
-            assert found == [[number] for number in range(len(names))]
-        assert [await query(each, now) for each in ("1/0", "nothing")] == [[float("inf")], []]
+            assert [[*series.values()] for series in found] == [
+                [number] for number in range(len(names))
+            ]
+        assert [await query(each, now) for each in ("1/0", "nothing")] == [{frozenset(): inf}, {}]
         for wrong, message in {"sum(": "rejected", "up[1m]": "not a", '"1"': "not a"}.items():
             with pytest.raises(QueryError, match=message):
                 await query(wrong, now)
@@ -194,6 +197,25 @@ def test_checks_decide_the_outcome_also_across_a_crash(
     second.terminate()
     written = json.dumps(team.requests()) + first.log_path.read_text() + second.log_path.read_text()
     assert PASSWORD not in written
+
+
+def test_a_repair_that_falls_short_stays_unless_another_series_gets_worse(
+    cluster: Cluster, monitoring: Monitoring
+) -> None:
+    operator, team = cluster.start_operator(env=monitoring.environment), Team.new(cluster)
+    apps, delayed = ("short", "mixed"), {"initialDelay": "15s"}
+    monitoring.report(team.namespace, {"short": 1, "mixed": 1, "mixed-other": 0})
+    start(team, "short", **delayed)
+    start(team, "mixed", query='errors{namespace="$(namespace)", app=~"$(name).*"}', **delayed)
+    for app in apps:
+        team.when(app, lambda status: status.get("progress", {}).get("observedSince"))
+    monitoring.report(team.namespace, {"short": 0.03, "mixed": 0, "mixed-other": 0.03})
+    assert outcome(team, "short") == ("CheckFailed", "Failed", "0.03", 2)
+    assert outcome(team, "mixed") == ("CheckFailed", "Failed", "0.03", 1)
+    status = team.ended("short")
+    assert (status["outcome"]["health"], status["outcome"]["change"]) == ("Failing", "Applied")
+    assert "went from 1 to 0.03, so the change was kept" in status["message"]
+    operator.terminate()
 
 
 def test_the_chart_passes_the_address_the_credentials_and_the_ca(tmp_path: Path) -> None:

@@ -5295,6 +5295,11 @@ spec:
                           description: True if a failure of the request runs the undo
                             of this step.
                           type: boolean
+                        rollingUpdate:
+                          description: True if the step rolls out a Deployment with
+                            the strategy RollingUpdate, in a plan with steps or safeguards.
+                            Not part of the digest.
+                          type: boolean
                         serverWarnings:
                           description: Warnings that the API server returned for the
                             dry run. Not part of the digest.
@@ -6102,10 +6107,21 @@ spec:
                       description: The measurements of a check. Values are strings,
                         because they can be infinite.
                       properties:
+                        baseline:
+                          description: 'For the latest value outside the threshold:
+                            the value of its series when the first step started.'
+                          maxLength: 32
+                          type: string
                         highest:
                           description: The highest value.
                           maxLength: 32
                           type: string
+                        improved:
+                          description: How many measurements were outside the threshold,
+                            but at least halfway to it from the baseline. They fail
+                            the check at its end, and trigger no rollback.
+                          minimum: 0
+                          type: integer
                         lowest:
                           description: The lowest value.
                           maxLength: 32
@@ -6118,6 +6134,10 @@ spec:
                           description: How many measurements had no usable data.
                           minimum: 0
                           type: integer
+                        noBaseline:
+                          description: True if it has failed only in series that had
+                            no such value.
+                          type: boolean
                         passed:
                           description: How many measurements were within the threshold.
                           minimum: 0
@@ -6329,6 +6349,39 @@ spec:
                       with spec.keep.
                     maxLength: 512
                     type: string
+                  laterRequests:
+                    description: Set once the request has had to wait for a later
+                      one.
+                    properties:
+                      ended:
+                        description: The requests that it no longer waits for.
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 32
+                        type: array
+                      running:
+                        description: The requests that this one waits for.
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 32
+                        type: array
+                      since:
+                        description: When the first wait started. All end an hour
+                          later.
+                        format: date-time
+                        type: string
+                      steps:
+                        description: The indexes of the steps whose values they have
+                          replaced.
+                        items:
+                          type: integer
+                        maxItems: 32
+                        type: array
+                    required:
+                    - since
+                    type: object
                   observation:
                     description: The result of the observation period, once it has
                       ended without a failure.
@@ -6381,6 +6434,11 @@ spec:
                           description: True if it has not recovered, but is no worse
                             than before the request.
                           type: boolean
+                        changedPods:
+                          description: How many of its pods still have the reversed
+                            template.
+                          minimum: 1
+                          type: integer
                         command:
                           description: The command that deletes the pods that keep
                             it from recovering.
@@ -6449,6 +6507,24 @@ spec:
                           description: True if another writer has since replaced the
                             target or a planned value.
                           type: boolean
+                        reached:
+                          description: How far its rollout had got when a worse URL
+                            ended it.
+                          properties:
+                            desired:
+                              description: The number of pods that the workload should
+                                have.
+                              minimum: 0
+                              type: integer
+                            updated:
+                              description: The pods with the change, including starting
+                                ones.
+                              minimum: 0
+                              type: integer
+                          required:
+                          - updated
+                          - desired
+                          type: object
                         removed:
                           description: True if the step is a test whose pod has been
                             deleted.
@@ -6623,6 +6699,24 @@ spec:
                           description: True if another writer has since replaced the
                             target or a planned value.
                           type: boolean
+                        reached:
+                          description: How far its rollout had got when a worse URL
+                            ended it.
+                          properties:
+                            desired:
+                              description: The number of pods that the workload should
+                                have.
+                              minimum: 0
+                              type: integer
+                            updated:
+                              description: The pods with the change, including starting
+                                ones.
+                              minimum: 0
+                              type: integer
+                          required:
+                          - updated
+                          - desired
+                          type: object
                         removed:
                           description: True if the step is a test whose pod has been
                             deleted.
@@ -6797,6 +6891,24 @@ spec:
                           description: True if another writer has since replaced the
                             target or a planned value.
                           type: boolean
+                        reached:
+                          description: How far its rollout had got when a worse URL
+                            ended it.
+                          properties:
+                            desired:
+                              description: The number of pods that the workload should
+                                have.
+                              minimum: 0
+                              type: integer
+                            updated:
+                              description: The pods with the change, including starting
+                                ones.
+                              minimum: 0
+                              type: integer
+                          required:
+                          - updated
+                          - desired
+                          type: object
                         removed:
                           description: True if the step is a test whose pod has been
                             deleted.
@@ -6958,9 +7070,14 @@ spec:
                             untrusted certificate.'
                           type: boolean
                         noBaseline:
-                          description: True if the first round met a rate limit, so
-                            that it is no baseline. The URL can then become neither
-                            worse nor better.
+                          description: True if the first round is no baseline, because
+                            it met a rate limit or the operator was delayed. The URL
+                            can then become neither worse nor better.
+                          type: boolean
+                        operatorDelayed:
+                          description: True if the URL cannot be judged, because the
+                            operator lacked the CPU time for its baseline or for enough
+                            rounds.
                           type: boolean
                         otherRequest:
                           description: A request with the same URL that has made a
@@ -7020,6 +7137,11 @@ spec:
                             one had waited two minutes for it.
                           maxLength: 320
                           type: string
+                        workedBeforeRollout:
+                          description: 'If other changes precede the request''s last
+                            rollout: whether a round just before that rollout was
+                            no worse than the baseline.'
+                          type: boolean
                       required:
                       - rounds
                       type: object

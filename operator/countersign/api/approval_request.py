@@ -296,7 +296,7 @@ class ApprovalRequest(Model):
         """Whether steps were spared for having helped, although a policy requires a rollback."""
         plan, progress = self.status.plan, self.progress
         return bool(
-            plan and plan.safeguards.rollback_required and progress and progress.spared_steps
+            plan and plan.safeguards.rollback_required and progress and progress.is_kept_for_helping
         )
 
     @property
@@ -427,6 +427,13 @@ class ApprovalRequest(Model):
             return None
         steps = self.status.overwritten_steps
         return next((step.request for step in steps if step.request and not step.is_undo), None)
+
+    @property
+    def awaited_request(self) -> str | None:
+        """The name of the later request whose end this running request waits for, if any."""
+        progress = self.status.progress if self.phase in MOVING else None
+        wait = progress.later_requests if progress else None
+        return wait.running[0] if wait and wait.running else None
 
     @property
     def counts_as_success(self) -> bool:

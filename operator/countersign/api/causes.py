@@ -197,6 +197,8 @@ class Problem:
     advice: tuple[Notice, ...] = ()
     error_reason: str = ""
     """For a failed action: the reason of its error, such as Forbidden."""
+    has_helped: bool = False
+    """For a failed metric check: whether the change has brought it closer to its threshold."""
 
     @property
     def is_harm(self) -> bool:
@@ -204,7 +206,11 @@ class Problem:
 
         Unknown results, later changes, internal errors and cancellations are not harm.
         """
-        return self.cause not in _RESPONSES
+        return self.cause not in _RESPONSES and not self.has_helped
+
+    def response(self, safeguards: Safeguards) -> Response:
+        """Decide like ``response_to``, but never roll back a change only because it falls short."""
+        return "observe" if self.has_helped else response_to(self.cause, safeguards)
 
     @property
     def failure(self) -> Failure:

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping
 from datetime import datetime
 from math import inf, isfinite, isnan
-from typing import Any, Literal
+from typing import Any, Literal, TypeAlias
 
 from pydantic import Field
 
@@ -14,6 +14,7 @@ from countersign.schema.models import Model, Time
 from countersign.text.untrusted import clip
 
 _PROBLEM_LIMIT = 256
+Labels: TypeAlias = frozenset[tuple[str, str]]
 
 
 class CheckProgress(Model):
@@ -28,6 +29,21 @@ class CheckProgress(Model):
     )
     missing: int | None = Field(
         default=None, description="How many measurements had no usable data.", ge=0
+    )
+    improved: int | None = Field(
+        default=None,
+        description="How many measurements were outside the threshold, but at least halfway to it "
+        "from the baseline. They fail the check at its end, and trigger no rollback.",
+        ge=0,
+    )
+    baseline: str | None = Field(
+        default=None,
+        description="For the latest value outside the threshold: the value of its series when the "
+        "first step started.",
+        max_length=32,
+    )
+    no_baseline: bool | None = Field(
+        default=None, description="True if it has failed only in series that had no such value."
     )
     value: str | None = Field(
         default=None,
@@ -46,17 +62,30 @@ class CheckProgress(Model):
 
     @property
     def taken(self) -> int:
-        """How many measurements passed or had no data, which is also the next one's index."""
-        return (self.passed or 0) + (self.missing or 0)
+        """How many measurements have shown no harm, which is also the next one's index."""
+        return (self.passed or 0) + (self.missing or 0) + (self.improved or 0)
+
+    def shows_harm(self, check: PlannedCheck) -> bool:
+        """Whether a value has ended the check early, because it was no progress either."""
+        return self.state == "Failed" and self.taken < check.measurements
+
+    def is_outside(self, check: PlannedCheck) -> bool:
+        """Whether the latest value is outside the threshold."""
+        return self.value is not None and not check.allows(float(self.value))
 
     def with_values(
-        self, check: PlannedCheck, time: datetime, values: Sequence[float]
+        self,
+        check: PlannedCheck,
+        time: datetime,
+        series: Mapping[Labels, float],
+        baselines: Mapping[Labels, float],
     ) -> CheckProgress:
         """Return the progress after a measurement that gave one value for each series.
 
-        A value outside the threshold fails the check. Values that are not usable count as missing
-        data.
+        A value outside the threshold fails the check. ``baselines`` are the values from before the
+        request. Values that are not usable count as missing data.
         """
+        values = list(series.values())
         # An infinite value, such as that of 1/0, can fail a check, but cannot make it pass.
         numbers = [v for v in values if isfinite(v) or not (isnan(v) or check.allows(v))]
         problem = "the query returned an infinite value" if values else "the query returned no data"
@@ -74,7 +103,7 @@ class CheckProgress(Model):
             problem=self.problem if self.missing else None,
         )
         if not check.allows(worst):
-            return _updated(measured, state="Failed")
+            return _compared(check, measured, series, baselines)
         if len(numbers) < len(values):
             return measured.without_data(check, problem)
         return _concluded(check, _updated(measured, passed=(self.passed or 0) + 1))
@@ -110,10 +139,35 @@ def _updated(progress: CheckProgress, **fields: Any) -> CheckProgress:
     return progress.model_copy(update=fields)
 
 
+def values_outside(check: PlannedCheck, series: Mapping[Labels, float]) -> dict[Labels, float]:
+    """Return the series whose values are outside the threshold."""
+    return {labels: v for labels, v in series.items() if not (isnan(v) or check.allows(v))}
+
+
+def _compared(
+    check: PlannedCheck,
+    progress: CheckProgress,
+    series: Mapping[Labels, float],
+    baselines: Mapping[Labels, float],
+) -> CheckProgress:
+    """Judge values outside the threshold by their baselines. An infinite baseline is none."""
+    outside = values_outside(check, series)
+    before = {labels: b for labels, b in baselines.items() if labels in outside and isfinite(b)}
+    worst = before.get(min(outside, key=lambda labels: _margin(check, outside[labels])))
+    progress = _updated(progress, baseline=None if worst is None else _format_value(check, worst))
+    if not all(check.is_progress(outside[labels], b) for labels, b in before.items()):
+        return _updated(progress, state="Failed")
+    if len(before) < len(outside):
+        return _updated(progress, state="Failed", no_baseline=True)
+    return _concluded(check, _updated(progress, improved=(progress.improved or 0) + 1))
+
+
 def _concluded(check: PlannedCheck, progress: CheckProgress) -> CheckProgress:
-    """Set a check's state to Passed, or Unknown if data was missing, once all is measured."""
+    """Set a check's final state once all is measured."""
     if progress.taken < check.measurements:
         return progress
+    if progress.improved:
+        return _updated(progress, state="Failed")
     return _updated(progress, state="Unknown" if progress.missing else "Passed")
 
 

@@ -58,6 +58,13 @@ class Reversal(Model):
     )
 
 
+class RolloutReach(Model):
+    """How far a rollout has got."""
+
+    updated: int = Field(description="The pods with the change, including starting ones.", ge=0)
+    desired: int = Field(description="The number of pods that the workload should have.", ge=0)
+
+
 class StepProgress(Model):
     """The state of a step, or of its rollback."""
 
@@ -102,6 +109,9 @@ class StepProgress(Model):
     )
     updated_pods: int | None = Field(
         default=None, description="The most updated and available pods of its rollout so far.", ge=0
+    )
+    reached: RolloutReach | None = Field(
+        default=None, description="How far its rollout had got when a worse URL ended it."
     )
     waited: int | None = Field(
         default=None, description="How many of the waits after the step have ended.", ge=0
@@ -172,6 +182,9 @@ class Recovery(Model):
     message: str | None = Field(
         default=None, description="Why it is not known to have recovered.", max_length=VALUE_LIMIT
     )
+    changed_pods: int | None = Field(
+        default=None, description="How many of its pods still have the reversed template.", ge=1
+    )
     command: str | None = Field(
         default=None,
         description="The command that deletes the pods that keep it from recovering.",
@@ -183,6 +196,19 @@ class Recovery(Model):
         max_length=MAX_NAMES,
         json_schema_extra={"items": {"type": "string", "maxLength": 253}},
     )
+
+
+class LaterRequestWait(Model):
+    """The wait for later requests that have replaced values, and whose rollback restores them."""
+
+    since: Time = Field(description="When the first wait started. All end an hour later.")
+    running: Names = Field(default=(), description="The requests that this one waits for.")
+    steps: tuple[int, ...] = Field(
+        default=(),
+        description="The indexes of the steps whose values they have replaced.",
+        max_length=MAX_STEPS,
+    )
+    ended: Names = Field(default=(), description="The requests that it no longer waits for.")
 
 
 class ExecutionProgress(Model):
@@ -224,6 +250,9 @@ class ExecutionProgress(Model):
         default=(),
         description="The measurements of each URL check, as in plan.safeguards.urlChecks.",
         max_length=MAX_URL_CHECKS,
+    )
+    later_requests: LaterRequestWait | None = Field(
+        default=None, description="Set once the request has had to wait for a later one."
     )
     failure: Failure | None = Field(default=None, description="The first failure.")
     improved: tuple[Improvement, ...] | None = Field(
@@ -313,14 +342,19 @@ class ExecutionProgress(Model):
         return {entry.step for entry in self.steps if entry.left_to_later_request}
 
     @property
+    def awaited_steps(self) -> tuple[int, ...]:
+        """The indexes of the steps that a running later request has replaced, and may restore."""
+        return self.later_requests.steps if self.later_requests else ()
+
+    @property
     def still_failing_urls(self) -> tuple[UrlProgress, ...]:
         """The URL checks whose result is StillFailing."""
         return tuple(url for url in self.url_checks if url.result == "StillFailing")
 
     @property
-    def has_rate_limited_url(self) -> bool:
-        """Whether a rate limit has kept a URL from being judged."""
-        return any(url.rate_limited for url in self.url_checks)
+    def has_unchecked_url(self) -> bool:
+        """Whether a rate limit or the operator's own delay has kept a URL from being judged."""
+        return any(url.is_unchecked for url in self.url_checks)
 
     @property
     def has_passed_checks(self) -> bool:
@@ -342,9 +376,16 @@ class ExecutionProgress(Model):
     def changes_stay_on_purpose(self) -> bool:
         """Whether the changes of a failed request were left in place deliberately.
 
-        Either the rollback has spared steps that helped, or a user canceled during the observation.
+        Either they have helped, or a user canceled during the observation.
         """
-        return bool(self.spared_steps) or self.was_canceled_while_observed
+        return self.is_kept_for_helping or self.was_canceled_while_observed
+
+    @property
+    def is_kept_for_helping(self) -> bool:
+        """Whether a failure leaves steps in place because they have improved pods or a metric."""
+        failure, has_improved = self.failure, any(check.improved for check in self.checks)
+        falls_short = failure and failure.cause == Cause.METRIC_FAILED and not failure.roll_back
+        return bool(self.spared_steps or (falls_short and has_improved))
 
     @property
     def created(self) -> dict[int, str]:

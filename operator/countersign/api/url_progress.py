@@ -74,8 +74,8 @@ class UrlProgress(Model):
     )
     no_baseline: bool | None = Field(
         default=None,
-        description="True if the first round met a rate limit, so that it is no baseline. The URL "
-        "can then become neither worse nor better.",
+        description="True if the first round is no baseline, because it met a rate limit or the "
+        "operator was delayed. The URL can then become neither worse nor better.",
     )
     rate_limit_is_failure: bool | None = Field(
         default=None,
@@ -85,6 +85,16 @@ class UrlProgress(Model):
     rate_limited: bool | None = Field(
         default=None,
         description="True if so many rounds met a rate limit that the URL cannot be judged.",
+    )
+    operator_delayed: bool | None = Field(
+        default=None,
+        description="True if the URL cannot be judged, because the operator lacked the CPU time "
+        "for its baseline or for enough rounds.",
+    )
+    worked_before_rollout: bool | None = Field(
+        default=None,
+        description="If other changes precede the request's last rollout: whether a round just "
+        "before that rollout was no worse than the baseline.",
     )
     result: UrlResult | None = Field(default=None, description="Absent until it is decided.")
     other_request: str | None = Field(
@@ -101,8 +111,13 @@ class UrlProgress(Model):
 
     @property
     def baseline(self) -> Round | None:
-        """The round before the first step; None if a rate limit has cut it short."""
+        """The round before the first step; None if it is incomplete."""
         return None if self.no_baseline else self.rounds[0]
+
+    @property
+    def is_unchecked(self) -> bool:
+        """Whether a rate limit or the operator's own delay has kept the URL from being judged."""
+        return bool(self.rate_limited or self.operator_delayed)
 
     @property
     def latest(self) -> Round:

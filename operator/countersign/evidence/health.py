@@ -70,7 +70,7 @@ def worse_urls(request: ApprovalRequest) -> list[CheckedUrl]:
     plan, progress = request.status.plan, request.progress
     if plan is None or progress is None:
         return []
-    if request.phase.terminal or progress.failure is not None:
+    if request.phase.terminal or progress.failure is not None or request.awaited_request:
         return []
     if request.has_planned_downtime:  # Its pages are meant to go down.
         return []
@@ -87,7 +87,7 @@ def objections_to_finishing_early(request: ApprovalRequest) -> Iterator[str]:
             yield record.trouble or f"{record.described}."
     yield from (url.counts() for url in worse_urls(request))
     for check, measured in zip(plan.safeguards.checks, progress.checks, strict=False):
-        if measured.state == "Failed":
+        if measured.state == "Failed" or measured.improved:
             yield f"Check {check.label} has failed."
 
 
@@ -275,14 +275,16 @@ class _Measurements:
 
     def _of_url(self, url: CheckedUrl) -> Health:
         """Judge a URL by its latest round, if that has followed the change or the rollback."""
-        if self.progress.rollback and self.request.phase.terminal:
+        if self.request.awaited_request:
+            is_current = False
+        elif self.progress.rollback and self.request.phase.terminal:
             is_current = url.is_after_rollback
         else:
             is_current = url.progress.was_requested_again or not self.progress.possibly_applied
         if not is_current:
             return self._unmeasured
         if not url.is_down:
-            return self._unmeasured if url.progress.rate_limited else Health.HEALTHY
+            return self._unmeasured if url.progress.is_unchecked else Health.HEALTHY
         # Releases up to 0.7.0 did not store the error that would tell a wrong URL from an outage.
         is_undecidable = url.progress.baseline_error is None and not url.is_worse
         baseline = url.progress.baseline
@@ -299,11 +301,12 @@ class _Measurements:
         measured = self.progress.checks
         if len(measured) < len(self.plan.safeguards.checks) and self.progress.possibly_applied:
             yield self._unmeasured
-        for check in measured:
+        for planned, check in zip(self.plan.safeguards.checks, measured, strict=False):
             is_passing = check.passed and not check.missing and not self.request.phase.terminal
-            if check.state == "Failed":
+            has_recovered = check.state == "Failed" and not check.missing
+            if check.shows_harm(planned) or check.is_outside(planned):
                 yield Health.FAILING
-            elif check.state == "Passed" or is_passing:
+            elif check.state == "Passed" or is_passing or has_recovered:
                 yield Health.HEALTHY
             else:
                 yield self._unmeasured if check.state == "Running" else Health.UNKNOWN

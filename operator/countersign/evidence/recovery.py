@@ -11,6 +11,7 @@ from countersign.api.workloads import Baseline
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.pods import Pod
 from countersign.evidence.baseline import Snapshot, usual_startup
+from countersign.evidence.changed_workloads import ChangedWorkload
 from countersign.evidence.pod_state import (
     CRASH_LOOP_RESTARTS,
     crashes,
@@ -116,6 +117,24 @@ def pods_with_the_change(
     if not any(is_created_since(pod, approved_at) and not pod.is_leaving for pod in own_pods):
         return None
     return Progress("degraded", "; ".join(("pods with the change still run", *kept)))
+
+
+def pods_of_reversed_template(
+    change: ChangedWorkload, snapshot: Snapshot, approved_at: datetime, began: datetime
+) -> list[Pod]:
+    """Return the pods that the request has started, and that its rollback has not replaced yet.
+
+    A Deployment keeps them until restored pods are ready, which they can prevent, for example by
+    using up the connections to a database. The rollback ``began`` at the given time.
+    """
+    if snapshot.live is None or has_only_updated_pods(snapshot.live):
+        return []
+    return [
+        pod
+        for pod in snapshot.pods
+        if is_created_since(pod, approved_at) and not is_created_since(pod, began)
+        if change.templates_of(snapshot.live, pod)
+    ]
 
 
 def outdated_pods(

@@ -1,8 +1,8 @@
 """Compares the answers of a URL with its baseline, and describes the result.
 
 A round is judged by how many of its requests failed. One that has a failure has twenty requests,
-unless a rate limit has cut it short. The baseline is the round before the first step.
-docs/reference/verdicts.md has the same rules.
+unless a rate limit or the operator's own delay has cut it short. The baseline is the round before
+the first step. docs/reference/verdicts.md has the same rules.
 """
 
 from __future__ import annotations
@@ -67,8 +67,8 @@ class CheckedUrl(NamedTuple):
     def unmeasured_start(self) -> timedelta:
         """For how long the URL may have been worse before a round showed it, in whole seconds.
 
-        No rounds are made during the steps. If the first round after them is worse, the outage can
-        have begun at any time since the baseline.
+        Most steps run without rounds. If the first round after the baseline is worse, the outage
+        can have begun at any time in between.
         """
         baseline, *later = self.progress.rounds
         if not later or not is_bad_round(self.progress, later[0]):
@@ -89,6 +89,8 @@ class CheckedUrl(NamedTuple):
         when = when or ("after the rollback" if self.is_after_rollback else "now")
         baseline, latest = progress.baseline, progress.latest
         text = "a rate limit prevented the baseline"
+        if progress.operator_delayed:
+            text = "the operator lacked CPU time for the baseline"
         if baseline is not None:
             text = f"{baseline.successes} of {baseline.size} requests succeeded before"
         if progress.was_requested_again:
@@ -153,7 +155,7 @@ def proving_urls(urls: Sequence[CheckedUrl]) -> list[CheckedUrl]:
     has also made a change in that time.
     """
     if any(
-        url.progress.result not in ("Better", "Same") or url.progress.rate_limited for url in urls
+        url.progress.result not in ("Better", "Same") or url.progress.is_unchecked for url in urls
     ):
         return []
     return [u for u in urls if u.progress.result == "Better" and not u.progress.other_request]

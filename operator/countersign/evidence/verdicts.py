@@ -189,14 +189,16 @@ def findings_of(comparisons: Comparisons, proof: Proof | None = None) -> Iterato
 def with_urls(findings: Sequence[Finding], urls: Sequence[CheckedUrl]) -> list[Finding]:
     """Return the findings with what the URL checks show.
 
-    A URL that is still failing, or behind a rate limit, leaves the answer unknown. A URL that has
+    A URL that is still failing, or could not be checked, leaves the answer unknown. A URL that has
     become better proves that the request has helped, and replaces the findings that the pods leave
     open.
     """
     if failing := [url for url in urls if url.progress.result == "StillFailing"]:
         return [Finding("Unknown", "UrlFailing", counts_of(failing, "with the change")), *findings]
-    if limited := next((url for url in urls if url.progress.rate_limited), None):
-        message = f"A rate limit kept the URL {limited.name} from being checked."
+    if unchecked := next((url for url in urls if url.progress.is_unchecked), None):
+        message = f"A rate limit kept the URL {unchecked.name} from being checked."
+        if unchecked.progress.operator_delayed:
+            message = f"The operator lacked the CPU time to check the URL {unchecked.name}."
         return [Finding("Unknown", "NotChecked", message), *findings]
     if not (better := proving_urls(urls)):
         return list(findings)

@@ -77,7 +77,7 @@ spec:
           limits:
             memory: 512Mi
           requests:
-            cpu: 50m
+            cpu: 200m
             memory: 96Mi
         securityContext:
           allowPrivilegeEscalation: false

@@ -38,6 +38,13 @@ class NoAnswerError(CountersignError):
         self.may_be_wrong_url = may_be_wrong_url
 
 
+class TimedOutError(NoAnswerError):
+    """The response did not arrive within the client's timeout."""
+
+    def __init__(self) -> None:
+        super().__init__(TIMED_OUT)
+
+
 @dataclass(frozen=True)
 class HttpResponse:
     """The response to a request. Header names are in lower case."""
@@ -88,7 +95,7 @@ class HttpClient:
                 received = await _body(response, read) if read else b""
                 return HttpResponse(response.status_code, response.headers, received)
         except TimeoutError:
-            raise NoAnswerError(TIMED_OUT) from None
+            raise TimedOutError from None
         except (httpx.HTTPError, httpx.InvalidURL, OSError, ValueError) as error:
             raise _no_answer(error) from None
 

@@ -27,8 +27,10 @@ from countersign.text.untrusted import clip
 log = structlog.get_logger()
 _RESPONSE_LIMIT = 1 << 20
 _INVALID_QUERY = (HTTPStatus.BAD_REQUEST, HTTPStatus.UNPROCESSABLE_ENTITY)
-Query: TypeAlias = Callable[[str, datetime], Awaitable[list[float]]]
-"""Evaluates PromQL at a time, and returns the value of each series. Raises ``QueryError``."""
+Series: TypeAlias = dict[frozenset[tuple[str, str]], float]
+"""The value of each series, by its labels."""
+Query: TypeAlias = Callable[[str, datetime], Awaitable[Series]]
+"""Evaluates PromQL at a time. Raises ``QueryError``."""
 
 
 class QueryError(CountersignError):
@@ -58,7 +60,7 @@ class Prometheus:
         finally:
             await client.close()
 
-    async def _query(self, client: HttpClient, query: str, time: datetime) -> list[float]:
+    async def _query(self, client: HttpClient, query: str, time: datetime) -> Series:
         headers = {"Content-Type": "application/x-www-form-urlencoded", **self._authorization()}
         body = urlencode({"query": query, "time": f"{time.timestamp():.3f}"}).encode()
         url = f"{self.url.rstrip('/')}/api/v1/query"
@@ -84,7 +86,7 @@ class Prometheus:
         return {}
 
 
-def _values(response: HttpResponse) -> list[float]:
+def _values(response: HttpResponse) -> Series:
     answer, code = _envelope(response.body), response.code
     if code in _INVALID_QUERY and answer.get("errorType") in ("bad_data", "execution"):
         log.warning("Prometheus rejected a query", error=clip(str(answer.get("error"))))
@@ -100,9 +102,12 @@ def _values(response: HttpResponse) -> list[float]:
     try:
         kind, result = answer["data"]["resultType"], answer["data"]["result"]
         samples = {"scalar": [{"value": result}], "vector": result}[kind]
-        return [float(each["value"][1]) for each in samples]
-    except (LookupError, TypeError, ValueError):
+        series = {frozenset(s.get("metric", {}).items()): float(s["value"][1]) for s in samples}
+    except (AttributeError, LookupError, TypeError, ValueError):
         raise QueryError("the result is not a scalar or an instant vector of numbers") from None
+    if len(series) < len(samples):  # Otherwise, one value would hide another.
+        raise QueryError("the result has several series with the same labels")
+    return series
 
 
 def _envelope(body: bytes) -> dict[str, Any]:

@@ -9,16 +9,21 @@ import asyncio
 from collections import Counter
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from http import HTTPStatus
 from math import ceil
 from typing import NamedTuple
 
-from countersign.network.http import TIMED_OUT, HttpClient, NoAnswerError
+from countersign.network.http import HttpClient, NoAnswerError, TimedOutError
+from countersign.timing.loop_delay import LoopDelay
 
 _ROUND_SECONDS = 10
-"""The longest duration of a round."""
+"""The longest duration of a round, unless the operator is delayed."""
+_REPEAT_SECONDS = 20
+"""For how long a round repeats the requests that have timed out while the operator was delayed."""
+_TOLERATED_DELAY = 0.25
+"""The share of a request's timeout that the operator itself may use up."""
 _SPACING_SECONDS = 5
 """The shortest time between the starts of two rounds on one URL."""
 _SHORT_ROUND = 2
@@ -36,6 +41,8 @@ class FailedRequest(NamedTuple):
     text: str
     status: int | None = None
     may_be_wrong_url: bool = False
+    is_own_delay: bool = False
+    """Whether it has timed out while the operator was delayed. The page may have answered."""
 
     @property
     def is_rate_limit(self) -> bool:
@@ -53,11 +60,16 @@ class FailedRequest(NamedTuple):
 
 @dataclass(frozen=True)
 class Answers:
-    """The result of a round. ``started`` is the time of the event loop."""
+    """The result of a round. ``started`` is the time of the event loop.
+
+    ``is_delayed`` means that requests are missing, because the operator could not tell whether the
+    page had answered them in time.
+    """
 
     started: float
     requests: int
     failed: tuple[FailedRequest, ...]
+    is_delayed: bool = False
 
     @property
     def commonest(self) -> FailedRequest | None:
@@ -71,7 +83,7 @@ class Answers:
     def without_rate_limit(self) -> Answers:
         """The round without the requests that a rate limit has rejected."""
         others = tuple(failure for failure in self.failed if not failure.is_rate_limit)
-        return Answers(self.started, self.requests - len(self.failed) + len(others), others)
+        return replace(self, requests=self.requests - len(self.failed) + len(others), failed=others)
 
     @property
     def has_only_server_errors(self) -> bool:
@@ -143,11 +155,12 @@ class UrlRounds:
         if self._preview is None or now() >= self._preview[0] + _PREVIEW_LIFETIME:
             self._preview = (now(), asyncio.create_task(self._failure()))
         started, request = self._preview
-        failure = FailedRequest(TIMED_OUT) if self._timeout_seconds <= _PREVIEW_SECONDS else None
+        ends_in_time = request.done() or self._timeout_seconds <= _PREVIEW_SECONDS
+        failure = None
         with suppress(TimeoutError):
-            async with asyncio.timeout_at(None if request.done() else started + _PREVIEW_SECONDS):
+            async with asyncio.timeout_at(None if ends_in_time else started + _PREVIEW_SECONDS):
                 failure = await asyncio.shield(request)
-        return failure and (failure, now() - started)
+        return None if failure is None or failure.is_own_delay else (failure, now() - started)
 
     async def _shared_round(self) -> Answers:
         """Make a round when it is due, for all callers that have no result yet."""
@@ -163,10 +176,11 @@ class UrlRounds:
             await self._send(self._size, waves, results, stops_at_rate_limit=stops)
         else:
             await self._send(_SHORT_ROUND, 1, results, stops_at_rate_limit=stops)
-            if any(results):
+            if any(result and not result.is_own_delay for result in results):
                 rest = self._size - _SHORT_ROUND
                 await self._send(rest, max(waves - 1, 1), results, stops_at_rate_limit=stops)
-        answers = Answers(started, len(results), tuple(filter(None, results)))
+        known = [result for result in results if not (result and result.is_own_delay)]
+        answers = Answers(started, len(known), tuple(filter(None, known)), known != results)
         for caller in callers:
             caller.answers = answers
         return answers
@@ -181,21 +195,33 @@ class UrlRounds:
     ) -> None:
         """Add the results of more requests, so many at a time that they need at most ``waves``."""
         connections = asyncio.Semaphore(ceil(count / waves))
+        last_repeat = self._next_start - _SPACING_SECONDS + _REPEAT_SECONDS
 
         async def send_one() -> None:
             async with connections:
                 is_limited = any(result.is_rate_limit for result in results if result)
                 if not (is_limited and stops_at_rate_limit):
-                    results.append(await self._failure())
+                    results.append(await self._repeated_until(last_repeat))
 
         await asyncio.gather(*(send_one() for _ in range(count)))
 
+    async def _repeated_until(self, deadline: float) -> FailedRequest | None:
+        """Send a request, and send it again as long as the operator's delay hides its result."""
+        failure = await self._failure()
+        while failure and failure.is_own_delay and asyncio.get_running_loop().time() < deadline:
+            failure = await self._failure()
+        return failure
+
     async def _failure(self) -> FailedRequest | None:
         """Send one request on a new connection, and return why it has failed, if it has."""
-        try:
-            status = (await self._client.send("GET", self._url, headers=self._headers)).code
-        except NoAnswerError as error:
-            return FailedRequest(str(error), may_be_wrong_url=error.may_be_wrong_url)
+        with LoopDelay() as delay:
+            try:
+                status = (await self._client.send("GET", self._url, headers=self._headers)).code
+            except TimedOutError as error:
+                was_late = delay.seconds > _TOLERATED_DELAY * self._timeout_seconds
+                return FailedRequest(str(error), is_own_delay=was_late)
+            except NoAnswerError as error:
+                return FailedRequest(str(error), may_be_wrong_url=error.may_be_wrong_url)
         if status in self._successful:
             return None
         is_of_wrong_url = status in _OF_WRONG_URL and status != HTTPStatus.TOO_MANY_REQUESTS

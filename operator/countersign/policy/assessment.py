@@ -343,7 +343,7 @@ class Assessment:
             return self.against_commands
         if objection := self._against_exemption(automatic):
             return (objection,)
-        if gap := gap_in_safeguards(self.plan, self.safeguards):
+        if gap := gap_in_safeguards(self.plan, self.safeguards, self.request.spec.verify):
             return (Objection(gap),)
         found = tuple(
             replace(objection, message=f"Policy {each.name}: {objection.message}.")

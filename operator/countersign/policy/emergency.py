@@ -138,7 +138,7 @@ class Emergency:
         for number, step in enumerate(self.plan.steps, start=1):
             if why := why_not_covered(step):
                 yield f"step {number} needs an approver, because {why}"
-        if gap := gap_in_rollback(self.plan, self.plan.safeguards):
+        if gap := gap_in_rollback(self.plan, self.plan.safeguards, spec.verify):
             yield f"its safeguards do not cover all of it. {gap.removesuffix('.')}"
 
     def _against_own_request(self, policy: ParsedPolicy) -> str | None:

@@ -261,7 +261,7 @@ def past_approval(
             urls=frozenset(check.page for check in plan.safeguards.url_checks),
             changed_until=steps_ended or (None if running else known.last_active),
         )
-    is_guarding = running and not request.has_planned_downtime
+    is_guarding = running and not (request.has_planned_downtime or request.awaited_request)
     return replace(
         known,
         automatic=approval is not None and approval.mode is ApprovalMode.AUTOMATIC,

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+from countersign.api.approval_request_spec import DEFAULT_TIMEOUT, Verify
 from countersign.api.duration import format_duration
+from countersign.operations.impact.early_rounds import rollout_with_early_rounds
 from countersign.operations.impact.stops import only_stops_workloads
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.safeguards import Safeguards
@@ -14,14 +16,14 @@ from countersign.operations.reverse.outlook import steps_without_rollback
 _LONGEST_POSTPONEMENT = timedelta(minutes=2)
 
 
-def gap_in_safeguards(plan: Plan, safeguards: Safeguards) -> str | None:
+def gap_in_safeguards(plan: Plan, safeguards: Safeguards, verify: Verify) -> str | None:
     """Return why the dry run or a required safeguard does not cover all of a plan, if so."""
     if safeguards.url_checks and only_stops_workloads(plan.steps):
         return "It only stops workloads, so its URL checks trigger no rollback."
-    return gap_in_rollback(plan, safeguards)
+    return gap_in_rollback(plan, safeguards, verify)
 
 
-def gap_in_rollback(plan: Plan, safeguards: Safeguards) -> str | None:
+def gap_in_rollback(plan: Plan, safeguards: Safeguards, verify: Verify) -> str | None:
     """The same for a requester's own approval, under which a URL also guards a stop."""
     if any(step.needs_earlier_step for step in plan.steps):
         return "The API server could not validate a step."
@@ -31,8 +33,19 @@ def gap_in_rollback(plan: Plan, safeguards: Safeguards) -> str | None:
         return f"A policy requires a rollback, which cannot fully undo step {lasting[0] + 1}."
     if any(entry.unobserved for step in plan.steps for entry in step.affects or ()):
         return "A policy requires a rollback, but not all affected workloads can be observed."
-    if (time := _postponement(plan, safeguards)) > _LONGEST_POSTPONEMENT:
+    return _gap_in_time(plan, safeguards, verify)
+
+
+def _gap_in_time(plan: Plan, safeguards: Safeguards, verify: Verify) -> str | None:
+    """Return why a required rollback could come too late, if so."""
+    by_timeout = _postponement_by_timeout(plan, safeguards, verify)
+    if (time := by_timeout + _postponement(plan, safeguards)) > _LONGEST_POSTPONEMENT:
         delay, limit = format_duration(time), format_duration(_LONGEST_POSTPONEMENT)
+        if by_timeout:
+            return (
+                f"A policy requires a rollback, but a long timeout could postpone it by {delay}, "
+                f"which is more than {limit}."
+            )
         return (
             f"A policy requires a rollback, but waits could postpone it by {delay}, which is more "
             f"than {limit}."
@@ -55,3 +68,22 @@ def _postponement(plan: Plan, safeguards: Safeguards) -> timedelta:
             if step_that_verifies(wait, steps[: index + 1]) is None:
                 seconds += wait.seconds
     return timedelta(seconds=seconds)
+
+
+def _postponement_by_timeout(plan: Plan, safeguards: Safeguards, verify: Verify) -> timedelta:
+    """Return how much longer than by default a stuck step can keep URLs from being requested."""
+    if not safeguards.url_checks or _is_watched_throughout(plan, safeguards):
+        return timedelta()
+    return max(timedelta(), max(map(verify.timeout_of, plan.steps)) - DEFAULT_TIMEOUT)
+
+
+def _is_watched_throughout(plan: Plan, safeguards: Safeguards) -> bool:
+    """Whether the only step that can harm a page, or take long, is a rollout with early rounds.
+
+    After an earlier change has broken the page, the rollout would have none.
+    """
+    if (index := rollout_with_early_rounds(plan.steps)) is None:
+        return False
+    has_earlier_change = any(step.stays_applied for step in plan.steps[:index])
+    has_delay = any(check.initial_delay_seconds for check in safeguards.url_checks)
+    return not (has_earlier_change or has_delay or any(step.runs_program for step in plan.steps))

@@ -118,5 +118,7 @@ def _measurements(
         yield Phrase("Last value {value} (lowest {lowest}, highest {highest}).").of(
             value=progress.value, lowest=progress.lowest, highest=progress.highest
         )
+    if progress.baseline is not None:
+        yield Phrase("Before the request: {value}.").of(value=progress.baseline)
     if progress.problem is not None:
         yield Phrase("Missing data: {problem}.").of(problem=language.translate(progress.problem))

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import format_duration
+from countersign.cluster.metadata import Workload
 from countersign.evidence.changed_workloads import changed_workloads
 from countersign.evidence.comparison import MOUNT_DELAY
 from countersign.i18n.language import ENGLISH, Language
@@ -31,6 +32,7 @@ from countersign.view.title import reason_of, title
 __all__ = ["OldValues", "view_of"]
 
 _NAMED_WORKLOADS = 2
+_RESTARTABLE = ("Deployment", "StatefulSet", "DaemonSet")
 
 
 def view_of(
@@ -143,11 +145,23 @@ def _warnings(plan: Plan, radius: MeasuredRadius, language: Language) -> Iterato
     if stale := [each.name for each in radius.affected if each.needs_restart]:
         restart = Phrase("The pods of {names} see this change only after a restart.")
         yield restart.of(names=language.listed(stale))
+        yield from _restart_belongs_here(stale)
     if mounting := _observed_too_briefly(plan):
         yield Phrase(
             "The pods of {names} can need {delay} to see a change to a mounted file, which is "
             "longer than they are observed."
         ).of(names=language.listed(mounting), delay=format_duration(MOUNT_DELAY))
+
+
+def _restart_belongs_here(workloads: Sequence[str]) -> Iterator[Phrase]:
+    """Warn against a separate restart, and show the line that adds one to this request."""
+    parsed = [each for each in map(Workload.parse, workloads) if each.kind in _RESTARTABLE]
+    if parsed:
+        names = " ".join(f"{each.kind.lower()}/{each.name}" for each in parsed)
+        yield Phrase(
+            "If they fail after a later restart, this change is not rolled back. To restart them "
+            "in this request, add the line: {command}"
+        ).of(command=f"kubectl rollout restart {names}")
 
 
 def _observed_too_briefly(plan: Plan) -> list[str]:

@@ -7,11 +7,12 @@ from __future__ import annotations
 
 import asyncio
 
-from countersign.network.http import HttpResponse, NoAnswerError
+from countersign.network.http import HttpResponse, TimedOutError
 from countersign.network.url_rounds import UrlRounds
 
 CART = {"name": "cart", "url": "http://web.shop.svc/cart"}
-HANGS = object()
+HANGS, SLOW = object(), object()
+"""`SLOW` is the status 200 after 0.3 seconds."""
 
 
 def pages(answer):
@@ -23,10 +24,14 @@ def pages(answer):
             self._client, self._timeout = self, timeout_seconds
 
         async def send(self, method, url, headers):
-            if (status := answer(url)) is HANGS:
-                await asyncio.sleep(self._timeout)
-                raise NoAnswerError("timed out")
-            return HttpResponse(status, {})
+            if (status := answer(url)) not in (HANGS, SLOW):
+                return HttpResponse(status, {})
+            try:
+                async with asyncio.timeout(self._timeout):
+                    await asyncio.sleep(0.3 if status is SLOW else 99)
+            except TimeoutError:
+                raise TimedOutError from None
+            return HttpResponse(200, {})
 
     return Rounds
 

@@ -84,6 +84,20 @@ async def test_a_value_that_no_container_has_read_stays_and_is_no_success():
     harness = await IncidentHarness(incident(state="down", fault="probe"), OTHER_SETTING).repaired()
     assert (harness.condition("Verified"), rollback_at(harness)) == ("False/OutcomeUnknown", None)
     assert "Restart its pods" in harness.message
+    assert "If they then fail, undo this request, because no rollback will." in harness.message
+
+
+@in_virtual_time
+async def test_a_plan_without_a_restart_shows_the_line_that_adds_one():
+    harness = IncidentHarness(incident(), OTHER_SETTING)
+    await harness.break_it()
+    await harness.reconcile()
+    _, warning = view_of(harness.request).warnings
+    text, _, command = warning.partition(": ")
+    assert text.startswith("If they fail after a later restart, this change is not rolled back.")
+    complete = harness.another_request("complete", OTHER_SETTING, command)
+    await complete.reconcile()
+    assert (len(complete.request.steps), view_of(complete.request).warnings) == (2, ())
 
 
 @pytest.mark.parametrize("command", [OTHER_SETTING, "kubectl scale deployment/web --replicas=3"])

@@ -35,7 +35,7 @@ async def test_the_token_is_read_for_each_query(tmp_path: Path) -> None:
     ):
         for content in (b"old", b"\xef\xbb\xbfnew\r\n"):
             file.write_bytes(content)
-            assert await query("1", START) == [1]
+            assert await query("1", START) == {frozenset(): 1}
     sent = [each.headers["Authorization"] for each in server.received]
     assert sent == ["Bearer old", "Bearer new"]
 

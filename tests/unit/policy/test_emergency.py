@@ -6,6 +6,7 @@ import json
 from copy import deepcopy
 from pathlib import Path
 
+from countersign.api.approval_request_spec import Verify
 from countersign.cluster.kinds import Resource
 from countersign.i18n.language import Language, Locale
 from countersign.policy.own_changes import COVERED
@@ -84,8 +85,8 @@ def of_main(**fields):
     return of_pods(containers=[{"name": "main", **fields}])
 
 
-def team(**rules):
-    return policy("team", rollbackOnFailure=True, urlChecks=[CART], breakGlass=RULES | rules)
+def team(check=CART, **rules):
+    return policy("team", rollbackOnFailure=True, urlChecks=[check], breakGlass=RULES | rules)
 
 
 def break_glass(harness):
@@ -94,13 +95,13 @@ def break_glass(harness):
     harness.request = signed(harness.request, entry)
 
 
-async def planned(*actions, objects=(), rules=None, **spec):
+async def planned(*actions, objects=(), rules=None, check=CART, **spec):
     steps = [{"action": each} if isinstance(each, str) else {"operation": each} for each in actions]
     harness = ReconcilerHarness(action=None, steps=steps, requested_by="olga", **spec)
     harness.cluster.custom.append(Resource("HelmRelease", HELM, "helmreleases"))
     for live in (*OBJECTS, *objects):
         harness.cluster.put(deepcopy(live))
-    harness.policies.circumstances = under(team(**rules or {}))
+    harness.policies.circumstances = under(team(check, **rules or {}))
     await harness.reconcile()
     assert harness.request.status.plan, harness.message
     return harness
@@ -193,7 +194,7 @@ async def test_one_patch_that_resumes_a_rollout_and_changes_it_has_no_cover_by_i
     action = patch("deployment/web", paused=False, template=template({"image": "example/web:3"}))
     harness = await planned(action, objects=[web(paused=True)])
     plan = harness.request.status.plan
-    assert "cannot fully undo step 1" in gap_in_safeguards(plan, plan.safeguards)
+    assert "cannot fully undo step 1" in gap_in_safeguards(plan, plan.safeguards, Verify())
     assert "spec.paused" in await objection(harness)
 
 
@@ -314,3 +315,25 @@ def test_the_manual_has_the_same_list():
     in_code["ConfigMap",].insert(0, "creating it")
     in_code["Pod",] = ["deleting or evicting one that a controller recreates"]
     assert listed == in_code
+
+
+LONG = "a long timeout could postpone it by 55m"
+
+
+@for_each(
+    ("actions", "setting", "is_covered"),
+    [
+        ((QUEUE,), {}, True),
+        ((QUEUE,), {"objects": [web(strategy={"type": "Recreate"})]}, False),
+        ((QUEUE,), {"check": CART | {"initialDelay": "10s"}}, False),
+        ((NEW_DATA, QUEUE), {}, False),
+        ((QUEUE, NEW_DATA), {}, False),
+        (("kubectl scale deployment/web --replicas=4",), {}, False),
+    ],
+)
+async def test_a_long_timeout_is_covered_only_for_a_rollout_with_early_rounds(
+    actions, setting, is_covered
+):
+    assert await why_not(*actions, **setting, verify={"timeout": "7m"}) is None
+    reason = await why_not(*actions, **setting, verify={"timeout": "1h"})
+    assert reason is None if is_covered else LONG in reason

@@ -72,7 +72,7 @@ async def test_an_outage_that_may_have_begun_during_the_steps_has_a_range():
         is_over = since and (harness.clock.now() - since).total_seconds() > 15
         return 503 if progress and progress.steps and not is_over else 200
 
-    slow = Workload(3, new=Behavior(ready_after=20))
+    slow = Workload(3, new=Behavior(ready_after=20), kind="StatefulSet")
     request = (await executed(Timeline("slow", (), slow, url=page))).request
     before, first, *_ = request.progress.url_checks[0].rounds
     longest = format_duration(timedelta(seconds=round((first.at - before.at).total_seconds()) + 20))

@@ -99,6 +99,16 @@ class Observe:
 
 
 @dataclass(frozen=True)
+class AwaitLaterRequests:
+    """Wait for the requests that have replaced values, because a rollback would restore those.
+
+    The pods of the other steps are observed for the rest of the ``health_period``.
+    """
+
+    health_period: timedelta = timedelta()
+
+
+@dataclass(frozen=True)
 class ChooseSparedSteps:
     """Decide which steps the rollback spares, because they have helped."""
 
@@ -121,6 +131,7 @@ Action = (
     | Abort
     | Recheck
     | Observe
+    | AwaitLaterRequests
     | ChooseSparedSteps
     | Recover
     | Finish

@@ -55,7 +55,9 @@ class UrlSeries:
     needed: int = SERIES
     """How many rounds have to count before the URL can be judged."""
     rounds: list[Round | None] = field(default_factory=list)
-    """None stands for a round that does not count, because it met a rate limit."""
+    """None stands for a round that does not count, because it is incomplete."""
+    delayed: int = 0
+    """How many of those the operator's own delay has cost. The others have met a rate limit."""
     next_start: float = 0.0
     """When the next round is due, as a time of the event loop."""
 
@@ -64,8 +66,13 @@ class UrlSeries:
         return list(filter(None, self.rounds))
 
     @property
-    def is_rate_limited(self) -> bool:
-        """Whether a rate limit has left too few rounds, or none of the latest ones."""
+    def is_long_enough(self) -> bool:
+        """Whether to stop making rounds. Delayed rounds are repeated, for about a minute."""
+        return len(self.rounds) - self.delayed >= SERIES or self.delayed >= SERIES
+
+    @property
+    def lacks_rounds(self) -> bool:
+        """Whether incomplete rounds have left too few that count, or none of the latest ones."""
         has_enough = len(self.counted) >= self.needed and any(self.rounds[-SERIES:])
         return None in self.rounds and not has_enough
 

@@ -47,9 +47,7 @@ def _facts(journal: Journal, attempt: Attempt, note: ResultNote) -> Ending:
     verified: bool | None
     if failure is None:
         doubts = (progress.kept_by, progress.outages, progress.still_failing_urls)
-        is_in_doubt = (
-            any(doubts) or progress.has_rate_limited_url or unverified_steps(plan, progress)
-        )
+        is_in_doubt = any(doubts) or progress.has_unchecked_url or unverified_steps(plan, progress)
         verified = (journal.request.verification.enabled and not is_in_doubt) or None
     else:
         verified = False if progress.failed_verification else None

@@ -30,6 +30,7 @@ from countersign.lifecycle.execution.actions import (
     Abort,
     Action,
     Apply,
+    AwaitLaterRequests,
     Check,
     ChooseSparedSteps,
     Finish,
@@ -44,7 +45,12 @@ from countersign.lifecycle.execution.context import CheckSources, Execution
 from countersign.lifecycle.execution.ending import ending_of
 from countersign.lifecycle.execution.journal import Journal, TakenOverError
 from countersign.lifecycle.execution.journal_storage import journal_of
+from countersign.lifecycle.execution.later_request_wait import (
+    await_later_requests,
+    is_taken_by_later_request,
+)
 from countersign.lifecycle.execution.next_action import finished_tests, next_action
+from countersign.lifecycle.execution.observation.early_rounds import EarlyRounds
 from countersign.lifecycle.execution.observation.health_watch import stay_up_of
 from countersign.lifecycle.execution.observation.observer import Observation
 from countersign.lifecycle.execution.observation.poll_targets import (
@@ -222,15 +228,18 @@ class Engine:
                 log.exception("internal error while judging a request")
             journal.end_reports()
             if isinstance(action, Recheck):
-                is_rechecked = action.is_final
+                is_rechecked = action.is_final and not journal.progress.awaited_steps
 
-    async def _perform(  # noqa: C901 - one case for each action
+    async def _perform(  # noqa: C901, PLR0912 - one case for each action
         self, execution: Execution, action: Action, runner: Callable[[StepRef], StepRunner]
     ) -> None:
         """Carry out one action. Its result goes into the journal."""
         match action:
             case Apply(step):
+                if await is_taken_by_later_request(execution, step):
+                    return
                 if await _prepare_first_change(execution, step):
+                    await EarlyRounds(execution, step).prepare()
                     await runner(step).apply()
             case Verify(step):
                 await runner(step).verify()
@@ -244,6 +253,9 @@ class Engine:
                 await recheck(execution, is_final=is_final)
             case Observe():
                 await Observation(execution, action).run()
+            case AwaitLaterRequests():
+                stop = _stop_of(execution.journal.progress, execution.stop)
+                await await_later_requests(execution, action, stop)
             case ChooseSparedSteps():
                 await choose_spared_steps(execution)
             case Recover():

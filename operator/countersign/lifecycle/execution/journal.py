@@ -17,7 +17,7 @@ import structlog
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
-from countersign.api.causes import Problem, response_to
+from countersign.api.causes import Problem
 from countersign.api.phase import Phase
 from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.api.status_draft import StatusDraft
@@ -220,7 +220,7 @@ class Journal(ABC):
         The first failure stays the request's cause. A later one is recorded as observed harm, and
         can only start the rollback.
         """
-        response = response_to(problem.cause, self.plan.safeguards)
+        response = problem.response(self.plan.safeguards)
         failure = self.progress.failure or problem.failure
         if self.progress.failure is not None and problem.is_harm:
             failure = failure.model_copy(update={"harm": problem.failure.message})
@@ -276,11 +276,12 @@ class Journal(ABC):
 
     @property
     def _news(self) -> object:
-        """The findings whose change is worth a status write: pod counts and other writers."""
-        return tuple(map(without_starting_pods, self.workloads)), self.overwritten_steps
+        """The findings whose change is worth a status write: of pods, other writers and URLs."""
+        failures = tuple(url.latest.failures for url in self.progress.url_checks)
+        return tuple(map(without_starting_pods, self.workloads)), self.overwritten_steps, failures
 
     async def report_health(self) -> None:
-        """Write the last status message again if pod counts or overwritten steps have changed."""
+        """Write the last status message again if such findings have changed."""
         if self._reported is not None and self._reported[1] != self._news:
             await self.report(self._reported[0])
 

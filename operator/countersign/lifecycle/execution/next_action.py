@@ -12,6 +12,7 @@ from countersign.lifecycle.execution.actions import (
     Abort,
     Action,
     Apply,
+    AwaitLaterRequests,
     Check,
     Finish,
     Observe,
@@ -25,7 +26,7 @@ from countersign.operations.model.plan import Plan
 from countersign.operations.model.wait import lasting
 
 
-def next_action(  # noqa: PLR0913 - the record, and what only this attempt knows
+def next_action(  # noqa: PLR0911, PLR0913 - one return for each kind of action
     plan: Plan,
     progress: ExecutionProgress,
     verification: Verification,
@@ -51,10 +52,12 @@ def next_action(  # noqa: PLR0913 - the record, and what only this attempt knows
     if is_resumed and verification.enabled:
         return Recheck()
     observe = _periods_to_observe(plan, progress, verification, revert_watch, stay_up)
-    if (failure := progress.failure) is not None:
-        return (
-            observe if failure.observe else next_of_rollback(plan, progress, is_stopped=is_stopped)
-        )
+    if progress.failure is not None and not progress.failure.observe:
+        return next_of_rollback(plan, progress, is_stopped=is_stopped)
+    if progress.awaited_steps and not is_stopped:
+        return AwaitLaterRequests(observe.health_period)
+    if progress.failure is not None:
+        return observe
     if (action := _next_step(plan, progress)) is not None:
         if is_stopped and not isinstance(action, Pause):
             return _abort(action.step, progress)

@@ -4,11 +4,14 @@ It first chooses the steps to spare because they have helped. For the other step
 
 1. The reverse of each step, which is the change that undoes it, last step first.
 2. The restart of workloads whose pods have read a ConfigMap that is now restored.
-3. The wait for the workloads, and then for other targets.
-4. The deletion of created objects that those workloads have used until then.
+3. The wait for later requests that have replaced steps, and then the same for those steps.
+4. The wait for the workloads, and then for other targets.
+5. The deletion of created objects that those workloads have used until then.
 """
 
 from __future__ import annotations
+
+from collections.abc import Iterator
 
 from countersign.api.progress import ExecutionProgress
 from countersign.cluster.metadata import Workload
@@ -22,6 +25,7 @@ from countersign.lifecycle.execution.actions import (
     Abort,
     Action,
     Apply,
+    AwaitLaterRequests,
     ChooseSparedSteps,
     Finish,
     Recover,
@@ -52,10 +56,15 @@ def next_of_rollback(plan: Plan, progress: ExecutionProgress, *, is_stopped: boo
             return Verify(ref)
         if ref in waiting and not _is_in_use(plan, progress, ref.index, waiting):
             return Apply(ref)
-    if progress.recovery is None and recovering(plan, progress):
-        return Recover()
     last: list[Action] = [*map(Verify, applied), *map(Apply, waiting), Finish()]
-    return last[0]
+    return _wait_after_restoring(plan, progress) or last[0]
+
+
+def _wait_after_restoring(plan: Plan, progress: ExecutionProgress) -> Action | None:
+    """Return the wait for later requests, or else for the workloads; None if both are over."""
+    if progress.awaited_steps and progress.failure and progress.failure.roll_back:
+        return AwaitLaterRequests()
+    return Recover() if progress.recovery is None and recovering(plan, progress) else None
 
 
 def still_to_roll_back(plan: Plan, progress: ExecutionProgress) -> list[StepRef]:
@@ -63,7 +72,8 @@ def still_to_roll_back(plan: Plan, progress: ExecutionProgress) -> list[StepRef]
     if progress.failure is None or not progress.failure.roll_back:
         return []
     applied = progress.possibly_applied
-    indexes = {*reversible(plan, applied, staying_steps(plan, progress))} - progress.ended_jobs
+    staying = (*staying_steps(plan, progress), *_postponed(plan, progress))
+    indexes = {*reversible(plan, applied, staying)} - progress.ended_jobs
     indexes -= progress.left_to_later_requests
     indexes |= {entry.step for entry in progress.rollback}  # What has begun is finished.
     refs = [StepRef(index, is_rollback=True) for index in sorted(indexes, reverse=True)]
@@ -72,6 +82,17 @@ def still_to_roll_back(plan: Plan, progress: ExecutionProgress) -> list[StepRef]
         for index in restarts(plan, applied, progress.rolled_back)
     )
     return [ref for ref in refs if not ((entry := ref.entry_in(progress)) and entry.has_ended)]
+
+
+def _postponed(plan: Plan, progress: ExecutionProgress) -> Iterator[int]:
+    """Yield the steps that a running request has replaced, and earlier ones with their fields."""
+    for index in progress.awaited_steps:
+        replaced = plan.steps[index]
+        fields = {change.field for change in replaced.in_full}
+        yield index
+        for earlier, step in enumerate(plan.steps[:index]):
+            if step.target.key == replaced.target.key and fields & {c.field for c in step.in_full}:
+                yield earlier
 
 
 def recovering(plan: Plan, progress: ExecutionProgress) -> list[Workload]:

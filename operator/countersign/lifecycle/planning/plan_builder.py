@@ -33,6 +33,7 @@ from countersign.lifecycle.planning.rollback_plan import RollbackPlanner, StepRo
 from countersign.operations.bases.simulation import Simulation
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.impact.assessment import Assessor
+from countersign.operations.impact.early_rounds import is_rolling_update
 from countersign.operations.model.affected_pods import POD_CONTROLLERS
 from countersign.operations.model.change import HIDDEN, Change, keys_of
 from countersign.operations.model.operation import Draft, Operation
@@ -264,6 +265,7 @@ class PlanBuilder:
                     "format": STEPS_FORMAT,
                     "risk": assessor.assess(step.assessed).risk,
                     "pods": replaced_pods(operation, draft),
+                    "rolling_update": is_rolling_update(draft) or None,
                     "rollback": bool(has_rollback) or None,
                     "restart_after": rollback.restart_after or None,
                     "deletes_stuck_pods": rollback.deletes_stuck_pods or None,

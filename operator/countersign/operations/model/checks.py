@@ -75,6 +75,14 @@ class PlannedCheck(Model):
             self.at_most is None or value <= self.at_most
         )
 
+    def is_progress(self, value: float, before: float) -> bool:
+        """Whether a value outside the threshold is at least halfway to it from an earlier one."""
+        if self.at_most is not None and value > self.at_most:
+            return before > self.at_most and value <= (before + self.at_most) / 2
+        if self.at_least is not None and value < self.at_least:
+            return before < self.at_least and value >= (before + self.at_least) / 2
+        return False
+
 
 class HttpHeader(Model):
     """A header of the requests to a URL."""

@@ -148,6 +148,11 @@ class PlanStep(Model):
         "steps or safeguards. Not part of the digest.",
         ge=0,
     )
+    rolling_update: bool | None = Field(
+        default=None,
+        description="True if the step rolls out a Deployment with the strategy RollingUpdate, in a "
+        "plan with steps or safeguards. Not part of the digest.",
+    )
     rollback: bool | None = Field(
         default=None,
         description="True if a failure of the request runs the undo of this step.",

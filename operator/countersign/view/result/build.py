@@ -19,7 +19,7 @@ from countersign.i18n.phrase import Phrase
 from countersign.schema.notices import CHECK_URL, NEXT_STEP, UNDO, Notice
 from countersign.view.model import Tone
 from countersign.view.outcome import tone_of
-from countersign.view.result.cause import cause_clause, quoted_cause
+from countersign.view.result.cause import cause_clause, quoted_cause, reach_of_rollout
 from countersign.view.result.caveats import caveats_of, details_of
 from countersign.view.result.change import (
     ChangeClause,
@@ -143,8 +143,9 @@ def _while_running(facts: Facts, result: ResultView, change: ChangeClause | None
     activity = _activity(facts)
     account, has_quoted_cause = _account(facts, None if activity else change)
     account = language.sentences((account, language.translate(activity)))
-    outlook, caveat = _outlook(facts), ""
-    if request.is_observed and facts.observation is None and request.status.outcome is not None:
+    outlook, caveat = _wait_for_later_request(facts) or _outlook(facts), ""
+    is_open_ended = request.is_observed and facts.observation is None
+    if is_open_ended and request.status.outcome is not None and not request.awaited_request:
         longer = Phrase("It is observed for longer, until the pods show whether they stay ready.")
         caveat = language.word(longer)
     return replace(
@@ -158,7 +159,7 @@ def _while_running(facts: Facts, result: ResultView, change: ChangeClause | None
 
 def _activity(facts: Facts) -> str:
     """Return what the operator is doing during the steps. The condition that is open has it."""
-    if facts.failure is not None or facts.request.is_observed:
+    if facts.failure is not None or facts.request.is_observed or facts.request.awaited_request:
         return ""
     conditions = map(
         facts.request.status.condition, (ConditionType.EXECUTED, ConditionType.VERIFIED)
@@ -189,6 +190,16 @@ def _outlook(facts: Facts) -> Phrase | None:
     return Phrase("It has no automatic rollback. To reverse it, stop it first.")
 
 
+def _wait_for_later_request(facts: Facts) -> Phrase | None:
+    """Say which later request keeps this one open, and why; None if there is none."""
+    if (name := facts.request.awaited_request) is None:
+        return None
+    text = Phrase("This request stays open until {name} has ended, in case that is rolled back.")
+    if facts.failure is not None and facts.failure.roll_back:
+        text = Phrase("Its rollback waits for request {name}, which has replaced its values.")
+    return text.of(name=name)
+
+
 def _account(facts: Facts, change: ChangeClause | None) -> tuple[str, bool]:
     """Join the cause and what has become of the change. Also return whether it quotes the failure.
 
@@ -204,7 +215,8 @@ def _account(facts: Facts, change: ChangeClause | None) -> tuple[str, bool]:
     if change is None or change.after_cause is None:
         sentence = language.word(Phrase("{clause}.").of(clause=cause))
         return language.sentences((_alone(facts, change), sentence)), False
-    return language.word(change.after_cause.of(cause=cause, change=change.text)), False
+    parts = (change.after_cause.of(cause=cause, change=change.text), reach_of_rollout(facts))
+    return language.sentences(language.word(part) for part in parts if part), False
 
 
 def _alone(facts: Facts, change: ChangeClause | None) -> str:

@@ -39,11 +39,15 @@ def cause_clause(facts: Facts) -> Phrase | None:
         return Phrase("No pod is known to have read the new values")
     if (job := _timed_out_job(facts)) is not None:
         return Phrase("The Job {name} did not finish in time").of(name=job)
-    checks = zip(facts.plan.safeguards.checks, facts.progress.checks, strict=False)
+    checks = list(zip(facts.plan.safeguards.checks, facts.progress.checks, strict=False))
     for check, measured in checks:
-        if measured.state == "Failed":
+        if measured.shows_harm(check):
             text = Phrase("The metric check {name} failed with the value {value}")
             return text.of(name=check.name, value=measured.value)
+    if facts.progress.is_kept_for_helping and not facts.progress.spared_steps:
+        check, measured = next((check, done) for check, done in checks if done.improved)
+        text = Phrase("The metric check {name} failed, but went from {before} to {value}")
+        return text.of(name=check.name, before=measured.baseline, value=measured.value)
     return None
 
 
@@ -66,6 +70,18 @@ def quoted_cause(facts: Facts, failure: Failure) -> str:
     if failure.wait is not None:
         where = Phrase("A check after step {number} failed. {cause}")
     return facts.language.word(where.of(number=failure.step + 1, cause=text))
+
+
+def reach_of_rollout(facts: Facts) -> Phrase | None:
+    """Say how far a rollout had got when a worse URL ended it; None for any other request."""
+    for entry in facts.progress.steps:
+        if entry.reached is not None:
+            fields = (change.field for change in facts.plan.steps[entry.step].in_full)
+            text = Phrase("By then, {updated} of {desired} pods had the change.")
+            if any(field.endswith(".image") for field in fields):
+                text = Phrase("By then, {updated} of {desired} pods had the new image.")
+            return text.of(updated=entry.reached.updated, desired=entry.reached.desired)
+    return None
 
 
 def reason_of(facts: Facts, fault: str) -> str:

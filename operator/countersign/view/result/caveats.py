@@ -33,6 +33,7 @@ def caveats_of(facts: Facts) -> Iterator[str]:
 def _limits(facts: Facts) -> Iterator[Phrase]:
     yield from _doubts(facts) if not facts.has_later_news else ()
     yield from _uncounted_workloads(facts)
+    yield from _pods_with_the_change(facts)
     yield from _failing_extra_pods(facts)
     yield from _lost_gain(facts)
     yield from _spared_secrets(facts)
@@ -89,7 +90,13 @@ def _doubts(facts: Facts) -> Iterator[Phrase]:
 
 
 def _doubts_about_urls(facts: Facts) -> Iterator[Phrase]:
-    if limited := facts.rate_limited_urls:
+    if delayed := [url.name for url in facts.urls if url.progress.operator_delayed]:
+        text = Phrase(
+            "The operator lacked the CPU time to check the URL {names}.",
+            "The operator lacked the CPU time to check the URLs {names}.",
+        )
+        yield facts.about(text, delayed)
+    elif limited := facts.unchecked_urls:
         text = Phrase(
             "A rate limit (HTTP 429) kept the URL {names} from being checked.",
             "A rate limit (HTTP 429) kept the URLs {names} from being checked.",
@@ -153,6 +160,17 @@ def _uncounted_workloads(facts: Facts) -> Iterator[Phrase]:
     if others and counted:
         text = Phrase("The health of {names} is unknown.")
         yield facts.about(text, (workload.name for workload in others))
+
+
+def _pods_with_the_change(facts: Facts) -> Iterator[Phrase]:
+    """Yield that a rollback has not replaced all pods. They may be what prevents the recovery."""
+    recoveries = () if facts.has_later_news else facts.progress.recovery or ()
+    if left := next((recovery for recovery in recoveries if recovery.changed_pods), None):
+        text = Phrase(
+            "{count} pod of {name} still has the change.",
+            "{count} pods of {name} still have the change.",
+        )
+        yield text.of(count=left.changed_pods, name=short_name(left.workload))
 
 
 def _failing_extra_pods(facts: Facts) -> Iterator[Phrase]:

@@ -85,8 +85,9 @@ def _by_other_request(facts: Facts) -> Phrase | None:
 
 def _in_place(facts: Facts) -> ChangeClause:
     progress = facts.progress
-    if progress.spared_steps:
-        return ChangeClause(_kept(facts), _BUT)
+    if progress.is_kept_for_helping:
+        for_metric = ChangeClause(Phrase("the change was kept"), _SO)
+        return ChangeClause(_kept(facts), _BUT) if progress.spared_steps else for_metric
     first = facts.plan.steps[0]
     if facts.has_one_step and first.runs_program and facts.has_ended:
         ran = Phrase("the command has run") if first.operation.argv else Phrase("the Job has run")

@@ -72,7 +72,13 @@ class Facts:
         Releases before 0.8.0 stored no outcome, and had the end of an observation only as text.
         """
         is_observed = self.request.is_observed and self.request.status.outcome is not None
-        return is_observed or bool(self.observation) or is_worse_than_before(self.request)
+        is_waiting = self.request.awaited_request is not None
+        return (
+            is_observed
+            or is_waiting
+            or bool(self.observation)
+            or is_worse_than_before(self.request)
+        )
 
     @property
     def observation(self) -> ObservationPeriod | None:
@@ -113,7 +119,7 @@ class Facts:
 
     def is_current(self, url: CheckedUrl) -> bool:
         """Whether the latest round of a URL shows the present state, and not an earlier one."""
-        if url.progress.rate_limited and not url.is_down:
+        if self.request.awaited_request or (url.progress.is_unchecked and not url.is_down):
             return False
         if self.progress.rollback and self.has_ended:
             return url.is_after_rollback
@@ -126,8 +132,8 @@ class Facts:
         return [url for url in self.urls if url.is_down and self.is_current(url)]
 
     @cached_property
-    def rate_limited_urls(self) -> list[CheckedUrl]:
-        return [url for url in self.urls if url.progress.rate_limited]
+    def unchecked_urls(self) -> list[CheckedUrl]:
+        return [url for url in self.urls if url.progress.is_unchecked]
 
     @cached_property
     def symptom(self) -> Symptom | None:

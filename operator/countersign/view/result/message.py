@@ -69,7 +69,7 @@ def _needs_attention(facts: Facts, result: ResultView) -> bool:
     outcome = facts.outcome
     is_unsettled = outcome.change == ChangeState.APPLIED or outcome.health == Health.UNKNOWN
     is_left = is_left_by_failure(facts) and is_unsettled
-    doubtful_urls = facts.failing_urls or facts.rate_limited_urls
+    doubtful_urls = facts.failing_urls or facts.unchecked_urls
     return bool(outcome.health == Health.FAILING or result.alarms or doubtful_urls or is_left)
 
 

@@ -25,7 +25,10 @@ _CHECK = Phrase("Check whether it works.")
 _PROPOSE_AGAIN = Phrase("Decide whether to propose the change again.")
 _WAIT_FOR_JOB = Phrase("Wait for the Job, or stop it.")
 _WAIT_FOR_COMMAND = Phrase("Wait for the command, or stop it.")
-_RESTART = Phrase("Restart its pods, so that they read the change.")
+_RESTART = Phrase(
+    "Restart its pods, so that they read the change. If they then fail, undo this request, "
+    "because no rollback will."
+)
 
 
 def advice_as_next_step(advice: Iterable[Notice], tone: Tone) -> Notice | None:
@@ -78,7 +81,7 @@ def _against_outage(facts: Facts) -> Phrase:
         return again if facts.progress.rolled_back else _RESTART
     if facts.repaired_until_canceled or facts.is_reverted_later:
         return _PROPOSE_AGAIN
-    if was_failing_before(facts) or facts.progress.spared_steps:
+    if was_failing_before(facts) or facts.progress.is_kept_for_helping:
         return Phrase("It needs another fix.")
     is_to_blame = is_left_by_failure(facts) and _can_be_undone(facts)
     return Phrase("It needs an undo or a fix.") if is_to_blame else Phrase("Check it now.")

@@ -104,7 +104,10 @@ async def test_a_kept_repair_neither_earns_nor_costs_trust_whatever_the_later_ch
 @pytest.mark.parametrize(
     ("timeline", "sign"),
     [
-        (RELEASE.having(url=page(200, 502)), "HTTP status 502"),
+        (
+            RELEASE.having(url=lambda harness: 502 if harness.request.is_observed else 200),
+            "HTTP status 502",
+        ),
         (RELEASE.having(workloads=(Workload(3, new=Behavior(crashes_after=60)),)), "exit code 1"),
     ],
     ids=["a URL", "a pod"],

@@ -17,7 +17,7 @@ import pytest
 from countersign.api.check_progress import CheckProgress
 from countersign.i18n.language import ENGLISH, Language, Locale
 from countersign.mcp.answers import details
-from countersign.network.prometheus import Query, QueryError
+from countersign.network.prometheus import Query, QueryError, Series
 from countersign.timing.stopping import Stop
 from countersign.view.checks import checks_section
 from tests.support.for_each import for_each
@@ -41,12 +41,12 @@ class StoredMetrics:
     async def connected(self) -> AsyncIterator[Query]:
         yield self._query
 
-    async def _query(self, query: str, time: datetime) -> list[float]:
+    async def _query(self, query: str, time: datetime) -> Series:
         assert query == 'e{app="web"}'
         assert time <= LoopClock().now()
         found = self.values(seconds := (time - START).total_seconds())
         self.answered.append(seconds)
-        return found
+        return {frozenset({("pod", str(number))}): value for number, value in enumerate(found)}
 
 
 async def approved(metrics: StoredMetrics | None, **require: Any) -> ReconcilerHarness:
@@ -116,7 +116,7 @@ async def test_a_value_outside_the_threshold_rolls_back_even_after_missing_data(
     harness = await approved(metrics)
     await harness.reconcile()
     assert (harness.condition("Verified"), harness.replicas) == ("False/CheckFailed", 3)
-    assert (measured(harness).value, metrics.answered) == (value, TIMES[:3])
+    assert (measured(harness).value, metrics.answered) == (value, [*TIMES[:3], 0])
     assert f"The metric check errors failed with the value {value}, so" in harness.message
     assert f"measured {value} at 2026-03-01T12:01:30Z; the value must be at most" in harness.details
     assert not harness.request.is_inconclusive

@@ -55,7 +55,7 @@ async def test_a_healthy_change_sends_at_most_50_requests_and_reports_the_real_c
     url, answers = with_quota(100)
     verdict, harness = await result_of(RELEASE.having(url=url))
     assert harness.request.status.plan.safeguards.observe_seconds == 120
-    assert (verdict, len(answers)) == (VERIFIED, 1 + 20 + 13 * 2)
+    assert (verdict, len(answers)) == (VERIFIED, 1 + 20 + 2 + 13 * 2)  # One early round.
     assert harness.counts("URL cart") == ("20/20", None, "2/2")
 
 
@@ -76,14 +76,14 @@ async def test_a_rate_limit_that_the_first_round_misses_is_rolled_back_too(first
     assert seconds_from_last_step_to_rollback(harness) <= 35
 
 
-@pytest.mark.parametrize("quota", [0, 10, 25, 26, 35])
+@pytest.mark.parametrize("quota", [0, 10, 27, 28, 35])
 @in_virtual_time
 async def test_a_quota_that_the_check_uses_up_leaves_the_health_unknown_and_notifies(quota):
     url, answers = with_quota(quota)
     verdict, harness = await result_of(RELEASE.having(url=url))
     request = harness.request
     assert (verdict, request.status.outcome.health) == (UNVERIFIED, "Unknown")
-    assert answers.count(429) <= 1 + 1 + 13  # One for the plan, the baseline and each round.
+    assert answers.count(429) <= 1 + 1 + 14  # One for the plan, the baseline and each round.
     limit = "A rate limit (HTTP 429) kept the URL cart from being checked."
     assert (limit in harness.message, latest_news(request).reply) == (True, "failed")
     assert (

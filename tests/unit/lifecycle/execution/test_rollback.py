@@ -94,6 +94,8 @@ async def test_the_first_sentence_reports_that_a_workload_has_not_recovered(faul
     pods.fault_of = lambda _name, _container: fault if harness.clock.now() >= after(40) else None
     await executed(harness)
     assert harness.message.startswith("web is down. "), harness.message
+    assert "2 pods of web still have the change." in harness.message
+    assert "kubectl delete pod/web-2 pod/web-3" in harness.message
     assert harness.request.progress.rolled_back == (0,)
     assert harness.request.rollback_outcome == RollbackOutcome.FAILED
     assert harness.clock.now() < after(seconds)

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import TypeAlias
 
 from countersign.api.causes import Cause, Problem
-from countersign.api.check_progress import CheckProgress
-from countersign.network.prometheus import Prometheus, Query, QueryError
+from countersign.api.check_progress import CheckProgress, values_outside
+from countersign.lifecycle.execution.context import Execution
+from countersign.network.prometheus import Prometheus, Query, QueryError, Series
 from countersign.operations.model.checks import PlannedCheck
 from countersign.schema.models import format_seconds
 from countersign.timing.clock import Clock
@@ -40,6 +41,21 @@ class MetricChecks:
     record: Record
     clock: Clock
     prometheus: Prometheus | None
+    baseline_time: datetime | None = None
+    """When the first step started; None if the plan may not spare a change that has helped."""
+    excuses_missing_baseline: bool = False
+    """Whether a failure in series without a baseline is no harm, because pods prove the repair."""
+    _baselines: dict[str, Series] = field(default_factory=dict)
+    """By query."""
+
+    @classmethod
+    def of(cls, execution: Execution, since: datetime, record: Record) -> MetricChecks:
+        """Return the checks of a request, which continue with what its journal has measured."""
+        plan, progress = execution.journal.plan, execution.journal.progress
+        checks, prometheus = plan.safeguards.checks, execution.sources.prometheus
+        measured = progress.checks or tuple(CheckProgress(state="Running") for _ in checks)
+        started = progress.steps[0].started_at if plan.may_spare_steps else None
+        return cls(checks, measured, since, record, execution.clock, prometheus, started)
 
     async def run(self) -> Problem | None:
         """Run the checks; return their failure, or None if all pass. Raises ``TakenOverError``."""
@@ -60,9 +76,12 @@ class MetricChecks:
 
     @property
     def _is_running(self) -> bool:
-        """Whether to measure on: a check is still running, and none has failed."""
-        states = {each.state for each in self.measured}
-        return "Running" in states and "Failed" not in states
+        """Whether to measure on: a check is still running, and none shows harm."""
+        is_running = any(each.state == "Running" for each in self.measured)
+        return is_running and not any(self._shows_harm(*pair) for pair in self._pairs)
+
+    def _shows_harm(self, check: PlannedCheck, done: CheckProgress) -> bool:
+        return done.shows_harm(check) and not (done.no_baseline and self.excuses_missing_baseline)
 
     async def _note(self, measured: Iterable[CheckProgress]) -> None:
         """Adopt the new progress of the checks, and write it to the status if it has changed."""
@@ -71,7 +90,7 @@ class MetricChecks:
             await self.record(checks=self.measured)
 
     async def _measure(self, query: Query) -> None:
-        """Take each measurement when it is due, until all checks have ended or one has failed."""
+        """Take each measurement when it is due, until all checks have ended or one shows harm."""
         started = self.clock.now()
         while True:
             rounds = await asyncio.gather(
@@ -93,7 +112,10 @@ class MetricChecks:
             if done.state != "Running" or time > now:
                 return done, max(time, min(now + _PAUSE, end))
             try:
-                done = done.with_values(check, time, await query(check.query, time))
+                series = await query(check.query, time)
+                is_outside = bool(values_outside(check, series))
+                baselines = await self._baseline(query, check, time) if is_outside else {}
+                done = done.with_values(check, time, series, baselines)
             except QueryError as error:
                 if not error.may_recover:
                     done = done.without_data(check, str(error))
@@ -103,16 +125,33 @@ class MetricChecks:
                     return done.with_problem(str(error)), self.clock.now() + _PAUSE
         return done, self.clock.now()
 
+    async def _baseline(self, query: Query, check: PlannedCheck, measured_at: datetime) -> Series:
+        """Return the values of a query from before the request; none if they cannot be had.
+
+        Raises ``QueryError`` while a retry may help. That postpones a rollback, so it soon stops.
+        """
+        if self.baseline_time is not None and check.query not in self._baselines:
+            try:
+                self._baselines[check.query] = await query(check.query, self.baseline_time)
+            except QueryError as error:
+                if error.may_recover and self.clock.now() < measured_at + PATIENCE / 2:
+                    raise
+        return self._baselines.get(check.query, {})
+
     def _failure(self) -> Problem | None:
-        """Return the problem of the first check that has failed, or else of one that lacks data."""
+        """Return the gravest problem of the checks: harm, another failure, or missing data."""
         for check, done in self._pairs:
-            if done.state == "Failed":
+            if self._shows_harm(check, done):
                 time = format_seconds(done.measured_at or self.since)
                 message = (
                     f"Check {check.label} measured {done.value} at {time}; "
                     f"the value must be {check.threshold}."
                 )
                 return Problem(Cause.METRIC_FAILED, message)
+        for check, done in self._pairs:
+            if done.state == "Failed" or done.improved:
+                message = f"Check {check.label} was not {check.threshold} in all measurements."
+                return Problem(Cause.METRIC_FAILED, message, has_helped=True)
         for check, done in self._pairs:
             if done.state != "Passed":
                 message = (

@@ -11,6 +11,7 @@ from typing import Any
 from countersign.api.causes import Cause, Problem
 from countersign.api.check_progress import CheckProgress
 from countersign.api.duration import format_duration
+from countersign.errors import CountersignError
 from countersign.evidence.changed_workloads import changed_workloads
 from countersign.evidence.leftovers import command_may_still_run, stopped_workloads
 from countersign.evidence.pod_state import STEADY
@@ -18,6 +19,7 @@ from countersign.evidence.reader import QuietWorkloads
 from countersign.evidence.verdicts import STILL_IN_EFFECT, Stage, conclusion, nothing_serves
 from countersign.lifecycle.execution.actions import Observe, StepRef
 from countersign.lifecycle.execution.context import Execution
+from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.observation.early_finish import finish_early
 from countersign.lifecycle.execution.observation.health_watch import INTERVAL
 from countersign.lifecycle.execution.observation.metric_checks import PATIENCE, MetricChecks
@@ -30,6 +32,10 @@ from countersign.timing.stopping import StoppedError, unless_stopped
 
 _REVERT_INTERVAL = timedelta(seconds=2)
 _STILL_CURRENT = timedelta(seconds=1)
+
+
+class _ReplacedError(CountersignError):
+    """A later request that is still running has replaced values, so the observation pauses."""
 
 
 class Observation:
@@ -51,19 +57,18 @@ class Observation:
 
     async def run(self) -> None:
         """Observe, and note the result or the failure in the journal. Raises ``TakenOverError``."""
-        journal, stop, checks = self._journal, self._execution.stop, self._plan.safeguards.checks
-        measured = journal.progress.checks or tuple(CheckProgress(state="Running") for _ in checks)
-        await self._record(observed_since=self._since, checks=measured)
-        prometheus = self._execution.sources.prometheus
-        metric_checks = MetricChecks(
-            checks, measured, self._since, self._record, self._clock, prometheus
-        )
+        journal, stop = self._journal, self._execution.stop
+        metric_checks = MetricChecks.of(self._execution, self._since, self._record)
+        await self._record(observed_since=self._since, checks=metric_checks.measured)
         urls = (partial(url.observe, self._since, self._record) for url in self._urls)
         try:
             watches = _first_harm(self._poll_targets, metric_checks.run, *urls)
             failure = await unless_stopped(watches, stop)
-            if self._plan.safeguards.has_checks and not (failure and failure.is_harm):
+            if self._plan.safeguards.has_checks:
                 await self._poll_after_checks()
+        except _ReplacedError:
+            _reopen_failed_checks(journal)
+            return
         except StoppedError:
             failure = await self._stopped(f"it was {stop.reason}")
         finally:
@@ -75,9 +80,9 @@ class Observation:
     async def _poll_after_checks(self) -> None:
         """Read the targets once more if URL or metric checks have outlasted the observation period.
 
-        The outcome must be true when the request ends. What this finds is only reported, and rolls
-        nothing back, because the approved period is over. The pods of a quiet workload are read
-        only if the workload has changed.
+        The outcome must be true when the request ends, and a later request may be why a check has
+        failed. What this finds rolls nothing back, because the approved period is over. The pods of
+        a quiet workload are read only if the workload has changed.
         """
         now, progress = self._clock.now(), self._journal.progress
         if self._last_read is not None and now - self._last_read < _STILL_CURRENT:
@@ -87,6 +92,12 @@ class Observation:
         quiet = {name: known._replace(until=now + INTERVAL) for name, known in self._quiet.items()}
         workloads = [c for c in changed_workloads(self._plan, progress.in_effect) if c.is_observed]
         await poll_targets(self._execution, "observation", workloads, self._since, quiet=quiet)
+        self._end_if_replaced()
+
+    def _end_if_replaced(self) -> None:
+        """Raise ``_ReplacedError`` if the request has to wait for a later one."""
+        if self._journal.progress.awaited_steps and not self._execution.stop.is_set():
+            raise _ReplacedError
 
     @property
     def _is_over(self) -> bool:
@@ -209,9 +220,11 @@ class Observation:
         """Read and judge the targets and the observed workloads once."""
         self._last_read, is_watch = self._clock.now(), self._is_watch or not self._workloads
         stage: Stage = "watch" if is_watch else "observation"
-        return await poll_targets(
+        seen = await poll_targets(
             self._execution, stage, self._workloads, self._since, quiet=self._quiet
         )
+        self._end_if_replaced()
+        return seen
 
     async def _conclude(self, seen: TargetPoll) -> Problem | None:
         """Record the observation's result, or return a failure if no workload has serving pods."""
@@ -230,6 +243,19 @@ class Observation:
         else:
             self._journal.update(observation=observed)
         return None
+
+
+def _reopen_failed_checks(journal: Journal) -> None:
+    """Take back the failures of URL and metric checks, which the later request may have caused."""
+    urls = (
+        url.model_copy(update={"result": None}) if url.result == "Worse" else url
+        for url in journal.progress.url_checks
+    )
+    checks = (
+        CheckProgress(state="Running") if check.state == "Failed" else check
+        for check in journal.progress.checks
+    )
+    journal.update(url_checks=tuple(urls), checks=tuple(checks), observed_until=None)
 
 
 def _is_undecided(seen: TargetPoll) -> bool:

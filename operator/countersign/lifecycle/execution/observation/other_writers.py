@@ -4,8 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
+from datetime import timedelta
 
+from countersign.api.approval_request import ApprovalRequest
 from countersign.api.causes import Cause, Problem
+from countersign.api.progress import LaterRequestWait
 from countersign.cluster.interface import JsonObject
 from countersign.evidence.changed_workloads import pod_spec_digest, workload_of
 from countersign.evidence.effect import Effect
@@ -15,6 +18,10 @@ from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.later_requests import LaterRequests
 from countersign.operations.model.outcome import Progress
+from countersign.operations.model.plan import MAX_NAMES
+
+LONGEST_WAIT = timedelta(hours=1)
+"""For how long a request waits for later ones, from the start of its first wait."""
 
 
 async def note_other_writers(
@@ -22,11 +29,14 @@ async def note_other_writers(
     later_requests: LaterRequests,
     effects: Mapping[int, Effect],
     targets: Mapping[int, JsonObject | None],
+    *,
+    may_wait: bool = True,
 ) -> None:
     """Record which of the steps that were just read are overwritten, and by which request.
 
     A step whose values a later approved request has replaced is marked, so that a rollback does not
-    reverse that request's work.
+    reverse that request's work. If that request is still running, this one will wait for it, unless
+    ``may_wait`` is false.
     """
     journal.overwritten_steps = await later_requests.updated(
         journal.request,
@@ -46,6 +56,8 @@ async def note_other_writers(
         if later is None:
             continue
         journal.note(StepRef(index), left_to_later_request=not effect.is_partial or None)
+        if may_wait and _wait_for(journal, later, index):
+            continue
         step, live = journal.plan.steps[index], targets[index]
         has_other_changes = effect.is_partial or len(journal.progress.in_effect) > 1
         is_only_reverted = effect.state in ("reverted", "restored") and changes_only(
@@ -57,6 +69,22 @@ async def note_other_writers(
             # No other release has changed the pods, so they remain evidence for the other changes.
             digest = {step.described: pod_spec_digest(live)}
             journal.update(pod_specs=journal.progress.pod_specs | digest)
+
+
+def _wait_for(journal: Journal, later: ApprovalRequest, index: int) -> bool:
+    """Note that the request has to wait for a later one that has replaced a step, if it does.
+
+    A single action never waits, because it has no rollback or check that could decide anything.
+    """
+    now, name = journal.clock.now(), later.metadata.name
+    wait = journal.progress.later_requests or LaterRequestWait(since=now)
+    running = tuple(dict.fromkeys((*wait.running, name)))
+    is_used_up = now >= wait.since + LONGEST_WAIT or len(running) + len(wait.ended) > MAX_NAMES
+    if not journal.is_stored or later.phase.terminal or name in wait.ended or is_used_up:
+        return False
+    steps = tuple(sorted({*wait.steps, index}))
+    journal.update(later_requests=wait.model_copy(update={"running": running, "steps": steps}))
+    return True
 
 
 def record_failed_verification(journal: Journal, ref: StepRef, progress: Progress) -> Problem:

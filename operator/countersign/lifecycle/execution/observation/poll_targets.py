@@ -67,8 +67,12 @@ class TargetPoll:
 
     @property
     def changed(self) -> dict[int, Progress]:
-        """How each step ends whose target another writer has changed, by the step's index."""
-        judged = {i: progress_of(effect, self.stage) for i, effect in self.evidence.effects.items()}
+        """How each step ends whose target another writer has changed, by the step's index.
+
+        That is still open for a step that waits for a later request.
+        """
+        awaited, effects = self.journal.progress.awaited_steps, self.evidence.effects.items()
+        judged = {i: progress_of(effect, self.stage) for i, effect in effects if i not in awaited}
         return {index: progress for index, progress in judged.items() if progress is not None}
 
     def failure(self) -> Problem | None:
@@ -152,11 +156,13 @@ async def poll_targets(
     *,
     without_last: bool = False,
     quiet: QuietWorkloads | None = None,
+    may_wait: bool = True,
 ) -> TargetPoll:
     """Read the targets of the applied steps and some workloads, and return what they show.
 
     ``since`` is when the steps were complete. ``without_last`` leaves out the plan's last step,
-    which has just been verified. The journal gets the pod counts and the other writers.
+    which has just been verified. The journal gets the pod counts and the other writers. See
+    ``note_other_writers`` for ``may_wait``.
     """
     journal, request = execution.journal, execution.journal.request
     evidence = new_evidence(execution.cluster, journal, quiet)
@@ -166,7 +172,9 @@ async def poll_targets(
     outcomes = execution.outcomes.items()
     written = {ref.index: outcome.written for ref, outcome in outcomes if not ref.is_rollback}
     await evidence.add_effects(journal.plan, steps, request.metadata.uid, written)
-    await note_other_writers(journal, execution.later_requests, evidence.effects, evidence.targets)
+    await note_other_writers(
+        journal, execution.later_requests, evidence.effects, evidence.targets, may_wait=may_wait
+    )
     await poll(evidence, journal, workloads, period_of(journal, since))
     journal.update(pod_specs=evidence.pod_specs | journal.progress.pod_specs)
     return TargetPoll(journal, evidence, stage)
@@ -198,6 +206,8 @@ async def _after_last_step(execution: Execution) -> None:
     earlier = [] if stay_up_of(journal) else earlier  # They are about to be observed.
     while True:
         seen = await poll_targets(execution, "observation", earlier, since, without_last=True)
+        if journal.progress.awaited_steps:
+            return
         failure = seen.failure()
         if failure or not seen.may_recover or execution.clock.now() > since + PATIENCE:
             break
@@ -219,7 +229,7 @@ async def _after_suspension(execution: Execution) -> None:
     A target that cannot be read is skipped: without the suspension, it would not be read.
     """
     journal = execution.journal
-    seen = await poll_targets(execution, "watch", (), execution.clock.now())
+    seen = await poll_targets(execution, "watch", (), execution.clock.now(), may_wait=False)
     if execution.stop.is_set():  # The request ends because it was canceled.
         for index, progress in seen.changed.items():
             journal.note(StepRef(index), overwritten=progress.overwritten or None)

@@ -6,6 +6,7 @@ from datetime import datetime
 
 from countersign.api.url_progress import Round, UrlProgress
 from countersign.evidence.urls import is_bad_round
+from countersign.lifecycle.execution.context import UrlSeries
 from countersign.network.url_rounds import Answers
 
 _ROUNDS_OF_THE_CHANGE = 2
@@ -17,10 +18,11 @@ can still answer it, and that a new limit has not used up its burst.
 
 
 def baseline_of(answers: Answers, now: datetime) -> UrlProgress:
-    """Return the first measurement of a URL. One that meets a rate limit is no baseline."""
+    """Return the first measurement of a URL. An incomplete round is no baseline."""
     progress = UrlProgress(
         rounds=(_round_of(answers.without_rate_limit, now),),
-        no_baseline=answers.meets_rate_limit or None,
+        no_baseline=answers.meets_rate_limit or answers.is_delayed or None,
+        operator_delayed=answers.is_delayed or None,
         login_status=answers.login_status,
     )
     progress = _with_error(progress, answers)
@@ -53,12 +55,32 @@ def with_answers(
     if progress.rate_limit_is_failure is None and is_decisive:
         is_failure = may_blame_rate_limit(progress) and answers.meets_rate_limit
         progress = progress.model_copy(update={"rate_limit_is_failure": is_failure})
-    if progress.rate_limit_is_failure or not answers.meets_rate_limit:
-        return _with_error(progress, answers), _round_of(answers, now)
-    others = answers.without_rate_limit
-    if is_bad_round(progress, cut_short := _round_of(others, now)):
-        return _with_error(progress, others), cut_short
+    return with_counted_answers(progress, answers, now)
+
+
+def with_counted_answers(
+    progress: UrlProgress, answers: Answers, now: datetime
+) -> tuple[UrlProgress, Round | None]:
+    """The same, without deciding whether the change has brought a rate limit.
+
+    An incomplete round counts only if its known failures already make it bad.
+    """
+    known = answers if progress.rate_limit_is_failure else answers.without_rate_limit
+    latest, is_complete = _round_of(known, now), known == answers and not answers.is_delayed
+    if is_complete or is_bad_round(progress, latest):
+        return _with_error(progress, known), latest
     return progress, None
+
+
+def with_gaps(progress: UrlProgress, series: UrlSeries) -> UrlProgress:
+    """Return the progress with the reason why a series cannot judge the URL, if there is one."""
+    is_delayed = series.lacks_rounds and series.delayed > 0
+    has_lost_baseline = progress.no_baseline and progress.operator_delayed
+    reasons = {
+        "rate_limited": (series.lacks_rounds and not is_delayed) or None,
+        "operator_delayed": is_delayed or has_lost_baseline or None,
+    }
+    return progress.model_copy(update=reasons)
 
 
 def _round_of(answers: Answers, now: datetime) -> Round:

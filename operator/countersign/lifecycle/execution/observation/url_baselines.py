@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 
 from countersign.api.url_progress import Round, UrlProgress
-from countersign.evidence.urls import is_bad_round
+from countersign.evidence.urls import SERIES, is_bad_round
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.observation.url_answers import baseline_of
 from countersign.operations.model.checks import PlannedUrlCheck
@@ -65,8 +65,11 @@ async def _record_after_other_requests(execution: Execution) -> bool:
 
 
 async def _baseline(execution: Execution, check: PlannedUrlCheck) -> UrlProgress:
-    """Send one round of requests to a URL, and return the result as its baseline."""
-    answers = await execution.sources.rounds_of(check).next_round()
+    """Measure a URL's baseline with one round. A round that the operator delays is repeated."""
+    for _ in range(SERIES):
+        answers = await execution.sources.rounds_of(check).next_round()
+        if not answers.is_delayed:
+            break
     progress = baseline_of(answers, execution.clock.now())
     suspect = _suspect(execution, check, progress.latest)
     return progress.model_copy(update={"started_during": suspect})
@@ -78,8 +81,8 @@ def _suspect(
     """Return the name of a running request that may have broken a URL and can be rolled back.
 
     That is a request since whose start the URL has become worse. ``latest`` is a round that has
-    just ended. It is newer than the other request's latest round, and that request makes none at
-    all while its steps run.
+    just ended. It is newer than the other request's latest round, and that request may make
+    none at all while its steps run.
     """
     own = execution.journal.request.metadata.uid
     names = (

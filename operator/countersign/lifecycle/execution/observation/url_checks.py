@@ -1,4 +1,4 @@
-"""Requests the URLs of a plan after its last change, and after a rollback."""
+"""Requests the URLs of a plan during and after its last change, and after a rollback."""
 
 from __future__ import annotations
 
@@ -10,11 +10,10 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from countersign.api.causes import Cause, Problem
-from countersign.api.url_progress import UrlProgress
+from countersign.api.url_progress import Round, UrlProgress
 from countersign.errors import CountersignError
 from countersign.evidence.leftovers import command_may_still_run, stopped_workloads
 from countersign.evidence.urls import (
-    SERIES,
     CheckedUrl,
     is_bad_round,
     is_repaired_round,
@@ -26,16 +25,21 @@ from countersign.lifecycle.execution.observation.url_answers import (
     may_blame_rate_limit,
     needs_full_round,
     with_answers,
+    with_counted_answers,
+    with_gaps,
 )
+from countersign.network.url_rounds import Answers
 from countersign.operations.model.checks import PlannedUrlCheck
 from countersign.schema.models import format_seconds
 from countersign.timing.stopping import StoppedError, unless_stopped
 
 _INTERVAL_SECONDS = 10
+_PAUSE_AFTER_RATE_LIMIT_SECONDS = 60
+"""Early rounds must leave a quota to the later ones, which can blame a limit on the change."""
 
 
 class WorseUrlError(CountersignError):
-    """A URL has become worse during a wait, so waiting any longer would prolong an outage."""
+    """A URL has become worse during a rollout or a wait, so going on would prolong an outage."""
 
     def __init__(self, problem: Problem) -> None:
         super().__init__(problem.message)
@@ -114,7 +118,7 @@ class UrlWatch:
             await self.wait_for_delay(since)
             async for series in self._saved_rounds(UrlSeries(), save):
                 is_due = self.execution.clock.now() >= self.end(since)
-                is_over = is_due and len(series.rounds) >= SERIES and not self._is_bad(series)
+                is_over = is_due and series.is_long_enough and not self._is_bad(series)
                 if is_over or result_of(self._progress, series.counted) == "Worse":
                     self._conclude(series)
                     break
@@ -134,6 +138,40 @@ class UrlWatch:
                     break
         if (harm := self.harm) is not None:
             raise WorseUrlError(harm)
+
+    async def note_state_before_rollout(self) -> None:
+        """Make one round, and record whether the earlier changes have left the URL working.
+
+        The round itself is not recorded, because the page may be down on purpose.
+        """
+        answers = await self.execution.sources.rounds_of(self._check).next_round(needs_all=False)
+        _, latest = with_counted_answers(self._progress, answers, self.execution.clock.now())
+        has_worked = latest is not None and not is_bad_round(self._progress, latest)
+        self._note(self._progress.model_copy(update={"worked_before_rollout": has_worked}))
+
+    async def until_worse_in_rollout(self, is_telling: asyncio.Event) -> None:
+        """Request the URL during a rollout, and raise ``WorseUrlError`` once it is worse.
+
+        A series lasts only while ``is_telling`` is set: the new pods alone explain a failure then.
+        """
+        source = self.execution.sources.rounds_of(self._check)
+        # A quick rollout is over before a series could decide, so it gets no rounds.
+        series = UrlSeries(next_start=asyncio.get_running_loop().time() + _INTERVAL_SECONDS)
+        while (harm := self.harm) is None:
+            await asyncio.sleep(max(0.0, series.next_start - asyncio.get_running_loop().time()))
+            if not is_telling.is_set():
+                series = UrlSeries()
+                await is_telling.wait()
+            answers = await source.next_round(needs_all=needs_full_round(self._progress))
+            if not is_telling.is_set():
+                continue
+            now = self.execution.clock.now()
+            self._add_round(series, answers, *with_counted_answers(self._progress, answers, now))
+            if answers.meets_rate_limit and not self._is_bad(series):
+                series.next_start += _PAUSE_AFTER_RATE_LIMIT_SECONDS
+            if result_of(self._progress, series.counted) == "Worse":
+                self._conclude(series)
+        raise WorseUrlError(harm)
 
     @property
     def harm(self) -> Problem | None:
@@ -161,7 +199,7 @@ class UrlWatch:
         async for series in self._rounds(UrlSeries(needed=1)):
             latest = series.rounds[-1]
             is_repaired = latest is not None and is_repaired_round(self._progress, latest)
-            if len(series.rounds) >= SERIES or not (is_repaired or self._is_bad(series)):
+            if series.is_long_enough or not (is_repaired or self._is_open(series)):
                 self._conclude(series)
                 return
 
@@ -172,7 +210,7 @@ class UrlWatch:
         """
         await self._sleep_for_delay(since)
         async for series in self._rounds(UrlSeries(needed=1)):
-            if len(series.rounds) >= SERIES or not self._is_bad(series):
+            if series.is_long_enough or not self._is_open(series):
                 return
 
     async def _saved_rounds(
@@ -196,14 +234,25 @@ class UrlWatch:
                 ignores_rate_limit=may_blame_rate_limit(self._progress),
             )
             now, number = self.execution.clock.now(), len(series.rounds) + 1
-            progress, latest = with_answers(self._progress, answers, now, number)
-            earlier = series.counted
-            if latest is not None and not (earlier and latest.has_counts_of(earlier[-1])):
-                progress = progress.with_round(latest)
-            series.rounds.append(latest)
-            series.next_start = answers.started + _INTERVAL_SECONDS
-            self._note(progress.model_copy(update={"rate_limited": series.is_rate_limited or None}))
+            self._add_round(series, answers, *with_answers(self._progress, answers, now, number))
+            self._note(with_gaps(self._progress, series))
             yield series
+
+    def _add_round(
+        self, series: UrlSeries, answers: Answers, progress: UrlProgress, latest: Round | None
+    ) -> None:
+        """Add the ``latest`` round to a series, and to the journal if its counts are new."""
+        earlier = series.counted
+        if latest is not None and not (earlier and latest.has_counts_of(earlier[-1])):
+            progress = progress.with_round(latest)
+        series.rounds.append(latest)
+        series.delayed += latest is None and answers.is_delayed
+        series.next_start = answers.started + _INTERVAL_SECONDS
+        self._note(progress)
+
+    def _is_open(self, series: UrlSeries) -> bool:
+        """Whether the latest round is bad, or the operator's delay has left none that counts."""
+        return self._is_bad(series) or (series.delayed > 0 and not series.counted)
 
     def _is_bad(self, series: UrlSeries) -> bool:
         """Whether the latest round of a series counts, and is clearly worse than the baseline."""

@@ -11,7 +11,6 @@ from dataclasses import dataclass
 from typing import Any
 
 from countersign.api.causes import Cause, Failure
-from countersign.api.check_progress import CheckProgress
 from countersign.api.progress import Improvement
 from countersign.api.url_progress import UrlProgress
 from countersign.errors import ApiError, RejectedError
@@ -43,7 +42,7 @@ _MESSAGE = "A failure has occurred. Checking whether the change has helped befor
 async def choose_spared_steps(execution: Execution) -> None:
     """Record in the journal which workloads have improved, and which steps are spared for them.
 
-    No step is spared after a cancellation, a failed metric check, or a failed wait for another
+    No step is spared after a cancellation, a metric that shows harm, or a failed wait for another
     object. Raises ``TakenOverError``.
     """
     journal, stop = execution.journal, execution.stop
@@ -64,14 +63,28 @@ def _may_spare_steps(journal: Journal, failure: Failure) -> bool:
     # A worse URL rolls everything back, unless another request may be to blame.
     if worse := _worse_urls(journal):
         return all(url.other_request for url in worse)
-    baselines = {record.name: record.baseline for record in journal.workloads}
     if not failure.may_be(Cause.TEST_FAILED, Cause.METRIC_FAILED, Cause.URL_WORSE):
-        return any(baselines.values())
-    # A failed test may be wrong itself. It is overruled only if no workload served before, because
-    # the rollback would then bring back a total outage.
+        return any(record.baseline for record in journal.workloads)
+    return _lacks_comparison(journal, failure) and _was_all_down(journal)
+
+
+def _lacks_comparison(journal: Journal, failure: Failure) -> bool:
+    """Whether a test or a metric has failed without showing that it was better before.
+
+    It is overruled only by the end of a total outage, which the rollback would bring back.
+    """
+    if failure.cause == Cause.METRIC_FAILED:
+        checks = zip(journal.plan.safeguards.checks, journal.progress.checks, strict=False)
+        harmed = [done for check, done in checks if done.shows_harm(check)]
+        return bool(harmed) and all(done.no_baseline for done in harmed)
+    return failure.may_be(Cause.TEST_FAILED) and failure.step is not None
+
+
+def _was_all_down(journal: Journal) -> bool:
+    """Whether none of the request's workloads had a serving pod before it."""
+    baselines = {record.name: record.baseline for record in journal.workloads}
     before = [baselines.get(workload.described) for workload in existing_workloads(journal.plan)]
-    was_all_down = all(baseline is not None and not baseline.ready for baseline in before)
-    return _is_failed_test(failure) and was_all_down
+    return all(baseline is not None and not baseline.ready for baseline in before)
 
 
 def _worse_urls(journal: Journal) -> list[UrlProgress]:
@@ -92,11 +105,6 @@ def _urls_outweigh(journal: Journal, failure: Failure) -> bool:
     return bool(is_of_pods or failure.harm) and not is_excluded
 
 
-def _is_failed_test(failure: Failure) -> bool:
-    """Whether the failure is that of a test step."""
-    return failure.may_be(Cause.TEST_FAILED) and failure.step is not None
-
-
 @dataclass(frozen=True)
 class _ChoiceOfSparedSteps:
     """Polls the workloads and runs the plan's checks, until it is clear which steps helped."""
@@ -110,14 +118,15 @@ class _ChoiceOfSparedSteps:
         improved = tuple(settled.improvements())
         if not any(workload.kept_steps for workload in improved):
             return improved
-        is_overruled = _is_failed_test(self.failure) and not settled.has_earned_gain
-        if is_overruled or not _may_spare_steps(self.execution.journal, self.failure):
+        journal = self.execution.journal
+        is_unproven = _lacks_comparison(journal, self.failure) and not settled.has_earned_gain
+        if is_unproven or not _may_spare_steps(journal, self.failure):
             return _without_spared_steps(improved)
         if not await self._is_wait_about({workload.workload for workload in improved}):
             return _without_spared_steps(improved)
-        if not self.execution.journal.plan.safeguards.checks:
+        if not journal.plan.safeguards.checks:
             return improved
-        if settled.is_urgent or not await self._pass_checks():
+        if settled.is_urgent or not await self._pass_checks(settled):
             return _without_spared_steps(improved)
         # The metric checks took time, in which the pods can have changed.
         return tuple((await self._settled()).improvements())
@@ -198,18 +207,16 @@ class _ChoiceOfSparedSteps:
             return False
         return bool(awaited) and all(w is not None and w.described in improved for w in awaited)
 
-    async def _pass_checks(self) -> bool:
-        """Run the plan's metric checks, and return False if one fails.
+    async def _pass_checks(self, settled: SparedSteps) -> bool:
+        """Run the plan's metric checks, and return False if one shows harm.
 
         Otherwise, a requester could avoid the checks by making the request fail early.
         """
-        journal, clock = self.execution.journal, self.execution.clock
-        checks, since = journal.plan.safeguards.checks, journal.progress.observed_since
-        since = since or clock.now()
-        measured = journal.progress.checks or tuple(CheckProgress(state="Running") for _ in checks)
-        await self._record(observed_since=since, checks=measured)
-        prometheus = self.execution.sources.prometheus
-        metric_checks = MetricChecks(checks, measured, since, self._record, clock, prometheus)
+        journal = self.execution.journal
+        since = journal.progress.observed_since or journal.clock.now()
+        metric_checks = MetricChecks.of(self.execution, since, self._record)
+        metric_checks.excuses_missing_baseline = _was_all_down(journal) and settled.has_earned_gain
+        await self._record(observed_since=since, checks=metric_checks.measured)
         failure = await metric_checks.run()
         return failure is None or not failure.is_harm
 

@@ -13,12 +13,18 @@ from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.baseline import Snapshot, stay_up_time, with_snapshot, without_trouble
 from countersign.evidence.blocking_pods import blocking_pods, deletion_of
-from countersign.evidence.changed_workloads import existing_workloads, scales_down, workload_of
+from countersign.evidence.changed_workloads import (
+    changed_workloads,
+    existing_workloads,
+    scales_down,
+    workload_of,
+)
 from countersign.evidence.pod_state import is_created_since
 from countersign.evidence.recovery import (
     has_old_fault,
     is_as_before,
     outdated_pods,
+    pods_of_reversed_template,
     pods_with_the_change,
     ready_pods,
     recovery_of,
@@ -76,6 +82,7 @@ class _Wait:
     as_before: bool = False
     has_ended: bool = False
     command: str | None = None
+    changed_pods: int = 0
     deleted: list[str] = field(default_factory=list)
 
     @property
@@ -86,6 +93,7 @@ class _Wait:
             recovered=self.recovered,
             as_before=(self.recovered is False and self.as_before) or None,
             message=None if self.recovered else clip(self.message, _MESSAGE_LIMIT),
+            changed_pods=self.changed_pods or None,
             command=self.command if len(self.command or "") <= VALUE_LIMIT else None,
             deleted_pods=tuple(self.deleted[:MAX_NAMES]) or None,
         )
@@ -143,17 +151,33 @@ class _Wait:
         stay_up = stay_up_time(baseline, journal.request.verification.timeout)
         wanted = baseline.desired if baseline and self._stays_scaled_down else snapshot.desired
         progress, self.as_before = recovery_of(snapshot, wanted, began, stay_up), False
-        self.command = None
+        self.command, self.changed_pods = None, 0
         if progress.state == "done":
             return self._doubt(snapshot, baseline, is_moved=is_moved) or progress
         self.as_before = is_as_before(snapshot, baseline)
         if self.as_before and baseline and has_old_fault(snapshot, baseline, began):
             progress = Progress("degraded", ready_pods(snapshot))
+        self._note_remaining_pods(snapshot)
         stuck = blocking_pods(snapshot.live or {}, snapshot.all_pods)
         if undeleted := [pod for pod in stuck if not await self._delete(pod)]:
             self.command = render(deletion_of(undeleted))
             return progress
         return replace(progress, state="underway") if stuck else progress
+
+    def _note_remaining_pods(self, snapshot: Snapshot) -> None:
+        """Count the pods that still have the change. They may be why others are not ready."""
+        journal = self.execution.journal
+        remaining = [
+            pod
+            for change in changed_workloads(journal.plan, journal.progress.rolled_back)
+            if change.workload == self.workload
+            for pod in pods_of_reversed_template(
+                change, snapshot, journal.approved_at, journal.rollback_began
+            )
+        ]
+        self.changed_pods = len(remaining)
+        if remaining and (snapshot.faults or snapshot.ready < snapshot.desired):
+            self.command = render(deletion_of(remaining))
 
     @property
     def _stays_scaled_down(self) -> bool:

@@ -34,6 +34,7 @@ from countersign.lifecycle.execution.observation.other_writers import (
     note_other_writers,
     record_failed_verification,
 )
+from countersign.lifecycle.execution.observation.url_checks import WorseUrlError
 from countersign.lifecycle.execution.steps.crash_recovery import CrashRecovery
 from countersign.lifecycle.execution.steps.running_step import RunningStep
 from countersign.lifecycle.execution.steps.step_failures import StepFailures
@@ -133,12 +134,23 @@ class StepRunner:
                         updated_pods=count, verifying_since=journal.clock.now()
                     ),
                 )
-                async with self._replacing_stuck_pods():
-                    progress = await verify_and_report(
-                        verifier, outcome, self._execution.cluster, journal, self._ref, self._stop
-                    )
+                try:
+                    async with self._replacing_stuck_pods():
+                        progress = await verify_and_report(
+                            verifier, outcome, self._execution, self._ref, self._stop
+                        )
+                except WorseUrlError as worse:
+                    self._failures.record_harm_of_rollout(worse.problem, verifier.live)
+                    return
                 await self._note_findings(verifier, progress)
+                if self._is_replaced and not self._stop.is_set():
+                    return  # It is verified again when the later request has ended.
             self._conclude(outcome, progress)
+
+    @property
+    def _is_replaced(self) -> bool:
+        """Whether a later request that is still running has replaced values of this step."""
+        return not self._ref.is_rollback and self._ref.index in self._journal.progress.awaited_steps
 
     async def _note_findings(self, verifier: Verifier, progress: Progress) -> None:
         """Record what a step's verification has seen of its workloads and of other writers."""

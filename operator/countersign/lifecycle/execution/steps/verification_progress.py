@@ -7,11 +7,12 @@ from datetime import timedelta
 
 import structlog
 
-from countersign.cluster.interface import Cluster
 from countersign.evidence.verification import Verifier
 from countersign.lifecycle.execution.actions import StepRef
+from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal, TakenOverError
 from countersign.lifecycle.execution.messages import verifying_message
+from countersign.lifecycle.execution.observation.early_rounds import EarlyRounds
 from countersign.lifecycle.execution.observation.health_watch import HarmError, unless_harmed
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress
@@ -27,24 +28,28 @@ _EXPLAIN_AFTER = timedelta(seconds=30)
 
 
 async def verify_and_report(
-    verifier: Verifier,
-    outcome: Outcome,
-    cluster: Cluster,
-    journal: Journal,
-    ref: StepRef,
-    stop: Stop,
+    verifier: Verifier, outcome: Outcome, execution: Execution, ref: StepRef, stop: Stop
 ) -> Progress:
     """Verify a step, and write its progress into the status in the meantime.
 
-    The verification of a change ends early if the request harms a workload.
+    The verification of a change ends early if the request harms a workload. If it harms a URL, this
+    raises ``WorseUrlError``.
     """
+    journal, early = execution.journal, EarlyRounds(execution, ref)
     reporting = asyncio.create_task(_report(verifier, outcome, journal, ref, stop))
     timeout = journal.request.verification.timeout_of(verifier.step)
     verification = verifier.verify(outcome, timeout.total_seconds(), stop)
     try:
         if ref.is_rollback:
             return await verification
-        return await unless_harmed(verification, cluster, journal, ref.index)
+        return await unless_harmed(
+            verification,
+            execution.cluster,
+            journal,
+            ref.index,
+            *early.watches(),
+            on_poll=early.note_pods,
+        )
     except HarmError as harm:
         return await verifier.harmed(outcome, harm.workload, str(harm))
     finally:

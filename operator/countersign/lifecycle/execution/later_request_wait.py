@@ -1,0 +1,162 @@
+"""Keeps a request open while a later one that has replaced its values is running.
+
+The rollback of the later request would restore this one's change, which is not proven yet. If this
+request had ended by then, nothing would check that change, or roll it back.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+from datetime import datetime, timedelta
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.phase import MOVING
+from countersign.errors import ApiError, is_transient
+from countersign.evidence.changed_workloads import changed_workloads
+from countersign.evidence.net_change import watched_steps
+from countersign.evidence.reader import QuietWorkloads
+from countersign.lifecycle.execution.actions import AwaitLaterRequests, StepRef
+from countersign.lifecycle.execution.context import Execution
+from countersign.lifecycle.execution.journal import Journal
+from countersign.lifecycle.execution.observation.health_watch import INTERVAL, new_evidence
+from countersign.lifecycle.execution.observation.metric_checks import PATIENCE
+from countersign.lifecycle.execution.observation.other_writers import (
+    LONGEST_WAIT,
+    note_other_writers,
+)
+from countersign.lifecycle.execution.observation.poll_targets import poll_targets
+from countersign.lifecycle.execution.rollback_order import still_to_roll_back
+from countersign.timing.stopping import Stop, StoppedError, unless_stopped
+
+
+async def await_later_requests(
+    execution: Execution, action: AwaitLaterRequests, stop: Stop
+) -> None:
+    """Wait until the later requests have ended, or until this one has failed for another reason.
+
+    Raises ``TakenOverError``.
+    """
+    try:
+        with suppress(StoppedError):  # The next action ends the request.
+            await unless_stopped(_Wait(execution, action.health_period).run(), stop)
+    finally:
+        stop.only_watching.clear()
+
+
+async def is_taken_by_later_request(execution: Execution, ref: StepRef) -> bool:
+    """Whether a rollback has to postpone or skip a step, because a later request has replaced it.
+
+    That request can have started since the last poll, so the target is read again.
+    """
+    journal, later_requests = execution.journal, execution.later_requests
+    step = watched_steps(journal.plan, journal.progress.in_effect).get(ref.index)
+    if step is None or not ref.is_rollback or ref.is_restart or journal.entry(ref) is not None:
+        return False
+    evidence, steps = new_evidence(execution.cluster, journal), {ref.index: step}
+    await evidence.add_effects(journal.plan, steps, journal.request.metadata.uid)
+    effects, targets, now = evidence.effects, evidence.targets, journal.clock.now()
+    found = await later_requests.updated(
+        journal.request, (), steps=steps, effects=effects, targets=targets, now=now
+    )
+    if any(record.request for record in found):
+        await note_other_writers(journal, later_requests, effects, targets)
+    return ref not in still_to_roll_back(journal.plan, journal.progress)
+
+
+class _Wait:
+    """Polls the later requests, this request's targets, and the pods of its other steps."""
+
+    def __init__(self, execution: Execution, health_period: timedelta) -> None:
+        self._execution, self._journal, self._clock = execution, execution.journal, execution.clock
+        self._since = self._journal.progress.observed_since or self._clock.now()
+        self._observed_until = self._since + health_period
+        self._last_read: dict[str, datetime] = {}
+        self._quiet = QuietWorkloads()
+
+    async def run(self) -> None:
+        journal, reported = self._journal, None
+        while (wait := journal.progress.later_requests) and wait.running:
+            requests = [await self._read(name) for name in wait.running]
+            is_over = self._clock.now() >= wait.since + LONGEST_WAIT
+            if is_over or not any(is_running for is_running, _ in requests):
+                ended = {"running": (), "steps": (), "ended": (*wait.ended, *wait.running)}
+                journal.update(later_requests=wait.model_copy(update=ended))
+                await self._resume(wait.steps, [request for _, request in requests])
+                return
+            if reported != wait.running:
+                reported = wait.running
+                await journal.report(f"Waiting until request {wait.running[0]} has ended.")
+                self._execution.stop.only_watching.set()
+            await asyncio.sleep(INTERVAL.total_seconds())
+            if await self._has_found_harm():
+                return
+            await journal.report_health()
+
+    async def _read(self, name: str) -> tuple[bool, ApprovalRequest | None]:
+        """Return whether to go on waiting for a later request, and the request if it was read."""
+        now, namespace = self._clock.now(), self._journal.request.metadata.namespace
+        try:
+            later = await self._execution.sources.requests.request(namespace, name)
+        except ApiError as error:
+            is_recent = now < self._last_read.setdefault(name, now) + PATIENCE
+            return is_transient(error) and is_recent, None
+        self._last_read[name] = now
+        return later is not None and later.phase in MOVING and not later.suspension, later
+
+    async def _has_found_harm(self) -> bool:
+        """Poll the targets, and record a failure that the later requests cannot have caused."""
+        journal, progress = self._journal, self._journal.progress
+        is_observed = self._clock.now() < self._observed_until
+        workloads = [
+            change
+            for change in changed_workloads(journal.plan, progress.in_effect)
+            if is_observed and change.is_observed
+            if set(change.indexes).isdisjoint(progress.awaited_steps)
+        ]
+        seen = await poll_targets(
+            self._execution, "observation", workloads, self._since, quiet=self._quiet
+        )
+        if progress.failure and not progress.failure.observe:
+            return False
+        if (problem := seen.failure()) is not None:
+            journal.fail(problem)
+        return problem is not None and problem.is_harm
+
+    async def _resume(self, steps: Iterable[int], later: Sequence[ApprovalRequest | None]) -> None:
+        """Find out which values are in place now, and judge the change anew if that is needed.
+
+        The ``later`` requests had replaced the ``steps``. None stands for an unreadable one.
+        """
+        execution, journal = self._execution, self._journal
+        await poll_targets(execution, "observation", (), self._since)
+        if journal.progress.failure and not journal.progress.failure.observe:
+            return
+        are_values_back = bool({*steps} - {record.step for record in journal.overwritten_steps})
+        was_rolled_back = any(_has_rolled_back(each) if each else are_values_back for each in later)
+        for entry in journal.progress.steps:
+            if was_rolled_back and entry.state == "Applied":
+                # The response to its write is outdated, and its rollout has started again.
+                execution.outcomes.pop(StepRef(entry.step), None)
+                journal.note(StepRef(entry.step), verifying_since=None, updated_pods=None)
+        # A metric check would otherwise catch up on the time in which the later request has run.
+        if was_rolled_back or any(check.state == "Running" for check in journal.progress.checks):
+            execution.trailing_waits = None
+            _forget_observation(journal)
+
+
+def _has_rolled_back(request: ApprovalRequest) -> bool:
+    return bool(request.progress and request.progress.rolled_back)
+
+
+def _forget_observation(journal: Journal) -> None:
+    """Let the observation start again. The baselines stay."""
+    undecided = {"result": None, "other_request": None}
+    journal.update(
+        observed_since=None,
+        observed_until=None,
+        observation=None,
+        checks=(),
+        url_checks=tuple(url.model_copy(update=undecided) for url in journal.progress.url_checks),
+    )

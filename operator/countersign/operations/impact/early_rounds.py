@@ -1,0 +1,38 @@
+"""Finds the rollout of a plan during which its URLs may already be requested.
+
+During any other step, a page can be down on purpose, or until a later step brings it back.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from countersign.cluster.objects import part
+from countersign.operations.model.change import starts_rollout
+from countersign.operations.model.operation import Draft
+from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.workloads import WORKLOADS
+
+_WITHOUT_TRAFFIC = ("HorizontalPodAutoscaler", "CronJob")
+
+
+def is_rolling_update(draft: Draft) -> bool:
+    """Whether a step replaces the pods of a Deployment while its old pods keep serving."""
+    is_deployment = (draft.target.api_version, draft.target.kind) == ("apps/v1", "Deployment")
+    if not is_deployment or draft.live is None or not starts_rollout(draft.changes):
+        return False
+    return part(draft.after or draft.live, "spec", "strategy").get("type") != "Recreate"
+
+
+def rollout_with_early_rounds(steps: Sequence[PlanStep]) -> int | None:
+    """Return the index of the last step that can change a page, if that is a rolling update."""
+    changes = [index for index, step in enumerate(steps) if can_change_a_page(step)]
+    return changes[-1] if changes and steps[changes[-1]].rolling_update else None
+
+
+def can_change_a_page(step: PlanStep) -> bool:
+    """Whether a step changes more than an autoscaler, a CronJob, or a workload's own metadata."""
+    if not step.stays_applied or step.target.kind in _WITHOUT_TRAFFIC:
+        return False
+    is_only_metadata = all(change.field.startswith("metadata.") for change in step.in_full)
+    return step.is_deletion or not (step.target.kind in WORKLOADS and is_only_metadata)

@@ -1,0 +1,126 @@
+"""A metric check does not undo a repair. It allows 0.01, from second 60 to 120 after the rollout."""
+
+from __future__ import annotations
+
+from math import inf, nan
+
+import pytest
+
+from countersign.i18n.language import Language, Locale
+from countersign.network.prometheus import QueryError
+from countersign.operations.model.checks import PlannedCheck
+from countersign.view.result.message import result_text
+from countersign.view.state import label_of
+from tests.support.fakes.incident_pods import Behavior
+from tests.support.harnesses.incidents import KEPT, ROLLED_BACK
+from tests.support.harnesses.timelines import OK, Timeline, Workload, proposed
+from tests.support.virtual_time import in_virtual_time
+from tests.unit.evidence.timelines import CRASHING
+from tests.unit.lifecycle.execution.test_url_checks import now
+
+pytestmark = pytest.mark.slow
+
+
+async def repaired(before, after, pods=None, **fields):
+    """`before` and `after` are the values of the series, or functions of the second."""
+
+    def values(second):
+        found = before if second < 1 else after
+        return found(second) if callable(found) else found
+
+    fields = {"rollback": "required", "metric": [0]} | fields
+    harness = await proposed(Timeline("", (), pods or Workload(2), **fields))
+    harness.prometheus.values = values
+    await harness.approve()
+    await harness.execute()
+    return harness
+
+
+def unreachable(_):
+    raise QueryError("Prometheus returned HTTP status 503", may_recover=True)
+
+
+@pytest.mark.parametrize("rollback", ["requested", "required"])
+@in_virtual_time
+async def test_a_repair_that_falls_short_fails_and_stays(rollback):
+    harness = await repaired([1], [0.03], rollback=rollback)
+    assert (label_of(harness.request), harness.request.status.outcome.health) == (
+        "Failed, change kept",
+        "Failing",
+    )
+    assert harness.message == (
+        "web is failing. The metric check errors failed, but went from 1 to 0.03, so the change "
+        "was kept. It needs another fix."
+    )
+    assert "measurements" not in result_text(harness.request, Language(Locale.ZH_TW))
+    is_reported = "RollbackSkipped" in [event.reason for event in harness.status_writer.posted]
+    assert is_reported == (rollback == "required")
+
+
+@in_virtual_time
+async def test_its_health_follows_the_last_value():
+    harness = await repaired([1], lambda second: [0.03 if second < 100 else 0])
+    assert (harness.verdict, harness.request.status.outcome.health) == (KEPT, "Healthy")
+    assert "went from 1 to 0, so" in harness.message
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "verdict"),
+    [
+        ([1], [0.505], KEPT),
+        ([1], [0.51], ROLLED_BACK),
+        ([0.01], [0.011], ROLLED_BACK),
+        ([1, 0], [0.03, 0], KEPT),
+        ([1, 0], [0, 0.03], ROLLED_BACK),  # Each series has a baseline of its own.
+        ([1], [0.03, 0.03], ROLLED_BACK),
+        ([inf], [0.03], ROLLED_BACK),
+        ([nan], [0.03], ROLLED_BACK),
+        ([], [0.03], ROLLED_BACK),
+        (unreachable, [0.03], ROLLED_BACK),
+        ([1], lambda second: [0.03 if second < 100 else 0.9], ROLLED_BACK),
+    ],
+)
+@in_virtual_time
+async def test_only_a_value_halfway_from_its_baseline_is_no_harm(before, after, verdict):
+    assert (await repaired(before, after)).verdict == verdict
+
+
+@pytest.mark.parametrize(
+    "harm",
+    [
+        {"url": lambda _: 503 if now() > 90 else 200},
+        {"pods": Workload(2, OK, Behavior(unready=((80, 9999),)))},
+    ],
+    ids=["a URL", "pods"],
+)
+@in_virtual_time
+async def test_other_harm_still_causes_the_rollback(harm):
+    assert (await repaired([1], [0.03], **harm)).verdict == ROLLED_BACK
+
+
+@pytest.mark.parametrize(
+    ("before", "pods", "verdict"),
+    [
+        ([], Workload(2, CRASHING), KEPT),
+        ([inf], Workload(2, CRASHING), KEPT),
+        ([0], Workload(2, CRASHING), ROLLED_BACK),
+        ([], Workload(2, [CRASHING, OK]), ROLLED_BACK),
+        ([], Workload(2, CRASHING, new_probe=None), ROLLED_BACK),
+    ],
+    ids=["no data", "infinite", "a baseline", "a partial outage", "an unearned gain"],
+)
+@in_virtual_time
+async def test_without_a_baseline_only_the_end_of_a_total_outage_stays(before, pods, verdict):
+    harness = await repaired(before, [0.03], pods)
+    assert harness.verdict == verdict
+    assert verdict != KEPT or harness.request.status.outcome.health == "Failing"
+
+
+@pytest.mark.parametrize(
+    ("value", "before", "is_progress"),
+    [(0.5, 0, True), (0.4, 0, False), (3, 5, True), (3, 0, False), (0.5, 5, False)],
+)
+def test_progress_is_measured_toward_the_limit_that_the_value_misses(value, before, is_progress):
+    times = {"initial_delay_seconds": 0, "duration_seconds": 1, "interval_seconds": 1}
+    check = PlannedCheck(name="a", query="a", at_least=1, at_most=2, **times)
+    assert check.is_progress(value, before) == is_progress

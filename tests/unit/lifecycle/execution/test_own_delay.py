@@ -1,0 +1,83 @@
+"""A timeout is no evidence if the operator was waiting for a CPU itself.
+
+`tests/chaos/test_paused_operator.py` pauses a real process.
+"""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+
+from countersign.i18n.language import Language, Locale
+from countersign.notifications.request_updates import latest_news
+from countersign.view.result.message import result_text
+from tests.support.fakes.pages import HANGS, SLOW
+from tests.support.harnesses.incidents import ROLLED_BACK, UNVERIFIED, VERIFIED
+from tests.support.harnesses.timelines import proposed
+from tests.support.virtual_time import in_virtual_time
+from tests.unit.lifecycle.execution.test_url_checks import RELEASE, now, page
+
+pytestmark = pytest.mark.slow
+
+NO_CPU = "The operator lacked the CPU time to check the URL cart."
+
+
+async def with_pauses(url, start, end, *, runs_for=0.1):
+    """Execute a release while the operator is paused for 2.2 seconds again and again."""
+
+    async def pause():
+        await asyncio.sleep(start)
+        while now() < end:
+            await asyncio.sleep(runs_for)
+            asyncio.get_running_loop().stall(2.2)
+
+    harness = await proposed(RELEASE.having(url=url))
+    await harness.approve()
+    pausing = asyncio.create_task(pause())
+    await harness.execute()
+    pausing.cancel()
+    return harness
+
+
+def health(harness):
+    return harness.request.status.outcome.health
+
+
+@pytest.mark.parametrize(("start", "end"), [(0, 45), (30, 90), (110, 150)])
+@in_virtual_time
+async def test_a_right_change_is_verified_after_a_delay_of_less_than_a_minute(start, end):
+    harness = await with_pauses(page(SLOW, SLOW), start, end)
+    assert (harness.verdict, health(harness)) == (VERIFIED, "Healthy")
+    assert harness.counts("URL cart")[:2] == ("20/20", None)
+
+
+@in_virtual_time
+async def test_a_delayed_baseline_is_repeated_so_that_it_shows_the_harm():
+    harness = await with_pauses(page(SLOW, 503), 0, 45)
+    assert (harness.verdict, harness.counts("URL cart")[0]) == (ROLLED_BACK, "20/20")
+
+
+@pytest.mark.parametrize("answer", [SLOW, HANGS], ids=["answers", "hangs"])
+@pytest.mark.parametrize(("start", "end"), [(0, 200), (12, 999)], ids=["baseline", "rounds"])
+@in_virtual_time
+async def test_a_longer_delay_leaves_the_health_unknown_and_is_named(start, end, answer):
+    if (start, answer) == (0, HANGS):
+        end = 999  # Later, the hanging page would be seen to fail.
+    harness = await with_pauses(page(SLOW, answer), start, end)
+    assert (harness.verdict, health(harness)) == (UNVERIFIED, "Unknown")
+    assert (NO_CPU in harness.message, "rate limit" in harness.message) == (True, False)
+    assert latest_news(harness.request).reply == "failed"
+    assert "lacked" not in result_text(harness.request, Language(Locale.ZH_TW))
+
+
+@in_virtual_time
+async def test_a_status_always_counts():
+    harness = await with_pauses(page(200, 503), 0, 999)
+    assert harness.verdict == ROLLED_BACK
+
+
+@in_virtual_time
+async def test_a_page_that_hangs_is_rolled_back_between_the_pauses():
+    harness = await with_pauses(page(SLOW, HANGS), 0, 999, runs_for=5)
+    assert (harness.verdict, "timed out" in harness.message) == (ROLLED_BACK, True)
