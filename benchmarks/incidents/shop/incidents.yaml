@@ -55,7 +55,7 @@
   - |
     kubectl patch deployment/api -p '{"spec": {"template": {"spec": {"containers": [{"name": "api",
       "resources": {"limits": {"memory": "100Mi"}}, "command": ["sh", "-c",
-        "gunicorn app:app & sleep $(shuf -i 90-200 -n 1); head -c 150M /dev/zero | tail > /dev/null && wait"]}]}}}}'
+        "gunicorn app:app & sleep $(shuf -i 90-200 -n 1); dd if=/dev/zero of=/dev/null bs=150M count=1 && wait"]}]}}}}'
   repair: [kubectl set resources deployment/api --limits=memory=400Mi]
   expect: *stays
 

@@ -16,7 +16,7 @@ from math import ceil
 from typing import NamedTuple
 
 from countersign.network.http import HttpClient, NoAnswerError, TimedOutError
-from countersign.timing.loop_delay import LoopDelay
+from countersign.network.loop_delay import LoopDelay
 
 _ROUND_SECONDS = 10
 """The longest duration of a round, unless the operator is delayed."""
