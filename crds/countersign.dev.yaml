@@ -2312,8 +2312,7 @@ spec:
                     maxLength: 253
                   observedAt:
                     type: string
-                    description: The time at which health and change were true. Absent if nothing has
-                      run.
+                    description: The time at which the health was true. Absent if nothing has run.
                     format: date-time
                 required:
                 - change
@@ -4744,6 +4743,14 @@ spec:
                             required:
                             - at
                             - failures
+                        requestedAt:
+                          type: string
+                          description: When the latest round that counts had ended at the last write of
+                            the status.
+                          format: date-time
+                        status:
+                          type: integer
+                          description: The commonest unexpected status of the latest round.
                         error:
                           type: string
                           description: The commonest status or error of the latest round.
@@ -4754,8 +4761,8 @@ spec:
                           maxLength: 128
                         mayBeWrong:
                           type: boolean
-                          description: 'True if the latest error is one that a wrong URL causes: a 3xx
-                            or 4xx status, an unknown host or an untrusted certificate.'
+                          description: 'True if the latest error is one that a wrong URL causes: a status
+                            below 500, an unknown host or an untrusted certificate.'
                         loginStatus:
                           type: integer
                           description: The status of all requests of the baseline, if it is 3xx, 401 or
@@ -4772,6 +4779,13 @@ spec:
                           type: boolean
                           description: True if so many rounds met a rate limit that the URL cannot be
                             judged.
+                        oftenLimited:
+                          type: boolean
+                          description: True if a rate limit has cost three rounds in total.
+                        unsteady:
+                          type: boolean
+                          description: True if the baseline had no failure, but at least ten requests,
+                            and a tenth of all, have failed since, in three or more rounds.
                         operatorDelayed:
                           type: boolean
                           description: True if the URL cannot be judged, because the operator lacked the
@@ -4829,6 +4843,10 @@ spec:
                           maxLength: 253
                     required:
                     - since
+                  restoredRequest:
+                    type: string
+                    description: An earlier request whose unproven change the rollback has brought back.
+                    maxLength: 253
                   failure:
                     type: object
                     description: The first failure.

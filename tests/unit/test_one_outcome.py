@@ -6,12 +6,15 @@ oracle, for each status that the operator writes.
 
 from __future__ import annotations
 
+import asyncio
 import re
 from dataclasses import dataclass
+from itertools import product
 from statistics import median
 
 import pytest
 
+from benchmarks.incidents.incident import GOOD_IMAGE
 from countersign.api.approval_request import ApprovalRequest
 from countersign.i18n.language import Language, Locale
 from countersign.notifications.request_updates import news
@@ -22,11 +25,12 @@ from tests.support.fakes.api_server.clients import body_of
 from tests.support.fakes.pages import served_by_pods
 from tests.support.harnesses import timelines
 from tests.support.harnesses.interfaces import in_text, shown_outcomes
-from tests.support.harnesses.timelines import NEW_IMAGE, proposed, timed_verdict
+from tests.support.harnesses.timelines import NEW_IMAGE, Timeline, Workload, proposed, timed_verdict
 from tests.support.objects.builders import incident
 from tests.support.properties import sampled
-from tests.support.virtual_time import in_virtual_time
+from tests.support.virtual_time import START, in_virtual_time
 from tests.unit.evidence.timelines import TIMELINES, WRONG
+from tests.unit.lifecycle.execution.test_url_checks import now
 
 pytestmark = pytest.mark.slow
 
@@ -268,6 +272,76 @@ async def test_the_later_check_credits_no_useless_change_unless_listed(timeline)
 @pytest.mark.parametrize("timeline", sampled(WITH_PAGES), ids=lambda timeline: timeline.name)
 def test_a_timeline_with_a_page_has_one_true_outcome(timeline):
     check_timeline(timeline, {})
+
+
+# --- Pages that depend on the change, and writers that act after the end --------------------------
+
+
+def has_new_image(harness):
+    return any(pod.container["image"] == NEW_IMAGE for pod in harness.workload.answering[-1])
+
+
+DEPENDENT_PAGES = {
+    "repaired": lambda harness: 200 if has_new_image(harness) else 503,
+    "broken": lambda harness: 503 if has_new_image(harness) else 200,
+    "broken late": lambda harness: 503 if has_new_image(harness) and now() > 170 else 200,
+    "down": lambda _: 503,
+    "unaffected": lambda _: 200,
+}
+LATER_EVENTS = {
+    "nothing": {},
+    "a long metric check": {"metric": [0], "observe": 20},
+    "a failed Job": {"then": "kubectl create job migrate --from=cronjob/smoke"},
+    "no rollback": {"rollback": None},
+}
+WRITES = [None, (60, GOOD_IMAGE), (200, GOOD_IMAGE), (200, "localhost/web:3")]
+"""When another writer sets which image. The observation ends at about second 140."""
+
+
+def check_page(works, request):
+    """`works` has, for each second, whether the page would have answered."""
+    outcome = request.status.outcome
+    if outcome is None or outcome.observed_at is None:
+        return
+    second = int((outcome.observed_at - START).total_seconds())
+    recent = works[max(0, second - ROUND) : second + 1]
+    told = f"{outcome} at second {second}: {request.status.message}"
+    # While a request runs, it reports what it knows. At its end, it has to look again.
+    if outcome.health == "Healthy" and request.phase.terminal:
+        assert any(recent), told
+    if outcome.health == "Failing" and request.phase.terminal:
+        assert not all(recent), told
+
+
+@pytest.mark.parametrize(
+    ("page", "event", "write"), sampled(product(DEPENDENT_PAGES, LATER_EVENTS, WRITES))
+)
+@in_virtual_time
+async def test_the_health_is_true_of_the_page_at_its_time(page, event, write):
+    url, works, written = DEPENDENT_PAGES[page], [], []
+    harness = await proposed(Timeline("", (), Workload(2), url=url, **LATER_EVENTS[event]))
+
+    async def measure():
+        while True:
+            works.append(url(harness) == 200)
+            await asyncio.sleep(1)
+
+    measuring = asyncio.create_task(measure())
+    if write is not None:
+        harness.workload.at(write[0], lambda cluster: cluster.patch_container(image=write[1]))
+    await harness.approve()
+    harness.status_writer.watchers.append(lambda _, body: written.append(body))
+    await harness.execute()
+    at_the_end = harness.request.status.outcome.health
+    await harness.follow_up()
+    measuring.cancel()
+    for body in written:
+        check_page(works, ApprovalRequest.model_validate(body))
+    health = harness.request.status.outcome.health
+    assert health == at_the_end or (at_the_end != "Failing" and health != "Healthy")
+    if write is None and event != "a long metric check":  # Nothing excuses a lack of knowledge.
+        assert health == ("Healthy" if works[int(now()) - 330] else "Failing"), harness.message
+    await check_interfaces(harness, harness.request)
 
 
 def test_the_median_message_has_at_most_25_words(ending_of):

@@ -4187,8 +4187,8 @@ spec:
                     maxLength: 63
                     type: string
                   observedAt:
-                    description: The time at which health and change were true. Absent
-                      if nothing has run.
+                    description: The time at which the health was true. Absent if
+                      nothing has run.
                     format: date-time
                     type: string
                 required:
@@ -6661,6 +6661,11 @@ spec:
                       type: object
                     maxItems: 32
                     type: array
+                  restoredRequest:
+                    description: An earlier request whose unproven change the rollback
+                      has brought back.
+                    maxLength: 253
+                    type: string
                   rollback:
                     description: The steps whose rollback has started, last step first.
                     items:
@@ -7066,13 +7071,17 @@ spec:
                           type: integer
                         mayBeWrong:
                           description: 'True if the latest error is one that a wrong
-                            URL causes: a 3xx or 4xx status, an unknown host or an
+                            URL causes: a status below 500, an unknown host or an
                             untrusted certificate.'
                           type: boolean
                         noBaseline:
                           description: True if the first round is no baseline, because
                             it met a rate limit or the operator was delayed. The URL
                             can then become neither worse nor better.
+                          type: boolean
+                        oftenLimited:
+                          description: True if a rate limit has cost three rounds
+                            in total.
                           type: boolean
                         operatorDelayed:
                           description: True if the URL cannot be judged, because the
@@ -7093,6 +7102,11 @@ spec:
                           description: True if so many rounds met a rate limit that
                             the URL cannot be judged.
                           type: boolean
+                        requestedAt:
+                          description: When the latest round that counts had ended
+                            at the last write of the status.
+                          format: date-time
+                          type: string
                         result:
                           description: Absent until it is decided.
                           enum:
@@ -7137,6 +7151,15 @@ spec:
                             one had waited two minutes for it.
                           maxLength: 320
                           type: string
+                        status:
+                          description: The commonest unexpected status of the latest
+                            round.
+                          type: integer
+                        unsteady:
+                          description: True if the baseline had no failure, but at
+                            least ten requests, and a tenth of all, have failed since,
+                            in three or more rounds.
+                          type: boolean
                         workedBeforeRollout:
                           description: 'If other changes precede the request''s last
                             rollout: whether a round just before that rollout was

@@ -60,7 +60,7 @@ class RequestOutcome(Model):
     )
     observed_at: Time | None = Field(
         default=None,
-        description="The time at which health and change were true. Absent if nothing has run.",
+        description="The time at which the health was true. Absent if nothing has run.",
     )
 
 

@@ -254,6 +254,11 @@ class ExecutionProgress(Model):
     later_requests: LaterRequestWait | None = Field(
         default=None, description="Set once the request has had to wait for a later one."
     )
+    restored_request: str | None = Field(
+        default=None,
+        description="An earlier request whose unproven change the rollback has brought back.",
+        max_length=253,
+    )
     failure: Failure | None = Field(default=None, description="The first failure.")
     improved: tuple[Improvement, ...] | None = Field(
         default=None,
@@ -352,9 +357,9 @@ class ExecutionProgress(Model):
         return tuple(url for url in self.url_checks if url.result == "StillFailing")
 
     @property
-    def has_unchecked_url(self) -> bool:
-        """Whether a rate limit or the operator's own delay has kept a URL from being judged."""
-        return any(url.is_unchecked for url in self.url_checks)
+    def has_url_in_doubt(self) -> bool:
+        """Whether a URL could not be judged, or too many of its requests have failed."""
+        return any(url.is_in_doubt for url in self.url_checks)
 
     @property
     def has_passed_checks(self) -> bool:

@@ -52,6 +52,13 @@ class UrlProgress(Model):
         min_length=1,
         max_length=_MAX_ROUNDS,
     )
+    requested_at: Time | None = Field(
+        default=None,
+        description="When the latest round that counts had ended at the last write of the status.",
+    )
+    status: int | None = Field(
+        default=None, description="The commonest unexpected status of the latest round."
+    )
     error: str | None = Field(
         default=None,
         description="The commonest status or error of the latest round.",
@@ -64,7 +71,7 @@ class UrlProgress(Model):
     )
     may_be_wrong: bool | None = Field(
         default=None,
-        description="True if the latest error is one that a wrong URL causes: a 3xx or 4xx status, "
+        description="True if the latest error is one that a wrong URL causes: a status below 500, "
         "an unknown host or an untrusted certificate.",
     )
     login_status: int | None = Field(
@@ -85,6 +92,14 @@ class UrlProgress(Model):
     rate_limited: bool | None = Field(
         default=None,
         description="True if so many rounds met a rate limit that the URL cannot be judged.",
+    )
+    often_limited: bool | None = Field(
+        default=None, description="True if a rate limit has cost three rounds in total."
+    )
+    unsteady: bool | None = Field(
+        default=None,
+        description="True if the baseline had no failure, but at least ten requests, and a tenth "
+        "of all, have failed since, in three or more rounds.",
     )
     operator_delayed: bool | None = Field(
         default=None,
@@ -117,7 +132,17 @@ class UrlProgress(Model):
     @property
     def is_unchecked(self) -> bool:
         """Whether a rate limit or the operator's own delay has kept the URL from being judged."""
-        return bool(self.rate_limited or self.operator_delayed)
+        return bool(self.rate_limited or self.often_limited or self.operator_delayed)
+
+    @property
+    def lacks_recent_rounds(self) -> bool:
+        """Whether too few of the latest rounds count to show the present state."""
+        return bool(self.rate_limited or (self.operator_delayed and not self.no_baseline))
+
+    @property
+    def is_in_doubt(self) -> bool:
+        """Whether one good round cannot speak for the whole observation."""
+        return self.is_unchecked or bool(self.unsteady)
 
     @property
     def latest(self) -> Round:
@@ -143,13 +168,16 @@ class UrlProgress(Model):
             del rounds[min(changes, key=changes.__getitem__)]
         return self.model_copy(update={"rounds": tuple(rounds)})
 
-    def with_error(self, error: str | None, *, may_be_wrong: bool = False) -> UrlProgress:
+    def with_error(
+        self, error: str | None, status: int | None = None, *, may_be_wrong: bool = False
+    ) -> UrlProgress:
         """Return a copy with the most common error of the latest round.
 
         ``may_be_wrong`` marks an error that a wrong URL would cause.
         """
         fields = {
             "error": error and clip(error, _ERROR_LIMIT),
+            "status": status,
             "may_be_wrong": may_be_wrong or None,
         }
         return self.model_copy(update=fields)

@@ -163,6 +163,11 @@ class FinalPodCounts(PodCounts):
         default=None, description="True if its pods showed nothing about the change."
     )
 
+    @classmethod
+    def of(cls, pods: PodCounts) -> FinalPodCounts:
+        """Return the part of a workload's record that the result keeps."""
+        return cls(**{name: getattr(pods, name) for name in cls.model_fields})
+
 
 class WorkloadRecord(PodCounts):
     """The latest health of a workload, and what the operator has seen since the request started."""

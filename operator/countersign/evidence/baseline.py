@@ -27,9 +27,10 @@ from countersign.cluster.objects import has_condition, listed, part
 from countersign.cluster.pods import Pod
 from countersign.evidence import pod_state
 from countersign.evidence.missing_pods import with_missing_pods
-from countersign.evidence.pod_state import CANNOT_CREATE, STEADY, Crash
+from countersign.evidence.pod_state import STEADY, Crash
 from countersign.operations.model.change import digest_of_changes
 from countersign.operations.model.plan import MAX_NAMES
+from countersign.operations.model.workloads import CANNOT_CREATE
 from countersign.operations.objects.differences import differences
 from countersign.operations.objects.rollout_status import available_pods, wanted_pods
 

@@ -1,13 +1,9 @@
-"""The workloads in which a plan takes effect, and which of their pods run the change.
-
-Everything here follows from ``affected_by``. A Service counts as a workload whose pods are those
-that it sends traffic to.
-"""
+"""The workloads that the applied steps of a plan have changed, and which pods run the change."""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import lru_cache
 
@@ -17,13 +13,18 @@ from countersign.cluster.objects import listed, part
 from countersign.cluster.pods import Pod
 from countersign.evidence.drift import drift
 from countersign.evidence.net_change import net_steps
+from countersign.operations.impact.affected_workloads import (
+    affected_by,
+    all_affected,
+    judged_workloads,
+    workload_of,
+)
 from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.change import digest_of_changes, touches
 from countersign.operations.model.plan import MAX_NAMES, Plan, PlanStep
-from countersign.operations.model.workloads import WORKLOADS, Affected, How
+from countersign.operations.model.workloads import Affected, How
 from countersign.operations.objects.differences import differences
 from countersign.operations.objects.rollout_status import has_only_updated_pods
-from countersign.operations.reverse.dependencies import is_created
 
 _PLACEMENT = [f"spec.template.spec.{name}" for name in ("nodeSelector", "affinity", "tolerations")]
 _RELOADER = "STAKATER_"
@@ -146,36 +147,10 @@ def _digest_of_json(spec: str) -> str:
     return digest_of_changes(differences({}, json.loads(spec)))[-16:]
 
 
-def affected_by(plan: Plan, index: int) -> tuple[Affected, ...]:
-    """Return the workloads and Services in which a step takes effect."""
-    step = plan.steps[index]
-    return tuple(_of_older_plan(plan, step)) if step.affects is None else step.affects
-
-
-def all_affected(plan: Plan) -> Iterator[tuple[int, Affected]]:
-    """Yield what each step affects, with the index of the step."""
-    return ((i, entry) for i in range(len(plan.steps)) for entry in affected_by(plan, i))
-
-
-def workloads_of(plan: Plan) -> tuple[Workload, ...]:
-    """Return the workloads that are observed after the last step, and in the later check."""
-    return tuple(dict.fromkeys(e.workload for _, e in _judged(plan) if not e.unobserved))
-
-
-def existing_workloads(plan: Plan) -> dict[Workload, list[Affected]]:
-    """Return the workloads that were there before the request, and how the steps affect them."""
-    created = {workload_of(step) for step in plan.steps if is_created(step)}
-    existing: dict[Workload, list[Affected]] = {}
-    for _, entry in _judged(plan):
-        if entry.workload not in created:
-            existing.setdefault(entry.workload, []).append(entry)
-    return existing
-
-
 def changed_workloads(plan: Plan, applied: Collection[int]) -> list[ChangedWorkload]:
     """Return the workloads whose pods the applied steps have changed, except deleted ones."""
     net, entries = net_steps(plan, applied), dict[str, dict[int, Affected]]()
-    for index, entry in _judged(plan):
+    for index, entry in judged_workloads(plan):
         if index in applied:
             entries.setdefault(entry.name, {})[index] = entry
     for step in net.values():
@@ -264,19 +239,6 @@ def _may_run_first(step: PlanStep, affects: Sequence[Affected], removal: Affecte
     return removal.name in (step.described, *(entry.name for entry in affects))
 
 
-def changes_workload(step: PlanStep) -> bool:
-    """Whether a step changes the spec of a workload, other than by pausing it."""
-    is_write = step.operation.writes_fields and not step.operation.is_suspension
-    return workload_of(step) is not None and is_write and _changes_content(step)
-
-
-def workload_of(step: PlanStep) -> Workload | None:
-    """Return the target of a step if it is a workload; otherwise None."""
-    target = step.target
-    is_workload = target.kind in WORKLOADS and target.api_version == "apps/v1"
-    return Workload(target.namespace or "", target.kind, target.name) if is_workload else None
-
-
 def selects_nodes(step: PlanStep) -> bool:
     """Whether a step changes the nodes on which a DaemonSet runs."""
     return step.target.kind == "DaemonSet" and touches(step.in_full, *_PLACEMENT)
@@ -290,39 +252,5 @@ def scales_down(step: PlanStep) -> bool:
 
 def observes_consumers(plan: Plan) -> bool:
     """Whether workloads are observed because they use an object that a step changes."""
-    is_used = any(entry.how == "Configuration" for _, entry in _judged(plan))
+    is_used = any(entry.how == "Configuration" for _, entry in judged_workloads(plan))
     return is_used and bool(plan.safeguards.rollback)
-
-
-def _judged(plan: Plan) -> Iterator[tuple[int, Affected]]:
-    """Yield each step's index with the workloads and Services that count for the verdict.
-
-    A new Service does not count, because it has no traffic to lose.
-    """
-    for index, entry in all_affected(plan):
-        is_new_service = entry.how == "Traffic" and is_created(plan.steps[index])
-        if entry.unobserved != "TooMany" and not is_new_service:
-            yield index, entry
-
-
-def _changes_content(step: PlanStep) -> bool:
-    """Whether a step changes anything besides its target's metadata."""
-    return any(not change.field.startswith("metadata.") for change in step.changes)
-
-
-def _of_older_plan(plan: Plan, step: PlanStep) -> Iterator[Affected]:
-    """Yield the workloads that a step affects. Plans up to 0.4.0 list them only for all steps."""
-    listed = plan.blast_radius.affected if plan.blast_radius else ()
-    named = (Workload.parse(affected.name) for affected in listed)
-    workloads = [workload for workload in named if workload.kind in WORKLOADS]
-    is_used = step.target.kind in USED_BY_PODS and step.target.api_version == "v1"
-    edits_used_object = is_used and _changes_content(step) and not is_created(step)
-    if changes_workload(step):
-        yield Affected(name=step.described, how="Spec")
-    elif step.workload:
-        yield Affected(name=step.workload, how="Deletion")
-    elif step.operation.removes_pod:
-        yield from (Affected(name=w.described, how="Deletion") for w in workloads)
-    elif plan.safeguards.rollback and edits_used_object:
-        names = (w.described for w in workloads if w.namespace == step.target.namespace)
-        yield from (Affected(name=name, how="Configuration") for name in names)

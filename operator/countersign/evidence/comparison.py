@@ -30,7 +30,6 @@ from countersign.evidence.baseline import (
 from countersign.evidence.changed_workloads import ChangedWorkload, is_released
 from countersign.evidence.pod_state import (
     CRASH_LOOP_RESTARTS,
-    NOT_READY,
     STEADY,
     Crash,
     has_just_flapped,
@@ -39,10 +38,9 @@ from countersign.evidence.pod_state import (
     is_created_since,
     is_failing,
 )
+from countersign.operations.model.workloads import MOUNT_DELAY, NOT_READY
 from countersign.operations.objects.rollout_status import has_only_updated_pods
 
-MOUNT_DELAY = timedelta(minutes=2)
-"""How long pods need to react to a mounted file. The kubelet updates it every 60 to 90 seconds."""
 _LOADING = timedelta(minutes=2)
 """How long a pod with its own data may load it, even during an outage."""
 _ONE_IS_TOLERATED_FROM = 3

@@ -12,8 +12,9 @@ from countersign.cluster.objects import number, part
 from countersign.cluster.pods import Pod
 from countersign.evidence import pod_state
 from countersign.evidence.baseline import Snapshot, usual_startup
-from countersign.evidence.changed_workloads import selects_nodes, workload_of
+from countersign.evidence.changed_workloads import selects_nodes
 from countersign.evidence.pod_state import is_created_since
+from countersign.operations.impact.affected_workloads import workload_of
 from countersign.operations.model.change import touches
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep

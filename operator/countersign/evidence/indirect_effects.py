@@ -10,13 +10,7 @@ from countersign.cluster.objects import part
 from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, is_transient
 from countersign.evidence.baseline import Snapshot
-from countersign.evidence.changed_workloads import (
-    affected_by,
-    all_affected,
-    due_after,
-    scales_down,
-    workload_of,
-)
+from countersign.evidence.changed_workloads import due_after, scales_down
 from countersign.evidence.comparison import Period
 from countersign.evidence.completion import maturity_of, relocation_of, removal_of, replacement_of
 from countersign.evidence.pod_state import STEADY
@@ -24,6 +18,7 @@ from countersign.evidence.reader import Evidence, leaving_pods, pods_of
 from countersign.evidence.services import ServiceSnapshot, service_progress
 from countersign.evidence.step_position import StepPosition
 from countersign.evidence.waits import matching
+from countersign.operations.impact.affected_workloads import affected_by, all_affected, workload_of
 from countersign.operations.model.change import touches
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep

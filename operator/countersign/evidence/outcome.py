@@ -6,17 +6,17 @@ older operators have an outcome too.
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
-from countersign.api.conditions import ConditionType
-from countersign.api.outcome import ChangeState, Health, RequestOutcome
+from countersign.api.outcome import ChangeState, RequestOutcome
 from countersign.api.status_updates import status_changes
 from countersign.cluster.interface import JsonObject
-from countersign.evidence.change_state import change_state_of
-from countersign.evidence.health import health_of
-from countersign.evidence.verdicts import UNHEALTHY
+from countersign.evidence import leftovers
+from countersign.evidence.change_state import change_state_of, paused_again, step_state_of
+from countersign.evidence.readings import readings_of
 
 
 def outcome_of(request: ApprovalRequest, now: datetime | None = None) -> RequestOutcome:
@@ -29,44 +29,41 @@ def outcome_of(request: ApprovalRequest, now: datetime | None = None) -> Request
     if change in (ChangeState.OVERWRITTEN, ChangeState.PARTIAL):
         writers = (step.request or step.manager for step in request.status.overwritten_steps)
         writer = next(filter(None, writers), None)
-    health, observed_at = None, None
-    if request.progress is not None and request.phase.terminal:
-        health, observed_at = _since_the_end(request)
-    elif request.progress is not None:
-        stored = request.status.outcome
-        health, observed_at = health_of(request), now or (stored.observed_at if stored else None)
-    return RequestOutcome(health=health, change=change, by=writer, observed_at=observed_at)
+    readings, stored = readings_of(request), request.status.outcome
+    observed_at = readings.at
+    if request.progress is not None and not request.phase.terminal:
+        observed_at = now or (stored.observed_at if stored else None)
+    return RequestOutcome(health=readings.health, change=change, by=writer, observed_at=observed_at)
 
 
-def _since_the_end(request: ApprovalRequest) -> tuple[str | None, datetime | None]:
-    """Return the health of a finished request, and the time of the latest news about it.
+@dataclass(frozen=True)
+class ChangeDetails:
+    """What has become of each step of a request, and what the request has left behind."""
 
-    The later check replaces the pod counts, so the health at the end is stored in the result.
-    Nothing later makes it Healthy, because another repair may have done that.
-    """
-    status, helped = request.status, request.status.helped
-    finished = status.condition(ConditionType.FINISHED)
-    ended_at = finished.last_transition_time if finished else None
-    health = (status.result.health if status.result else None) or health_of(request)
-    if status.undone_by or status.undone_steps:  # The undo has measured what followed.
-        times = filter(None, (undone.at for undone in status.undone_steps))
-        return health and Health.UNKNOWN, max(times, default=None)
-    if helped is not None and helped.answer == "No" and helped.reason == UNHEALTHY:
-        return health and Health.FAILING, helped.at
-    news = [step.at for step in status.overwritten_steps if ended_at and step.at > ended_at]
-    if reverted := status.condition(ConditionType.REVERTED):
-        news.append(reverted.last_transition_time)
-    if not news:
-        return health, ended_at
-    # The poll that has found the other writer has counted the pods too.
-    is_down = any(
-        record.fault and record.desired and not record.ready for record in status.workloads
+    step_states: tuple[ChangeState, ...] = ()
+    stopped_workloads: tuple[str, ...] = ()
+    unverified_steps: tuple[int, ...] = ()
+    steps_still_needed: tuple[int, ...] = ()
+    """The steps that a rollback has left, because a step that stays needs them."""
+    paused_steps: tuple[int, ...] = ()
+    """The steps whose rollback has paused a rollout again, so that their new pods stay."""
+    command_may_still_run: bool = False
+
+
+def change_details_of(request: ApprovalRequest) -> ChangeDetails:
+    """Return the details behind the ``change`` of a request's outcome."""
+    plan, progress = request.status.plan, request.progress
+    states = tuple(step_state_of(request, step) for step in request.steps)
+    if plan is None or progress is None:
+        return ChangeDetails(states)
+    return ChangeDetails(
+        step_states=states,
+        stopped_workloads=tuple(leftovers.stopped_workloads(plan, progress)),
+        unverified_steps=tuple(leftovers.unverified_steps(plan, progress)),
+        steps_still_needed=tuple(leftovers.steps_still_needed(plan, progress)),
+        paused_steps=tuple(paused_again(request)),
+        command_may_still_run=leftovers.command_may_still_run(plan, progress),
     )
-    if reverted and is_down:
-        return health and Health.FAILING, max(news)
-    is_whole = all(record.ready >= record.desired for record in status.workloads)
-    is_still_healthy = health == Health.HEALTHY and is_whole and bool(status.workloads)
-    return health and (Health.HEALTHY if is_still_healthy else Health.UNKNOWN), max(news)
 
 
 def status_patch(

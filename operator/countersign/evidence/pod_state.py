@@ -6,19 +6,19 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from countersign.cluster.pods import Exit, Pod
+from countersign.operations.model.workloads import (
+    CANNOT_PULL,
+    CRASH_LOOP,
+    CRASHING,
+    NOT_READY,
+    UNSCHEDULABLE,
+)
 from countersign.text.untrusted import clip
 
 STEADY = timedelta(seconds=30)
 """How long a change in the number of serving pods has to last before it counts."""
-CRASH_LOOP = "CrashLoopBackOff"
 CRASH_LOOP_RESTARTS = 3
 """A container may fail once or twice while it waits for something else to start."""
-NOT_READY = "running, but not ready"
-UNSCHEDULABLE = "Unschedulable"
-CANNOT_PULL = "ImagePullBackOff"
-CANNOT_CREATE = "ReplicaFailure"
-CRASHING = "crashing: "
-"""The start of the fault of a pod that crashes. The reason of its exit follows."""
 
 _STABLE_RUN = timedelta(minutes=10)
 """A container that runs for longer is not in a crash loop. The kubelet resets its back-off too."""

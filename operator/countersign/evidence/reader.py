@@ -18,7 +18,6 @@ from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.baseline import Snapshot, baseline_of
 from countersign.evidence.changed_workloads import (
     ChangedWorkload,
-    existing_workloads,
     is_followed_drain,
     pod_spec_digest,
 )
@@ -30,6 +29,7 @@ from countersign.evidence.services import ServiceSnapshot, compare_service
 from countersign.evidence.symptoms import events_about, reason_to_look_up, with_causes
 from countersign.evidence.waits import matching
 from countersign.operations.bases.stamp import path_of
+from countersign.operations.impact.affected_workloads import existing_workloads
 from countersign.operations.model.plan import MAX_NAMES, Plan, PlanStep
 from countersign.operations.model.target import Target
 from countersign.operations.model.workloads import WORKLOADS, Affected

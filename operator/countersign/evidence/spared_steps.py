@@ -10,11 +10,13 @@ from countersign.api.workloads import Gain
 from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import part
 from countersign.cluster.pod_spec import references
-from countersign.evidence.changed_workloads import ChangedWorkload, workload_of
-from countersign.evidence.pod_state import NOT_READY, is_created_since
+from countersign.evidence.changed_workloads import ChangedWorkload
+from countersign.evidence.pod_state import is_created_since
 from countersign.evidence.reader import Evidence
+from countersign.operations.impact.affected_workloads import workload_of
 from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.plan import Plan
+from countersign.operations.model.workloads import NOT_READY
 from countersign.operations.reverse.dependencies import with_needed
 
 

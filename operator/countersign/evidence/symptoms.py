@@ -17,6 +17,7 @@ from countersign.cluster.objects import part
 from countersign.cluster.pods import Container, Exit, Pod, Problem
 from countersign.errors import ApiError
 from countersign.evidence import pod_state
+from countersign.operations.model.workloads import CRASH_LOOP
 from countersign.operations.objects.secrets import without_secrets
 from countersign.schema.models import format_seconds
 from countersign.text.untrusted import clip_words, one_line
@@ -124,7 +125,7 @@ def _container_problem(container: Container) -> str:
     """Describe why a container does not run; empty if it has no problem."""
     name, (reason, message) = f"container {container.name}", container.waiting
     is_restarting = container.previous and not (container.is_ready or container.ended)
-    if reason == pod_state.CRASH_LOOP or is_restarting:
+    if reason == CRASH_LOOP or is_restarting:
         times = "once" if container.restarts == 1 else f"{container.restarts} times"
         last = _exit(container.previous)
         return f"{name}: {reason or 'it restarts'}, restarted {times}, last {last}"

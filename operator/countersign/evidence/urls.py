@@ -8,8 +8,9 @@ the first step. docs/reference/verdicts.md has the same rules.
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import NamedTuple, get_args
+from typing import get_args
 
 from countersign.api.progress import ExecutionProgress
 from countersign.api.url_progress import ROUND_SIZE, Round, UrlProgress, UrlResult
@@ -20,10 +21,12 @@ SERIES = 3
 _FAILING = ROUND_SIZE // 2
 _HIGHEST_COMPARABLE = 14
 """With a higher baseline, even a round of only failures can be chance."""
+_UNSTEADY_FAILURES = 10
 _NAMED = 3
 
 
-class CheckedUrl(NamedTuple):
+@dataclass(frozen=True)
+class CheckedUrl:
     """The name of a URL check, and how the URL has answered since the request started."""
 
     name: str
@@ -34,7 +37,7 @@ class CheckedUrl(NamedTuple):
     @property
     def is_down(self) -> bool:
         """Whether the latest round is worse than the baseline, or at least half of it failed."""
-        return self.progress.latest.failures >= _FAILING or self.is_worse
+        return is_down_round(self.progress.latest) or self.is_worse
 
     @property
     def is_worse(self) -> bool:
@@ -77,11 +80,15 @@ class CheckedUrl(NamedTuple):
 
     @property
     def seems_wrong(self) -> bool:
-        """Whether the URL may be mistyped, because it gave the same such error before and after."""
+        """Whether the check may be wrong, because it fails as it would for a working page.
+
+        It was down before too, and now gets a status below 500, or the same unknown host or
+        untrusted certificate as before.
+        """
         progress = self.progress
-        is_same_error = progress.error == progress.baseline_error
-        is_as_before = self.is_down and self.was_down and not self.is_worse
-        return is_as_before and is_same_error and bool(progress.may_be_wrong)
+        if not (self.is_down and self.was_down and progress.may_be_wrong) or self.is_worse:
+            return False
+        return progress.status is not None or progress.error == progress.baseline_error
 
     def counts(self, when: str = "") -> str:
         """Return, for example, ``cart: 0 of 20 requests succeeded before, 20 of 20 now``."""
@@ -107,6 +114,26 @@ def was_down(url: UrlProgress) -> bool:
     return url.baseline is not None and url.baseline.failures >= _FAILING
 
 
+def is_down_round(later: Round) -> bool:
+    """Whether at least half of the requests of a full round have failed."""
+    return later.failures >= _FAILING
+
+
+def is_unsteady(url: UrlProgress, rounds: Sequence[Round]) -> bool:
+    """Whether a URL without failures in its baseline has failed too often to be called healthy."""
+    if url.baseline is None or url.baseline.failures:
+        return False
+    failures = [later.failures for later in rounds if later.failures]
+    enough = max(_UNSTEADY_FAILURES, sum(later.size for later in rounds) / 10)
+    return len(failures) >= SERIES and sum(failures) >= enough
+
+
+def has_just_relapsed(rounds: Sequence[Round]) -> bool:
+    """Whether a URL that had worked is down, but not yet for longer than a series."""
+    latest = [is_down_round(later) for later in rounds[-SERIES - 1 :]]
+    return bool(latest) and latest[-1] and not all(latest)
+
+
 def is_bad_round(url: UrlProgress, later: Round) -> bool:
     """Whether a round is so much worse than the baseline of a URL that chance is unlikely."""
     if url.baseline is None:
@@ -128,7 +155,7 @@ def result_of(url: UrlProgress, rounds: Sequence[Round]) -> UrlResult:
     # A series is required, so that a short blip rolls nothing back.
     if series and all(is_bad_round(url, later) for later in series):
         return "Worse"
-    if rounds and rounds[-1].failures >= _FAILING:
+    if rounds and is_down_round(rounds[-1]):
         return "StillFailing"
     if series and all(is_repaired_round(url, later) for later in series):
         return "Better"
@@ -155,7 +182,7 @@ def proving_urls(urls: Sequence[CheckedUrl]) -> list[CheckedUrl]:
     has also made a change in that time.
     """
     if any(
-        url.progress.result not in ("Better", "Same") or url.progress.is_unchecked for url in urls
+        url.progress.result not in ("Better", "Same") or url.progress.is_in_doubt for url in urls
     ):
         return []
     return [u for u in urls if u.progress.result == "Better" and not u.progress.other_request]

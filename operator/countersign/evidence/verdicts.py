@@ -13,7 +13,7 @@ from typing import Literal, NamedTuple
 
 from countersign.api.helped import Answer, Proof
 from countersign.cluster.interface import FIELD_MANAGER
-from countersign.evidence.changed_workloads import ChangedWorkload, workloads_of
+from countersign.evidence.changed_workloads import ChangedWorkload
 from countersign.evidence.comparison import Comparison, Result
 from countersign.evidence.effect import Effect, State
 from countersign.evidence.urls import CheckedUrl, counts_of, proving_urls
@@ -200,18 +200,15 @@ def with_urls(findings: Sequence[Finding], urls: Sequence[CheckedUrl]) -> list[F
         if unchecked.progress.operator_delayed:
             message = f"The operator lacked the CPU time to check the URL {unchecked.name}."
         return [Finding("Unknown", "NotChecked", message), *findings]
+    if unsteady := next((url for url in urls if url.progress.unsteady), None):
+        message = f"Some requests to the URL {unsteady.name} kept failing."
+        return [Finding("Unknown", "UrlFailing", message), *findings]
     if not (better := proving_urls(urls)):
         return list(findings)
     proof = next((finding.proof for finding in findings if finding.proof), None)
     message = counts_of(better, "with the change")
     proven = Finding("Yes", "UrlAnswers", message, proof, url_proof=better[0].name)
     return [proven, *(f for f in findings if f.reason not in ("PartlyAvailable", "NotObservable"))]
-
-
-def checks_only_readiness(plan: Plan) -> bool:
-    """Whether a plan is judged only by its pods, without a URL, a metric or a test."""
-    is_tested = plan.safeguards.has_checks or any(step.is_test for step in plan.steps)
-    return not is_tested and bool(workloads_of(plan))
 
 
 def changed_later(message: str) -> Finding:

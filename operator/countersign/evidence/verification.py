@@ -16,7 +16,7 @@ from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError
 from countersign.evidence.baseline import Snapshot, with_snapshot
 from countersign.evidence.blocking_pods import deletion_of_blocking_pods
-from countersign.evidence.changed_workloads import is_released, selects_nodes, workload_of
+from countersign.evidence.changed_workloads import is_released, selects_nodes
 from countersign.evidence.comparison import Period
 from countersign.evidence.completion import completion_of, interruption_of, updated_pods
 from countersign.evidence.diagnosis.causes import diagnose
@@ -28,6 +28,7 @@ from countersign.evidence.reader import Evidence
 from countersign.evidence.step_position import StepPosition
 from countersign.evidence.verdicts import progress_of, with_advice
 from countersign.operations.bases.pod_test import PodTest
+from countersign.operations.impact.affected_workloads import workload_of
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress, StepContext
 from countersign.operations.model.plan import Plan, PlanStep

@@ -30,8 +30,8 @@ _SHORT_ROUND = 2
 _PREVIEW_SECONDS, _PREVIEW_LIFETIME = 2, 60
 _HEADERS = {"Connection": "close", "Cache-Control": "no-cache", "Pragma": "no-cache"}
 _SUCCESSFUL = range(200, 300)
-_OF_WRONG_URL = range(300, 500)
-"""Redirects and client errors. A working service answers a wrong URL with one of these."""
+_OF_WRONG_URL = range(500)
+"""Any status but a server error. A working service answers a wrong URL with one of these."""
 _OF_LOGIN = (*range(300, 400), HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN)
 
 

@@ -133,7 +133,7 @@ def _after_decision(request: ApprovalRequest) -> Iterator[News]:
         yield News(NewsKind.REVIEW_OVERDUE, reply="review-overdue")
     kind = NewsKind.DECIDED if status.approved_at is None else NewsKind.EXECUTED
     # No one would notice otherwise that a safeguard has stopped working.
-    is_unchecked = request.progress is not None and request.progress.has_unchecked_url
+    is_unchecked = request.progress is not None and request.progress.has_url_in_doubt
     has_failed = request.needs_alarm or is_unchecked or request.phase is Phase.EXPIRED
     result, of_hold = News(kind, reply="failed" if has_failed else None), _of_hold(status.hold)
     # A failure stays the latest item, so that bots keep showing its cause.

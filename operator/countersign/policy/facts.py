@@ -216,6 +216,8 @@ class PastApproval:
     is_listed_command: bool = False
     guarded_urls: tuple[GuardedUrl, ...] = ()
     """The URLs that it checks, while it can still roll back its changes or is doing so."""
+    waited_for: tuple[str, ...] = ()
+    """The later requests that have replaced its values before it could prove them."""
 
     def has_changed(self, url: Page, since: datetime) -> bool:
         """Whether it checks a URL, and has changed something since a time."""
@@ -261,6 +263,7 @@ def past_approval(
             urls=frozenset(check.page for check in plan.safeguards.url_checks),
             changed_until=steps_ended or (None if running else known.last_active),
         )
+    wait = request.status.progress.later_requests if request.status.progress else None
     is_guarding = running and not (request.has_planned_downtime or request.awaited_request)
     return replace(
         known,
@@ -271,6 +274,7 @@ def past_approval(
         running=running,
         ended_version=0 if running else known.ended_version or version,
         failed=_has_changed_nothing(request),
+        waited_for=wait.running if wait else (),
         guarded_urls=_guarded_urls(plan, progress) if is_guarding and progress else (),
     )
 

@@ -14,7 +14,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
 from countersign.api.progress import StepProgress
 from countersign.api.workloads import MAX_READY_CHANGES, ReadyChange, WorkloadRecord
-from countersign.evidence.urls import CheckedUrl, checked_urls
+from countersign.evidence.readings import UrlReading, readings_of
 
 _SHOWN = 3
 _LABEL_WIDTH = 14
@@ -93,23 +93,23 @@ def draw_charts(request: ApprovalRequest, now: datetime) -> Charts:
     began = progress.rollback[0].started_at if progress.rollback else None
     rollback = Mark(began, axis.x(began)) if began else None
     steps = tuple(_step_marks(progress.steps, axis))
-    checked = checked_urls(request.status.plan, progress) if request.status.plan else ()
-    urls = [_url_chart(url, began, axis) for url in checked if _varies(url)]
+    readings = readings_of(request).urls if progress.url_checks else ()
+    urls = [_url_chart(url, began, axis) for url in readings if _varies(url)]
     return Charts(charts[:_SHOWN], len(charts[_SHOWN:]), axis, steps, rollback, urls)
 
 
-def _varies(url: CheckedUrl) -> bool:
+def _varies(url: UrlReading) -> bool:
     return len({point.ready for point in _percentages(url)}) > 1
 
 
-def _percentages(url: CheckedUrl) -> list[ReadyChange]:
+def _percentages(url: UrlReading) -> list[ReadyChange]:
     """Return the share of successful requests in each round that counts."""
     rounds = url.progress.rounds[1:] if url.progress.no_baseline else url.progress.rounds
     return [ReadyChange(at=each.at, ready=100 * each.successes // each.size) for each in rounds]
 
 
-def _url_chart(url: CheckedUrl, rollback: datetime | None, axis: TimeAxis) -> PodChart:
-    """Draw the share of successful requests. None are sent during the steps and the rollback."""
+def _url_chart(url: UrlReading, rollback: datetime | None, axis: TimeAxis) -> PodChart:
+    """Draw the share of successful requests. None are sent at first, and during a rollback."""
     points = _percentages(url)
     pauses = {url.progress.rounds[0].at}
     if earlier := [point for point in points if rollback and point.at <= rollback]:

@@ -17,8 +17,8 @@ from countersign.client.signing import outdated
 from countersign.client.targets import old_values, origins
 from countersign.client.undo_preview import UndoPreview, preview_undo
 from countersign.cluster.interface import JsonObject
-from countersign.evidence.health import is_worse_than_before
 from countersign.evidence.outcome import outcome_of
+from countersign.evidence.readings import readings_of
 from countersign.incidents.trust import playbook_trust
 from countersign.operations.model.roles import EXECUTOR
 from countersign.parsing.render import action_text, manifest_text
@@ -94,7 +94,7 @@ async def request(
         approval_effect=_approval_effect(found, explained.explanation, own, me),
         undo=undo,
         running=running,
-        is_worse=is_worse_than_before(found),
+        is_worse=readings_of(found).is_worse,
         moving=found.phase in MOVING,
         every=_WATCHED_SECONDS if found.phase in MOVING else _CHECKED_SECONDS,
         problem=problem or outdated(found, me),

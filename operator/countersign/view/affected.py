@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from countersign.evidence.changed_workloads import all_affected
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
+from countersign.operations.impact.affected_workloads import all_affected
 from countersign.operations.model.change import touches
 from countersign.operations.model.plan import MAX_NAMES, Plan
 from countersign.operations.model.workloads import Endpoints

@@ -8,10 +8,10 @@ from datetime import timedelta
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.check_progress import CheckProgress, CheckReport
 from countersign.api.duration import format_duration
-from countersign.evidence.urls import checked_urls
-from countersign.evidence.verdicts import checks_only_readiness
+from countersign.evidence.readings import readings_of
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
+from countersign.operations.impact.affected_workloads import checks_only_readiness
 from countersign.operations.model.checks import PlannedCheck
 from countersign.operations.model.plan import Plan
 from countersign.text.untrusted import escape, one_line
@@ -70,7 +70,7 @@ def urls_section(request: ApprovalRequest, language: Language) -> Section | None
     """
     if (plan := request.status.plan) is None:
         return None
-    counts = tuple(language.translate(url.counts()) for url in checked_urls(plan, request.progress))
+    counts = tuple(language.translate(url.counts()) for url in readings_of(request).urls)
     addresses = tuple(
         language.labeled(check.name, escape(check.address)) for check in plan.safeguards.url_checks
     )

@@ -9,8 +9,8 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
 from countersign.api.outcome import Health
 from countersign.api.phase import MOVING, Phase
-from countersign.evidence.health import objections_to_finishing_early
 from countersign.evidence.outcome import outcome_of
+from countersign.evidence.readings import readings_of
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.text.suggestions import suggested
@@ -116,7 +116,7 @@ def _ways_to_stop(request: ApprovalRequest, may: Permissions) -> Iterator[Offer]
 
 def can_finish_early(request: ApprovalRequest) -> bool:
     """Whether the operator would end the request as a success if an approver kept it now."""
-    return request.is_observed and not any(objections_to_finishing_early(request))
+    return request.is_observed and not readings_of(request).signs_of_harm
 
 
 def _is_worth_keeping(request: ApprovalRequest) -> bool:

@@ -8,11 +8,11 @@ from dataclasses import replace
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import format_duration
 from countersign.cluster.metadata import Workload
-from countersign.evidence.changed_workloads import changed_workloads
-from countersign.evidence.comparison import MOUNT_DELAY
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
+from countersign.operations.impact.affected_workloads import judged_workloads
 from countersign.operations.model.plan import MeasuredRadius, Plan
+from countersign.operations.model.workloads import MOUNT_DELAY
 from countersign.operations.reverse.outlook import undo_outlook
 from countersign.schema.notices import MERGE_UNSEEN, URL_FAILING, VERIFIED_TOGETHER, Notice
 from countersign.view import approvals
@@ -29,7 +29,7 @@ from countersign.view.sections import sections_of
 from countersign.view.steps import OldValues, step_views
 from countersign.view.title import reason_of, title
 
-__all__ = ["OldValues", "view_of"]
+__all__ = ["OldValues", "restart_warnings", "view_of"]
 
 _NAMED_WORKLOADS = 2
 _RESTARTABLE = ("Deployment", "StatefulSet", "DaemonSet")
@@ -142,10 +142,7 @@ def _warnings(plan: Plan, radius: MeasuredRadius, language: Language) -> Iterato
             "Violates the PodDisruptionBudget {names}.",
             "Violates the PodDisruptionBudgets {names}.",
         ).of(count=len(budgets), names=language.listed(budgets))
-    if stale := [each.name for each in radius.affected if each.needs_restart]:
-        restart = Phrase("The pods of {names} see this change only after a restart.")
-        yield restart.of(names=language.listed(stale))
-        yield from _restart_belongs_here(stale)
+    yield from restart_warnings(plan, language)
     if mounting := _observed_too_briefly(plan):
         yield Phrase(
             "The pods of {names} can need {delay} to see a change to a mounted file, which is "
@@ -153,9 +150,13 @@ def _warnings(plan: Plan, radius: MeasuredRadius, language: Language) -> Iterato
         ).of(names=language.listed(mounting), delay=format_duration(MOUNT_DELAY))
 
 
-def _restart_belongs_here(workloads: Sequence[str]) -> Iterator[Phrase]:
-    """Warn against a separate restart, and show the line that adds one to this request."""
-    parsed = [each for each in map(Workload.parse, workloads) if each.kind in _RESTARTABLE]
+def restart_warnings(plan: Plan, language: Language = ENGLISH) -> Iterator[Phrase]:
+    """Warn of pods that need a restart, and show the line that adds one to this request."""
+    affected = plan.blast_radius.affected if plan.blast_radius else ()
+    if stale := [each.name for each in affected if each.needs_restart]:
+        restart = Phrase("The pods of {names} see this change only after a restart.")
+        yield restart.of(names=language.listed(stale))
+    parsed = [each for each in map(Workload.parse, stale) if each.kind in _RESTARTABLE]
     if parsed:
         names = " ".join(f"{each.kind.lower()}/{each.name}" for each in parsed)
         yield Phrase(
@@ -169,12 +170,11 @@ def _observed_too_briefly(plan: Plan) -> list[str]:
     seconds = plan.safeguards.observe_seconds
     if seconds is None or seconds >= MOUNT_DELAY.total_seconds():
         return []
-    return [
-        change.workload.described
-        for change in changed_workloads(plan, range(len(plan.steps)))
-        if any(entry.how == "Configuration" for entry in change.entries)
-        if not (change.needs_restart or change.changes_template)
-    ]
+    affected = plan.blast_radius.affected if plan.blast_radius else ()
+    starting = {each.name for each in affected if each.needs_restart}
+    starting |= {step.described for step in plan.steps if step.changes_template}
+    users = (entry for _, entry in judged_workloads(plan) if entry.how == "Configuration")
+    return list(dict.fromkeys(entry.name for entry in users if entry.name not in starting))
 
 
 def _unknown(plan: Plan, language: Language) -> Iterator[Phrase]:

@@ -9,9 +9,9 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.causes import Failure
 from countersign.api.duration import format_duration
 from countersign.api.progress import ExecutionProgress, RollbackOutcome
-from countersign.evidence.changed_workloads import all_affected, workloads_of
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
+from countersign.operations.impact.affected_workloads import all_affected, workloads_of
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.safeguards import OBSERVE_SECONDS
 from countersign.operations.reverse.outlook import undo_outlook

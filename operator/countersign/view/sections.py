@@ -8,9 +8,9 @@ from datetime import timedelta
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import DEFAULT_TIMEOUT, Verify
 from countersign.api.duration import format_duration
-from countersign.evidence.changed_workloads import workloads_of
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
+from countersign.operations.impact.affected_workloads import workloads_of
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.plan import Plan
 from countersign.view.approvals import actor

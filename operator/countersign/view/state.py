@@ -13,8 +13,8 @@ from countersign.api.conditions import DRY_RUN, ConditionType
 from countersign.api.outcome import ChangeState, Health
 from countersign.api.phase import Phase
 from countersign.api.progress import RollbackOutcome
-from countersign.evidence.health import is_worse_than_before
 from countersign.evidence.outcome import outcome_of
+from countersign.evidence.readings import readings_of
 from countersign.view.model import Tone
 
 
@@ -138,7 +138,7 @@ def state_of(request: ApprovalRequest) -> tuple[str, Tone]:
         return f"{label}, rolling back", "bad"
     if health == Health.FAILING:
         return label if request.phase.terminal else f"{label}, failing", "bad"
-    if is_worse_than_before(request):
+    if readings_of(request).is_worse:
         return f"{label}, may fail", "warn"
     if request.has_lost_hold and not request.undone_by:
         return label, "bad"

@@ -10,7 +10,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.outcome import ChangeState
 from countersign.api.progress import ExecutionProgress
 from countersign.api.step_states import Step, StepState
-from countersign.evidence.change_state import step_state_of
+from countersign.evidence.outcome import change_details_of
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.view.changes.rows import step_view
@@ -51,7 +51,10 @@ def step_views(
         values = known.get(step.planned.target.uid or "", {})
         view = step_view(step.planned, language, values)
         # A command that has failed may have done only a part of its work.
-        is_unknown = step.state == "Failed" and step_state_of(request, step) is ChangeState.UNKNOWN
+        is_unknown = (
+            step.state == "Failed"
+            and change_details_of(request).step_states[step.index] is ChangeState.UNKNOWN
+        )
         shown = replace(step, applied=None) if is_unknown else step
         if len(steps) == 1 and step.planned.is_deletion and view.target in step.planned.deletes:
             view = replace(view, summary=view.target)  # The title and the net change have the rest.

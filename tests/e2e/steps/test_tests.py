@@ -92,7 +92,7 @@ def test_a_failed_test_rolls_back_everything(shop):
     status = shop.executed("fix", **steps(FIX, FAILS, **ROLLBACK))
     assert failure(status) == ("CheckFailed", True)
     assert status["result"]["note"]["cause"].startswith("The test failed with exit code 22: No pro")
-    assert (health_and_change(status), final_pods(status)) == (("Healthy", "RolledBack"), [(1, 1)])
+    assert (health_and_change(status), final_pods(status)) == (("Unknown", "RolledBack"), [(1, 1)])
     assert status["result"]["note"]["state"].endswith(
         "web is healthy. The test was neither repeated nor rolled back."
     )

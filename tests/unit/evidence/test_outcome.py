@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import itertools
 from dataclasses import replace
 
 import pytest
@@ -48,21 +49,28 @@ ENDINGS = [
     case("a test passes", "Succeeded Healthy Applied", then=smoke("example/passes")),
     case("a test fails, and the change stays", "Failed Failing Applied",
          then=smoke("example/fails"), rollback=None),
-    case("a test fails, and the change is rolled back", "Failed Healthy RolledBack",
+    case("a test fails, and the change is rolled back", "Failed Unknown RolledBack",
          then=smoke("example/fails")),
     case("a test has no result", "Failed Unknown Applied", then=smoke("example/missing")),
-    case("a metric check fails, and is rolled back", "Failed Healthy RolledBack", metric=[1]),
+    case("a metric that failed before is rolled back", "Failed Failing RolledBack", metric=[1]),
     case("a metric check has no data", "Failed Unknown Applied", metric=[]),
     case("a command hangs", "Failed Healthy Unknown", then=HANGS, timeout=30),
     case("a failure leaves a workload stopped", "Failed Failing Unknown", STOP,
          then=f"{HANGS}\n{START}", timeout=30),
-    case("a planned stop takes the page down", "Succeeded None Applied", STOP, url=served_by_pods),
+    case("a planned stop takes the page down", "Succeeded Failing Applied", STOP, url=served_by_pods),
+    case("a planned stop leaves the page up", "Succeeded Healthy Applied", STOP, url=page(200, 200)),
+    case("a planned stop without a URL", "Succeeded None Applied", STOP),
+    case("a release includes an idle worker", "Succeeded Healthy Applied", RELEASE, Workload(0)),
+    case("only an idle worker is released", "Succeeded Unknown Applied", Workload(0)),
+    case("a Job fails while the page works", "Failed Healthy Unknown", url=page(200, 200),
+         then="kubectl create job migrate --from=cronjob/smoke", rollback=None),
     case("a workload is stopped and started", "Succeeded Healthy Applied", STOP, then=START),
     case("a restart does not make a rollback partial", "Failed Healthy RolledBack",
          Workload(2, OK, CRASHING, change="ConfigMap and restart")),
     case("a page stays down", "Succeeded Failing Applied", url=page(503, 503)),
     case("a page always redirects", "Succeeded Unknown Applied", url=page(302, 302)),
-    case("a page fails in another way than before", "Succeeded Failing Applied", url=page(503, 404)),
+    case("a page fails in another way than before", "Succeeded Failing Applied", url=page(503, 502)),
+    case("a page that was down asks for a login", "Succeeded Unknown Applied", url=page(502, 302)),
     case("a page that redirected now fails", "Failed Unknown RolledBack", url=page(302, 500)),
     case("a page that worked is not found", "Failed Healthy RolledBack", url=page(200, 404)),
 ]  # fmt: skip
@@ -78,6 +86,72 @@ async def test_the_outcome_at_the_end(timeline, expected):
     passes = expected in ("Succeeded Healthy Applied", "Succeeded None Applied")
     assert has_reached(request, Goal.HEALTHY) == passes
     assert outcome.observed_at == harness.clock.now()
+
+
+def seconds():
+    return asyncio.get_running_loop().time()
+
+
+def every_seventh_fails():
+    statuses = itertools.cycle([500, *[200] * 6])
+    return lambda harness: next(statuses) if harness.request.is_observed else 200
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("url", "sentence"),
+    [
+        (every_seventh_fails(), "Some requests to cart kept failing."),
+        (lambda _: 502 if seconds() > 30 and seconds() % 30 < 18 else 200, "kept failing."),
+        (lambda _: 429 if seconds() > 45 and seconds() % 40 < 15 else 200, "A rate limit"),
+    ],
+    ids=["some requests fail", "an outage comes and goes", "a quota per minute"],
+)
+@in_virtual_time
+async def test_one_good_round_does_not_speak_for_the_whole_observation(url, sentence):
+    verdict, harness = await result_of(Timeline("", (), RELEASE, url=url))
+    assert (verdict, harness.request.status.outcome.health) == ("unverified", "Unknown")
+    assert sentence in harness.message
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("length", "health"), [(12, "Healthy"), (999, "Failing")])
+@in_virtual_time
+async def test_a_repaired_page_that_fails_its_last_round_gets_three_more(length, health):
+    def cart(harness):
+        since = harness.request.progress and harness.request.progress.observed_since
+        return 200 if since and not 0 < seconds() - harness.seconds(since) - 115 < length else 503
+
+    _, harness = await result_of(Timeline("", (), RELEASE, url=cart))
+    assert harness.request.status.outcome.health == health
+    assert 140 < seconds() < 185
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("quota", [22, 61], ids=["after the rollback", "after the repair"])
+@in_virtual_time
+async def test_a_round_from_before_a_rate_limit_does_not_show_the_present(quota):
+    sent, pods = itertools.count(1), Workload(2, new=CRASHING if quota == 22 else OK)
+
+    def cart(_):
+        return 429 if next(sent) > quota else 503 if quota == 61 and seconds() < 30 else 200
+
+    _, harness = await result_of(Timeline("", (), pods, url=cart))
+    assert harness.request.status.outcome.health == "Unknown", harness.message
+    assert harness.counts("URL cart")[2] is None
+
+
+@pytest.mark.slow
+@in_virtual_time
+async def test_a_wrong_fix_stays_failing_with_its_table_after_another_writer():
+    _, harness = await result_of(Timeline("", (), RELEASE, url=page(503, 503)))
+    ended, table = harness.request.status.outcome, harness.result.table
+    harness.workload.patch_container(image="localhost/web:3")
+    await harness.follow_up()
+    outcome = harness.request.status.outcome
+    assert (outcome.health, outcome.change) == ("Failing", "Overwritten")
+    assert (outcome.observed_at, harness.result.table) == (ended.observed_at, table)
+    assert harness.result.state == "The URL cart was failing when this request ended."
 
 
 @pytest.mark.slow
@@ -112,14 +186,14 @@ async def test_pods_that_recover_after_the_end_do_not_make_it_healthy():
 
 @pytest.mark.slow
 @in_virtual_time
-async def test_a_planned_stop_is_not_shown_as_failing_and_no_rollback_is_promised():
+async def test_the_page_of_a_planned_stop_is_failing_but_no_rollback_is_promised():
     harness = await proposed(Timeline("", (), STOP, url=served_by_pods))
     await harness.approve()
     running = asyncio.create_task(harness.execute())
     await asyncio.sleep(15)
     request = harness.request
     assert request.progress.url_checks[0].latest.failures == 20
-    assert (state_of(request), harness.result.tone) == (("Executing", "busy"), "busy")
+    assert (state_of(request), harness.result.tone) == (("Executing, failing", "bad"), "bad")
     assert "rolled back" not in harness.result.account
     await running
 

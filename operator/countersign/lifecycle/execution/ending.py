@@ -10,6 +10,7 @@ from countersign.api.progress import ExecutionProgress
 from countersign.api.status import Attempt, ResultNote
 from countersign.api.step_states import step_results
 from countersign.evidence.leftovers import unverified_steps
+from countersign.evidence.urls import checked_urls
 from countersign.lifecycle.execution import status
 from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.status import Ending
@@ -46,8 +47,10 @@ def _facts(journal: Journal, attempt: Attempt, note: ResultNote) -> Ending:
     plan, progress, failure = journal.plan, journal.progress, journal.progress.failure
     verified: bool | None
     if failure is None:
-        doubts = (progress.kept_by, progress.outages, progress.still_failing_urls)
-        is_in_doubt = any(doubts) or progress.has_unchecked_url or unverified_steps(plan, progress)
+        urls = checked_urls(plan, progress)
+        doubtful = [url for url in urls if url.is_down or url.progress.is_in_doubt]
+        doubts = (progress.kept_by, progress.outages, progress.still_failing_urls, doubtful)
+        is_in_doubt = any(doubts) or unverified_steps(plan, progress)
         verified = (journal.request.verification.enabled and not is_in_doubt) or None
     else:
         verified = False if progress.failed_verification else None

@@ -48,6 +48,7 @@ from countersign.lifecycle.execution.journal_storage import journal_of
 from countersign.lifecycle.execution.later_request_wait import (
     await_later_requests,
     is_taken_by_later_request,
+    note_restored_request,
 )
 from countersign.lifecycle.execution.next_action import finished_tests, next_action
 from countersign.lifecycle.execution.observation.early_rounds import EarlyRounds
@@ -59,7 +60,7 @@ from countersign.lifecycle.execution.observation.poll_targets import (
     record_lost_neighbors,
 )
 from countersign.lifecycle.execution.observation.url_baselines import record_url_baselines
-from countersign.lifecycle.execution.observation.url_checks import check_urls_after_rollback
+from countersign.lifecycle.execution.observation.url_checks import check_urls_at_the_end
 from countersign.lifecycle.execution.rollback.helm_fields import release_helm_fields
 from countersign.lifecycle.execution.rollback.partial_rollback import choose_spared_steps
 from countersign.lifecycle.execution.rollback.recovery import recover
@@ -167,8 +168,9 @@ class Engine:
         try:
             await self._run(execution)
             note_verified_workloads(execution)
+            note_restored_request(execution)
             await record_lost_neighbors(execution)
-            await check_urls_after_rollback(execution)
+            await check_urls_at_the_end(execution)
         except HeldBackError as error:
             return self._hold_back(journal.request, error.decision)
         except StaleError as error:

@@ -25,15 +25,11 @@ from countersign.api.workloads import WorkloadRecord
 from countersign.cluster.interface import OUTPUT_LIMIT, ServiceAccount
 from countersign.errors import ApiError, CountersignError
 from countersign.evidence.baseline import bounded, without_starting_pods
-from countersign.evidence.changed_workloads import (
-    changed_workloads,
-    pod_spec_digest,
-    with_arrivals,
-    workload_of,
-)
+from countersign.evidence.changed_workloads import changed_workloads, pod_spec_digest, with_arrivals
 from countersign.evidence.failure_symptom import symptom_of
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
+from countersign.operations.impact.affected_workloads import workload_of
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.outcome import Outcome, StepContext
 from countersign.operations.model.plan import MAX_STEPS, PlanStep

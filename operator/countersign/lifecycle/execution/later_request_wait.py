@@ -65,6 +65,20 @@ async def is_taken_by_later_request(execution: Execution, ref: StepRef) -> bool:
     return ref not in still_to_roll_back(journal.plan, journal.progress)
 
 
+def note_restored_request(execution: Execution) -> None:
+    """Record an earlier request that was waiting for this one, if this one is rolled back."""
+    journal, own = execution.journal, execution.journal.request.metadata
+    if not journal.progress.rolled_back:
+        return
+    earlier = (
+        past
+        for past in execution.sources.current_approvals(execution.clock.now())
+        if past.facts.namespace == own.namespace and own.name in past.waited_for
+    )
+    latest = max(earlier, key=lambda past: past.approved_at, default=None)
+    journal.update(restored_request=latest.facts.name if latest else None)
+
+
 class _Wait:
     """Polls the later requests, this request's targets, and the pods of its other steps."""
 

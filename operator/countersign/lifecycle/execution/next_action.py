@@ -6,7 +6,6 @@ from datetime import timedelta
 
 from countersign.api.approval_request_spec import Verify as Verification
 from countersign.api.progress import ExecutionProgress
-from countersign.evidence.changed_workloads import workloads_of
 from countersign.evidence.net_change import watched_steps
 from countersign.lifecycle.execution.actions import (
     Abort,
@@ -22,6 +21,7 @@ from countersign.lifecycle.execution.actions import (
     Verify,
 )
 from countersign.lifecycle.execution.rollback_order import next_of_rollback
+from countersign.operations.impact.affected_workloads import workloads_of
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.wait import lasting
 

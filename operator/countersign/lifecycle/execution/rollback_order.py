@@ -15,11 +15,7 @@ from collections.abc import Iterator
 
 from countersign.api.progress import ExecutionProgress
 from countersign.cluster.metadata import Workload
-from countersign.evidence.changed_workloads import (
-    changed_workloads,
-    existing_workloads,
-    workload_of,
-)
+from countersign.evidence.changed_workloads import changed_workloads
 from countersign.evidence.leftovers import staying_steps
 from countersign.lifecycle.execution.actions import (
     Abort,
@@ -32,6 +28,7 @@ from countersign.lifecycle.execution.actions import (
     StepRef,
     Verify,
 )
+from countersign.operations.impact.affected_workloads import existing_workloads, workload_of
 from countersign.operations.model.plan import Plan
 from countersign.operations.reverse.dependencies import (
     is_created,

@@ -17,10 +17,11 @@ from countersign.api.conditions import NO_CHANGE, OBSERVING, SUSPENDED, Conditio
 from countersign.api.progress import ExecutionProgress
 from countersign.api.status import Attempt, OldValuesStatus, Result, ResultNote, StepResult
 from countersign.api.status_draft import StatusDraft
+from countersign.api.workloads import FinalPodCounts
 from countersign.errors import is_transient
 from countersign.evidence.baseline import without_starting_pods
 from countersign.evidence.change_state import change_state_of
-from countersign.evidence.health import final_pod_counts, health_of
+from countersign.evidence.readings import readings_of
 from countersign.operations.model.plan import VALUE_LIMIT, Plan
 from countersign.text.untrusted import clip, clip_before
 
@@ -215,10 +216,12 @@ def _with_final_measurements(ended: ApprovalRequest) -> ApprovalRequestStatus:
     """Return the final status with the outcome in its result, which later polls cannot change."""
     if (result := ended.status.result) is None:
         return ended.status
+    readings = readings_of(ended)
+    counted = (reading.latest for reading in readings.workloads if reading.latest)
     final = {
-        "health": health_of(ended),
+        "health": readings.health,
         "change": change_state_of(ended) if result.note else None,
-        "workloads": final_pod_counts(ended),
+        "workloads": tuple(map(FinalPodCounts.of, counted)),
     }
     workloads = tuple(map(without_starting_pods, ended.status.workloads))
     fields = {"result": result.model_copy(update=final), "workloads": workloads}

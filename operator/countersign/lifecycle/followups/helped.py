@@ -12,7 +12,7 @@ from countersign.api.outcome import OverwrittenStep
 from countersign.api.tasks import TaskResult, TaskState
 from countersign.errors import ApiError, is_transient
 from countersign.evidence.baseline import bounded, without_starting_pods
-from countersign.evidence.changed_workloads import all_affected, changed_workloads, with_arrivals
+from countersign.evidence.changed_workloads import changed_workloads, with_arrivals
 from countersign.evidence.comparison import Period
 from countersign.evidence.neighbors import lost_neighbors, outage_message
 from countersign.evidence.net_change import watched_steps
@@ -30,6 +30,7 @@ from countersign.incidents.knowledge import finished_at
 from countersign.incidents.repair import ExecutedRequest
 from countersign.incidents.withdrawal import is_routine
 from countersign.lifecycle.execution.later_requests import LaterRequests
+from countersign.operations.impact.affected_workloads import all_affected
 from countersign.operations.model.plan import Plan
 from countersign.text.untrusted import clip
 

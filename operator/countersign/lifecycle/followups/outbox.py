@@ -21,7 +21,6 @@ from countersign.api.phase import MOVING
 from countersign.api.tasks import KNOWLEDGE, REVERT_CHECK, REVIEW, TaskResult, TaskState, pending
 from countersign.api.timeline import translated
 from countersign.errors import ApiError, CountersignError
-from countersign.evidence.changed_workloads import workloads_of
 from countersign.evidence.verdicts import Finding
 from countersign.incidents.backends import Backends
 from countersign.incidents.repair import ExecutedRequest, retry_conflicts
@@ -39,6 +38,7 @@ from countersign.lifecycle.followups.tasks import TASKS, Task, with_check, with_
 from countersign.notifications.events import warnings_since
 from countersign.notifications.notifier import Notifier
 from countersign.notifications.outgoing import OutgoingMessages
+from countersign.operations.impact.affected_workloads import workloads_of
 from countersign.parsing.request_secrets import public_text
 from countersign.policy.approval_policy import earliest
 from countersign.telemetry.metrics import PrometheusMeter

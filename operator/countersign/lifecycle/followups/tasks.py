@@ -21,7 +21,6 @@ from countersign.api.tasks import (
     TaskResult,
     TaskState,
 )
-from countersign.evidence.changed_workloads import workloads_of
 from countersign.incidents.repair import (
     ExecutedRequest,
     count_outcome,
@@ -36,6 +35,7 @@ from countersign.lifecycle.followups.helped import check_helped
 from countersign.lifecycle.followups.hold import follow_hold, hold_needed
 from countersign.lifecycle.followups.review import follow_review, review_needed
 from countersign.lifecycle.followups.task_status import with_results
+from countersign.operations.impact.affected_workloads import workloads_of
 from countersign.parsing.render import action_text
 from countersign.policy.requirements.undo import undone_status
 

@@ -14,11 +14,11 @@ from countersign.cluster.pods import Pod, shared_selector
 from countersign.errors import ApiError, is_transient
 from countersign.evidence.baseline import Snapshot
 from countersign.evidence.blocking_pods import gets_template, waits_for_ready_pods
-from countersign.evidence.changed_workloads import changes_workload, workload_of
 from countersign.evidence.reader import Evidence
 from countersign.lifecycle.planning.affected_services import affected_services
 from countersign.lifecycle.planning.plan_builder import PlanBuilder
 from countersign.lifecycle.planning.rollback_plan import RollbackPlanner
+from countersign.operations.impact.affected_workloads import changes_workload, workload_of
 from countersign.operations.impact.blast_radius import FoundPods, Impact
 from countersign.operations.model.affected_pods import continued_rollout
 from countersign.operations.model.operation import Draft

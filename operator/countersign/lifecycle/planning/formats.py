@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from countersign.evidence.changed_workloads import existing_workloads, observes_consumers
+from countersign.evidence.changed_workloads import observes_consumers
 from countersign.evidence.net_change import is_terminating
 from countersign.lifecycle.planning.plan_builder import PlanBuilder
+from countersign.operations.impact.affected_workloads import existing_workloads
 from countersign.operations.model.plan import (
     BASELINE_FORMAT,
     PAGES_AND_FILES_FORMAT,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from typing import Annotated, Literal
 
 from pydantic import Field
@@ -13,6 +14,17 @@ WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet")
 FAULT_LIMIT = 128
 MAX_LISTED = 32
 LABELS_LIMIT = 1024
+MOUNT_DELAY = timedelta(minutes=2)
+"""How long pods need to react to a mounted file. The kubelet updates it every 60 to 90 seconds."""
+
+# The faults of pods, as the status stores them.
+CRASH_LOOP = "CrashLoopBackOff"
+NOT_READY = "running, but not ready"
+UNSCHEDULABLE = "Unschedulable"
+CANNOT_PULL = "ImagePullBackOff"
+CANNOT_CREATE = "ReplicaFailure"
+CRASHING = "crashing: "
+"""The start of the fault of a pod that crashes. The reason of its exit follows."""
 
 Names = Annotated[
     tuple[str, ...],

@@ -13,7 +13,6 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.causes import CANCELLATIONS
 from countersign.api.conditions import ConditionType
 from countersign.api.outcome import ChangeState, Health
-from countersign.evidence.health import is_worse_than_before
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.schema.notices import CHECK_URL, NEXT_STEP, UNDO, Notice
@@ -79,7 +78,7 @@ def _tone(facts: Facts, *, has_alarms: bool) -> Tone:
     health, request = facts.outcome.health, facts.request
     if health == Health.FAILING:
         return "bad"
-    if has_alarms or is_worse_than_before(request):
+    if has_alarms or facts.readings.is_worse:
         return "warn"
     if not facts.has_ended:
         return "busy"
@@ -176,9 +175,10 @@ def _outlook(facts: Facts) -> Phrase | None:
     if failure is not None:
         deciding = Phrase("The operator is deciding whether to roll it back.")
         return deciding if failure.observe or failure.roll_back else None
-    if not is_worse_than_before(request):
+    if not facts.readings.is_worse:
         # The pods and pages of a planned stop are meant to go down, which rolls nothing back.
-        may_roll_back = request.has_rollback_left and facts.outcome.health is not None
+        is_judged = facts.outcome.health is not None and not request.has_planned_downtime
+        may_roll_back = request.has_rollback_left and is_judged
         text = Phrase("If it fails, it is rolled back.")
         if facts.outcome.health == Health.FAILING:  # It already does, but no more than before.
             text = Phrase("If it gets worse, it is rolled back.")

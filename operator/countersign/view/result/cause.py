@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from countersign.api.causes import CANCELLATIONS, Cause, Failure, Symptom
 from countersign.cluster.metadata import Workload
-from countersign.evidence.pod_state import (
+from countersign.i18n.phrase import Phrase
+from countersign.operations.model.workloads import (
     CANNOT_CREATE,
     CANNOT_PULL,
     CRASH_LOOP,
@@ -12,7 +13,6 @@ from countersign.evidence.pod_state import (
     NOT_READY,
     UNSCHEDULABLE,
 )
-from countersign.i18n.phrase import Phrase
 from countersign.view.result.facts import Facts, short_name
 from countersign.view.result.state import named_urls
 
@@ -33,7 +33,7 @@ _NOT_OF_A_STEP = (
 
 def cause_clause(facts: Facts) -> Phrase | None:
     """Return the start of a sentence on the cause; None if only a stored message has it."""
-    if (symptom := facts.symptom) is not None:
+    if (symptom := facts.readings.symptom) is not None:
         return _of_url(facts, symptom) if symptom.url_check else _of_pods(facts, symptom)
     if facts.failure is not None and facts.failure.cause == Cause.UNTRIED:
         return Phrase("No pod is known to have read the new values")

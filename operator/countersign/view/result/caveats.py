@@ -9,11 +9,8 @@ from countersign.api.causes import Cause
 from countersign.api.outcome import ChangeState, Health
 from countersign.api.phase import Phase
 from countersign.api.progress import Recovery, StepProgress
-from countersign.evidence.baseline import stay_up_time
-from countersign.evidence.changed_workloads import all_affected, changed_workloads
-from countersign.evidence.leftovers import steps_still_needed, unverified_steps
-from countersign.evidence.verdicts import checks_only_readiness
 from countersign.i18n.phrase import Phrase
+from countersign.operations.impact.affected_workloads import all_affected, checks_only_readiness
 from countersign.operations.model.change import ORPHANED
 from countersign.operations.reverse.secret_owners import may_own_secret
 from countersign.view.result.cause import reason_of
@@ -33,6 +30,9 @@ def caveats_of(facts: Facts) -> Iterator[str]:
 def _limits(facts: Facts) -> Iterator[Phrase]:
     yield from _doubts(facts) if not facts.has_later_news else ()
     yield from _uncounted_workloads(facts)
+    if earlier := facts.progress.restored_request:
+        text = Phrase("The rollback has restored the change of request {name}, which was unproven.")
+        yield text.of(name=earlier)
     yield from _pods_with_the_change(facts)
     yield from _failing_extra_pods(facts)
     yield from _lost_gain(facts)
@@ -69,6 +69,8 @@ def _doubts(facts: Facts) -> Iterator[Phrase]:
     """Yield why the health is unknown, or what it does not rest on."""
     progress = facts.progress
     yield from _doubts_about_urls(facts)
+    if facts.request.has_planned_downtime and facts.failing_urls:
+        yield Phrase("The plan had warned that a URL that goes down triggers no rollback.")
     others = (url.started_during for url in progress.url_checks if url.started_during)
     if progress.possibly_applied and (other := next(others, None)):
         text = Phrase("A URL was failing during request {name} already, so it may not show harm.")
@@ -76,11 +78,11 @@ def _doubts(facts: Facts) -> Iterator[Phrase]:
     decided = (url for url in progress.url_checks if url.result in ("Worse", "Better"))
     if other := next(filter(None, (url.other_request for url in decided)), None):
         yield Phrase("Request {name} also made a change in that time.").of(name=other)
-    has_failed_test = any(
-        entry.verified is False and facts.plan.steps[entry.step].is_test for entry in progress.steps
-    )
-    if has_failed_test and progress.rolled_back:
+    outdated = [check for check in facts.readings.checks if check.is_outdated]
+    if progress.rolled_back and any(not check.is_metric for check in outdated):
         yield Phrase("The test was neither repeated nor rolled back.")
+    if progress.rolled_back and any(check.is_metric for check in outdated):
+        yield Phrase("Metrics were not checked after the rollback.")
     if progress.kept_by:
         yield Phrase("{name} ended the observation early.").of(name=progress.kept_by)
     elif progress.was_canceled_while_observed:
@@ -105,9 +107,13 @@ def _doubts_about_urls(facts: Facts) -> Iterator[Phrase]:
     elif unmeasured := [url.name for url in facts.urls if url.progress.no_baseline]:
         text = Phrase("A rate limit (HTTP 429) left {names} without a baseline to compare with.")
         yield facts.about(text, unmeasured)
+    if unsteady := [url.name for url in facts.urls if url.progress.unsteady and not url.is_down]:
+        yield facts.about(Phrase("Some requests to {names} kept failing."), unsteady)
     if any(url.progress.rate_limit_is_failure and url.worst_round for url in facts.urls):
         yield Phrase("If the page allows few requests, the check itself may have used them up.")
-    elif any(url.is_after_rollback and url.is_worse for url in named_urls(facts)):
+    elif facts.progress.restored_request is None and any(
+        url.is_after_rollback and url.is_worse for url in named_urls(facts)
+    ):
         # A rollback restarts the pods too, so a slow application fails again after it.
         yield Phrase(
             "If its pods are ready before they answer, improve their readiness probe, or set "
@@ -117,17 +123,19 @@ def _doubts_about_urls(facts: Facts) -> Iterator[Phrase]:
 
 def _limits_of_success(facts: Facts) -> Iterator[Phrase]:
     request, plan = facts.request, facts.plan
-    unverified = unverified_steps(plan, facts.progress)
+    unverified = facts.change.unverified_steps
     is_in_place = not facts.lost_steps
     untried = [short_name(pods.name) for pods in facts.pods if pods.untried]
+    idle = [short_name(reading.name) for reading in facts.readings.workloads if reading.is_idle]
     if not request.verification.enabled:
         yield Phrase("It was not verified.")
     elif unobserved := [short_name(e.name) for _, e in all_affected(plan) if e.unobserved]:
         yield facts.about(
             Phrase("{names} was not observed.", "{names} were not observed."), unobserved
         )
-    elif untried and facts.outcome.health == Health.UNKNOWN:
-        yield facts.about(Phrase("No pod of {names} is known to run the change yet."), untried)
+    elif idle or (untried and facts.outcome.health == Health.UNKNOWN):
+        text = Phrase("No pod of {names} is known to run the change yet.")
+        yield facts.about(text, (*untried, *idle))
     elif unverified and facts.outcome.health in (Health.HEALTHY, None) and is_in_place:
         text = Phrase(
             "Step {numbers} could not be verified.", "Steps {numbers} could not be verified."
@@ -138,7 +146,7 @@ def _limits_of_success(facts: Facts) -> Iterator[Phrase]:
     elif facts.outcome.health == Health.HEALTHY and is_in_place and checks_only_readiness(plan):
         yield Phrase("Only readiness was checked.")
     limit = max(map(request.verification.timeout_of, plan.steps))
-    needed = (stay_up_time(record.baseline, timedelta.max) for record in request.status.workloads)
+    needed = (reading.time_to_fail for reading in facts.readings.workloads)
     if facts.outcome.health == Health.HEALTHY and max(needed, default=timedelta()) > limit:
         yield Phrase("Its earlier fault can take longer to return than it was observed.")
     drains = (step for step in request.changed_steps if step.planned.operation.empties_node)
@@ -152,14 +160,10 @@ def _uncounted_workloads(facts: Facts) -> Iterator[Phrase]:
     """Name the changed workloads that a result about something else that is failing would omit."""
     if facts.failure is None or facts.outcome.health != Health.FAILING or facts.has_later_news:
         return
-    counted = {pods.name for pods in facts.pods}
-    changes = changed_workloads(facts.plan, facts.progress.in_effect)
-    others = [
-        c.workload for c in changes if not c.is_stopped and c.workload.described not in counted
-    ]
-    if others and counted:
-        text = Phrase("The health of {names} is unknown.")
-        yield facts.about(text, (workload.name for workload in others))
+    changed = (reading for reading in facts.readings.workloads if reading.is_running_the_change)
+    others = [short_name(reading.name) for reading in changed if reading.latest is None]
+    if others and facts.pods:
+        yield facts.about(Phrase("The health of {names} is unknown."), others)
 
 
 def _pods_with_the_change(facts: Facts) -> Iterator[Phrase]:
@@ -241,7 +245,7 @@ def details_of(facts: Facts, *, has_quoted_cause: bool) -> Iterator[str]:
     reports = (entry.message for entry in progress.steps if _is_worth_reporting(facts, entry))
     if not facts.has_later_news:  # These count pods in the present tense.
         yield from map(facts.quoted, filter(None, (*reports, progress.observation)))
-    if needed := set(steps_still_needed(facts.plan, progress)) & set(
+    if needed := set(facts.change.steps_still_needed) & set(
         facts.steps_that_are(ChangeState.APPLIED)
     ):
         text = Phrase("Step {numbers} is still in use.", "Steps {numbers} are still in use.")

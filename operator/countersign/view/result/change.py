@@ -7,15 +7,10 @@ from typing import NamedTuple
 
 from countersign.api.causes import Cause, Failure
 from countersign.api.outcome import ChangeState
-from countersign.evidence.change_state import paused_again
-from countersign.evidence.leftovers import (
-    command_may_still_run,
-    stopped_workloads,
-    unverified_steps,
-)
+from countersign.evidence.readings import Pods
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.operation import Polled
-from countersign.view.result.facts import Facts, Pods, short_name
+from countersign.view.result.facts import Facts, short_name
 
 
 class ChangeClause(NamedTuple):
@@ -95,7 +90,7 @@ def _in_place(facts: Facts) -> ChangeClause:
     if not any(step.operation.leaves_a_change for step in facts.plan.steps):
         return ChangeClause(Phrase("the change was made"))
     if facts.has_one_step and first.is_deletion:
-        is_complete = facts.has_ended and not unverified_steps(facts.plan, progress)
+        is_complete = facts.has_ended and not facts.change.unverified_steps
         done = Phrase("the {kind} {name} was deleted")
         done = done.of(kind=first.target.kind, name=first.target.name)
         return ChangeClause(done if is_complete else Phrase("the deletion has started"))
@@ -127,7 +122,7 @@ def _unchanged(facts: Facts) -> Phrase:
 
 def _in_part(facts: Facts) -> ChangeClause | None:
     """Account for the steps that are not in place. The alarms name those that are, or may be."""
-    if paused_again(facts.request):
+    if facts.change.paused_steps:
         return ChangeClause(Phrase("the change was rolled back, but not in all pods"), _SO)
     if rolled_back := facts.steps_that_are(ChangeState.ROLLED_BACK):
         text = Phrase("step {numbers} was rolled back", "steps {numbers} were rolled back")
@@ -164,7 +159,7 @@ def alarms_of(facts: Facts) -> Iterator[Phrase]:
 
 def _stopped(facts: Facts) -> Iterator[Phrase]:
     """Yield the workloads without replicas, unless the plan has ended as it was meant to."""
-    names = [short_name(name) for name in stopped_workloads(facts.plan, facts.progress)]
+    names = [short_name(name) for name in facts.change.stopped_workloads]
     if not names or facts.request.undone_by:
         return
     if not facts.has_ended and not facts.request.has_planned_downtime:
@@ -176,7 +171,7 @@ def _stopped(facts: Facts) -> Iterator[Phrase]:
 
 def left_stopped(facts: Facts) -> Phrase | None:
     """Name all workloads that a failure has left without replicas; None if there is none."""
-    names = [short_name(name) for name in stopped_workloads(facts.plan, facts.progress)]
+    names = [short_name(name) for name in facts.change.stopped_workloads]
     if (
         not (names and facts.has_ended and facts.failure)
         or facts.progress.was_canceled_while_observed
@@ -224,7 +219,7 @@ def _may_still_run(facts: Facts, index: int) -> bool:
     is_left = index in progress.in_effect and index not in progress.ended_jobs
     is_stopped = facts.failure is not None and facts.failure.may_be(Cause.STOPPED)
     is_abandoned = is_stopped and step.creates_job and not isinstance(step.operation, Polled)
-    return command_may_still_run(facts.plan, progress) or (is_left and is_abandoned)
+    return facts.change.command_may_still_run or (is_left and is_abandoned)
 
 
 def _still_running(facts: Facts, failure: Failure, index: int) -> Phrase:
@@ -245,7 +240,7 @@ def _unfinished_rollback(facts: Facts) -> Iterator[Phrase]:
         yield Phrase("The rollback failed.")
     elif any(not entry.has_ended for entry in entries):
         yield Phrase("The rollback was stopped.")
-    if paused := paused_again(facts.request):
+    if paused := facts.change.paused_steps:
         text = Phrase("The new pods of {names} stay until you resume the rollout.")
         yield facts.about(text, (facts.plan.steps[index].target.name for index in paused))
     elif incomplete := incomplete_rollbacks(facts):
@@ -270,7 +265,12 @@ def _overwritten(facts: Facts) -> Iterator[Phrase]:
     failure = facts.failure
     is_deleted = failure is not None and failure.cause == Cause.TARGET_DELETED
     lost = facts.lost_steps
-    if lost and _is_all_overwritten(facts):
+    if lost and (name := facts.replacing_request) and not is_deleted:
+        text = Phrase("Request {name} has replaced part of the change.")
+        if _is_all_overwritten(facts):
+            text = Phrase("Request {name} has replaced the change.")
+        yield text.of(name=name)
+    elif lost and _is_all_overwritten(facts):
         text = Phrase("Another writer has overwritten the change.")
         is_quoted = failure is not None or facts.is_reverted_later  # The quote names the writer.
         if facts.outcome.by and not is_quoted:

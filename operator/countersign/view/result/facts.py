@@ -7,28 +7,22 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.causes import CANCELLATIONS, Cause, Failure, Symptom
+from countersign.api.causes import CANCELLATIONS, Cause, Failure
 from countersign.api.conditions import ConditionType
-from countersign.api.outcome import ChangeState, Health, RequestOutcome
+from countersign.api.outcome import ChangeState, RequestOutcome
 from countersign.api.progress import ExecutionProgress, StepProgress
-from countersign.api.workloads import Baseline, FinalPodCounts, WorkloadRecord
+from countersign.api.workloads import Baseline, WorkloadRecord
 from countersign.cluster.metadata import Workload
-from countersign.evidence.change_state import step_state_of
-from countersign.evidence.changed_workloads import existing_workloads, workloads_of
-from countersign.evidence.failure_symptom import symptom_of_pods, symptom_of_url
-from countersign.evidence.health import is_worse_than_before, worse_urls
-from countersign.evidence.outcome import outcome_of
-from countersign.evidence.urls import CheckedUrl, checked_urls
+from countersign.evidence.outcome import ChangeDetails, change_details_of, outcome_of
+from countersign.evidence.readings import Pods, Readings, UrlReading, readings_of
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
+from countersign.operations.impact.affected_workloads import existing_workloads, workloads_of
 from countersign.operations.model.plan import Plan
 from countersign.operations.reverse.dependencies import is_created
 from countersign.schema.notices import sentence
 from countersign.view.result.model import ObservationPeriod
 from countersign.view.title import joined, some
-
-Pods = WorkloadRecord | FinalPodCounts
-"""The pods of a workload, with the times in which some were missing."""
 
 _SHORTEST_RANGE = 3
 """Two steps are "1 and 2", and three are "1 to 3"."""
@@ -46,6 +40,14 @@ class Facts:
     @cached_property
     def outcome(self) -> RequestOutcome:
         return outcome_of(self.request)
+
+    @cached_property
+    def readings(self) -> Readings:
+        return readings_of(self.request)
+
+    @cached_property
+    def change(self) -> ChangeDetails:
+        return change_details_of(self.request)
 
     @property
     def failure(self) -> Failure | None:
@@ -73,12 +75,7 @@ class Facts:
         """
         is_observed = self.request.is_observed and self.request.status.outcome is not None
         is_waiting = self.request.awaited_request is not None
-        return (
-            is_observed
-            or is_waiting
-            or bool(self.observation)
-            or is_worse_than_before(self.request)
-        )
+        return is_observed or is_waiting or bool(self.observation) or self.readings.is_worse
 
     @property
     def observation(self) -> ObservationPeriod | None:
@@ -87,71 +84,47 @@ class Facts:
 
     @property
     def has_later_news(self) -> bool:
-        """Whether something has happened since it ended that has outdated its measurements."""
-        finished = self.request.status.condition(ConditionType.FINISHED)
-        return finished is not None and self.outcome.observed_at != finished.last_transition_time
+        return self.readings.has_later_news
 
     @property
     def is_reverted_later(self) -> bool:
         """Whether another writer has reverted the change after the request had succeeded."""
         return self.request.status.condition(ConditionType.REVERTED) is not None
 
+    @property
+    def was_failing_at_the_end(self) -> bool:
+        """Whether the health Failing is from before an undo or another writer."""
+        return self.has_later_news and self.request.ended_failing
+
     @cached_property
-    def pods(self) -> Sequence[Pods]:
+    def pods(self) -> list[Pods]:
         """The pods of each workload that was counted at the time of the outcome."""
-        status = self.request.status
-        if not self.has_ended:
-            return status.workloads
-        if self.has_later_news:
-            return status.workloads if self.outcome.health == Health.FAILING else ()
-        if status.result is None or self.is_stored_as_text:
-            return status.workloads
-        return status.result.workloads
+        return [reading.latest for reading in self.readings.workloads if reading.latest]
 
     def baseline(self, workload: str) -> Baseline | None:
-        records = self.request.status.workloads
-        return next((record.baseline for record in records if record.name == workload), None)
+        return next(
+            (each.before for each in self.readings.workloads if each.name == workload), None
+        )
+
+    @property
+    def urls(self) -> tuple[UrlReading, ...]:
+        return self.readings.urls
 
     @cached_property
-    def urls(self) -> list[CheckedUrl]:
-        """The URL checks, unless their rounds are from before the time of the outcome."""
-        return [] if self.has_later_news else checked_urls(self.plan, self.progress)
-
-    def is_current(self, url: CheckedUrl) -> bool:
-        """Whether the latest round of a URL shows the present state, and not an earlier one."""
-        if self.request.awaited_request or (url.progress.is_unchecked and not url.is_down):
-            return False
-        if self.progress.rollback and self.has_ended:
-            return url.is_after_rollback
-        # No rounds are made during a rollback, so a good one is from before the failure.
-        is_outdated = self.request.is_rolling_back and not url.is_down
-        return url.progress.was_requested_again and not is_outdated
+    def failing_urls(self) -> list[UrlReading]:
+        return [url for url in self.urls if url.is_down and url.is_current]
 
     @cached_property
-    def failing_urls(self) -> list[CheckedUrl]:
-        return [url for url in self.urls if url.is_down and self.is_current(url)]
-
-    @cached_property
-    def unchecked_urls(self) -> list[CheckedUrl]:
+    def unchecked_urls(self) -> list[UrlReading]:
         return [url for url in self.urls if url.progress.is_unchecked]
-
-    @cached_property
-    def symptom(self) -> Symptom | None:
-        """What has made it fail or, while it runs without a failure, what may still do so."""
-        if self.failure is not None:
-            return self.failure.symptom
-        if self.has_ended:
-            return None
-        troubled = (record for record in self.request.status.workloads if record.trouble)
-        of_urls = map(symptom_of_url, worse_urls(self.request))
-        return symptom_of_pods(troubled) or next(of_urls, None)
 
     @cached_property
     def workloads(self) -> list[str]:
         """The names of the workloads that it is judged by. A Service can share its pods' name."""
+        idle = {reading.name for reading in self.readings.workloads if reading.is_idle}
         recorded = [Workload.parse(record.name) for record in self.request.status.workloads]
         existing = (w for w in recorded or workloads_of(self.plan) if w not in self.removed)
-        return list(dict.fromkeys(workload.name for workload in existing))
+        return list(dict.fromkeys(w.name for w in existing if w.described not in idle))
 
     @cached_property
     def removed(self) -> list[Workload]:
@@ -187,9 +160,15 @@ class Facts:
             return None
         return next((s.request for s in self.request.status.overwritten_steps if s.is_undo), None)
 
+    @property
+    def replacing_request(self) -> str | None:
+        """The later request that has replaced values, if no other writer has done so too."""
+        names = [step.request for step in self.request.status.overwritten_steps]
+        return names[0] if names and all(names) else None
+
     def steps_that_are(self, *states: ChangeState) -> list[int]:
         """Return the indexes of the steps whose change is in one of these states."""
-        return [index for index, state in enumerate(self._step_states) if state in states]
+        return [index for index, state in enumerate(self.change.step_states) if state in states]
 
     @property
     def recreated_steps(self) -> list[int]:
@@ -206,10 +185,6 @@ class Facts:
             return []
         overwritten = self.steps_that_are(ChangeState.OVERWRITTEN, ChangeState.PARTIAL)
         return [index for index in overwritten if index not in self.recreated_steps]
-
-    @cached_property
-    def _step_states(self) -> list[ChangeState]:
-        return [step_state_of(self.request, step) for step in self.request.steps]
 
     # --- Wording ----------------------------------------------------------------------------------
 

@@ -10,9 +10,7 @@ from collections.abc import Iterable
 from countersign.api.causes import Cause
 from countersign.api.outcome import ChangeState, Health
 from countersign.api.progress import RollbackOutcome
-from countersign.evidence.changed_workloads import changed_workloads
-from countersign.evidence.leftovers import command_may_still_run
-from countersign.evidence.urls import CheckedUrl
+from countersign.evidence.readings import UrlReading
 from countersign.i18n.phrase import Phrase
 from countersign.schema.notices import CHECK_TARGET, Notice
 from countersign.view.model import Tone
@@ -45,17 +43,22 @@ def next_step_of(facts: Facts) -> Phrase | None:
     """Return the next step in a short sentence; None if there is nothing to do."""
     if facts.request.undone_by or facts.running_undo:
         return None
+    if facts.was_failing_at_the_end and facts.request.later_request is not None:
+        return None  # The result of that request says what to do.
     if facts.outcome.health == Health.FAILING:
         return _against_outage(facts)
     if facts.outcome.health and (url := doubtful_url(facts)) is not None:
-        if url.progress.login_status is not None:
+        if (
+            url.progress.login_status is not None
+            or url.progress.error != url.progress.baseline_error
+        ):
             text = Phrase("Check the URL {name}, which may need httpHeaders or expectStatus.")
             return text.of(name=url.name)
         return Phrase("The URL {name} failed before too, so check it.").of(name=url.name)
     return _after_leftovers(facts) or _against_doubt(facts)
 
 
-def doubtful_url(facts: Facts) -> CheckedUrl | None:
+def doubtful_url(facts: Facts) -> UrlReading | None:
     """Return a URL that may be mistyped. One that worked until another request ran is not."""
     urls = (url for url in facts.failing_urls if not url.progress.started_during)
     return next((url for url in urls if url.seems_wrong), None)
@@ -79,6 +82,8 @@ def _against_outage(facts: Facts) -> Phrase:
     if facts.failure is not None and facts.failure.cause == Cause.UNTRIED:
         again = Phrase("Propose it again with a restart of its pods.")
         return again if facts.progress.rolled_back else _RESTART
+    if facts.request.has_planned_downtime and not was_failing_before(facts):
+        return Phrase("If that is not intended, undo the change.")
     if facts.repaired_until_canceled or facts.is_reverted_later:
         return _PROPOSE_AGAIN
     if was_failing_before(facts) or facts.progress.is_kept_for_helping:
@@ -92,7 +97,7 @@ def _after_leftovers(facts: Facts) -> Phrase | None:
     if request.rollback_outcome is RollbackOutcome.FAILED or incomplete_rollbacks(facts):
         return Phrase("Check it now.")
     if facts.outcome.change == ChangeState.UNKNOWN:
-        if command_may_still_run(facts.plan, facts.progress):
+        if facts.change.command_may_still_run:
             return _WAIT_FOR_JOB if _has_failed_in_a_job(facts) else _WAIT_FOR_COMMAND
         return Phrase("Check the target before you propose the change again.")
     return _decision(facts)
@@ -106,7 +111,7 @@ def _has_failed_in_a_job(facts: Facts) -> bool:
 def _decision(facts: Facts) -> Phrase | None:
     """Return what users have to decide about a change that is not as they had planned it."""
     request = facts.request
-    if facts.lost_steps and request.later_request is None:
+    if facts.lost_steps and not (request.later_request or facts.replacing_request):
         if facts.outcome.health == Health.UNKNOWN:
             return Phrase("Check whether it works, and decide whether to propose the change again.")
         return _PROPOSE_AGAIN
@@ -125,6 +130,7 @@ def _against_doubt(facts: Facts) -> Phrase | None:
     if facts.removed and not facts.workloads:
         return None
     untried = {pods.name for pods in facts.pods if pods.untried}
-    changes = changed_workloads(facts.plan, facts.progress.in_effect)
-    needs_restart = any(c.needs_restart and c.workload.described in untried for c in changes)
+    needs_restart = any(
+        each.needs_restart for each in facts.readings.workloads if each.name in untried
+    )
     return _RESTART if needs_restart else _CHECK

@@ -3,21 +3,41 @@
 from __future__ import annotations
 
 from countersign.api.outcome import ChangeState, Health
-from countersign.evidence.leftovers import stopped_workloads
-from countersign.evidence.urls import CheckedUrl
+from countersign.evidence.readings import Pods, UrlReading
 from countersign.i18n.phrase import Phrase
 from countersign.view.result.change import incomplete_rollbacks, left_stopped
-from countersign.view.result.facts import Facts, Pods, short_name
+from countersign.view.result.facts import Facts, short_name
 
 _DOWN = Phrase("{names} is down.", "{names} are down.")
 
 
 def state_of_production(facts: Facts) -> Phrase | None:
     """Put the health into words; None if nothing is measured, or if an undo has measured it."""
+    if facts.was_failing_at_the_end:
+        return _failing_at_the_end(facts)
     if facts.request.undone_by:
         return None
-    if facts.outcome.health is None:
-        return _planned_stop(facts)
+    if facts.request.has_planned_downtime and (stop := _planned_stop(facts)) is not None:
+        return stop
+    return _by_health(facts) if facts.outcome.health else _planned_stop(facts)
+
+
+def _failing_at_the_end(facts: Facts) -> Phrase:
+    """Name what was failing before an undo or another writer. It may work by now."""
+    if urls := named_urls(facts):
+        text = Phrase("The URL {name} was failing when this request ended.")
+        return text.of(name=urls[0].name)
+    names = [short_name(pods.name) for pods in _lacking(facts)] or facts.workloads
+    text = Phrase(
+        "{names} was failing when this request ended.",
+        "{names} were failing when this request ended.",
+    )
+    return (
+        facts.about(text, names) if names else Phrase("A check had failed when this request ended.")
+    )
+
+
+def _by_health(facts: Facts) -> Phrase | None:
     if facts.outcome.health == Health.FAILING:
         return _failing(facts)
     if facts.removed and not facts.workloads:
@@ -27,7 +47,7 @@ def state_of_production(facts: Facts) -> Phrase | None:
 
 
 def _planned_stop(facts: Facts) -> Phrase | None:
-    stopped = stopped_workloads(facts.plan, facts.progress)
+    stopped = facts.change.stopped_workloads
     if not (stopped and facts.request.successful and facts.outcome.change == ChangeState.APPLIED):
         return None
     text = Phrase(
@@ -47,13 +67,13 @@ def _of_workloads(facts: Facts) -> Phrase | None:
     if facts.outcome.health != Health.HEALTHY:
         return facts.about(Phrase("The health of {names} is unknown."), facts.workloads)
     # A workload that the plan has stopped does not count as failing, but it does not work either.
-    stopped = set(map(short_name, stopped_workloads(facts.plan, facts.progress)))
+    stopped = set(map(short_name, facts.change.stopped_workloads))
     running = [name for name in facts.workloads if name not in stopped]
     return _healthy(facts, running) if running else None
 
 
 def _in_progress(facts: Facts) -> Phrase:
-    symptom = facts.symptom
+    symptom = facts.readings.symptom
     if symptom is not None:
         names = [short_name(symptom.workload)] if symptom.workload else facts.workloads
         return facts.about(Phrase("{names} may be failing."), names)
@@ -126,7 +146,7 @@ def _named_failure(facts: Facts, lacking: list[Pods]) -> Phrase:
     return facts.about(text, facts.workloads) if facts.workloads else Phrase("A check is failing.")
 
 
-def named_urls(facts: Facts) -> list[CheckedUrl]:
+def named_urls(facts: Facts) -> list[UrlReading]:
     """Return the URLs that the sentence is about: those that fail although no workload is down."""
     is_down = any(not pods.ready_pods for pods in _lacking(facts))
     if facts.outcome.health != Health.FAILING or is_down:
@@ -141,10 +161,12 @@ def _lacking(facts: Facts) -> list[Pods]:
 
 def was_failing_before(facts: Facts) -> bool:
     lacked_pods = any(record.lacked_pods for record in facts.request.status.workloads)
+    if any(check.failed_before for check in facts.readings.checks):
+        return True
     return lacked_pods or any(map(_was_failing, facts.urls))
 
 
-def _was_failing(url: CheckedUrl) -> bool:
+def _was_failing(url: UrlReading) -> bool:
     """Whether a URL was down before, as opposed to mistyped, or working behind a login."""
     was_behind_login = url.progress.login_status is not None and url.worst_round is not None
     return url.was_down and not url.seems_wrong and not was_behind_login

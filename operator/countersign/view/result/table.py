@@ -9,11 +9,11 @@ from datetime import timedelta
 from countersign.api.duration import format_duration
 from countersign.api.url_progress import Round
 from countersign.cluster.metadata import Workload
-from countersign.evidence.urls import CheckedUrl
+from countersign.evidence.readings import Pods, UrlReading
 from countersign.i18n.phrase import Phrase
 from countersign.view.model import Tone
 from countersign.view.result.cause import reason_of
-from countersign.view.result.facts import Facts, Pods, short_name
+from countersign.view.result.facts import Facts, short_name
 from countersign.view.result.model import Cell, Measure
 
 MEASURABLE = timedelta(seconds=5)
@@ -34,7 +34,10 @@ def table_of(facts: Facts) -> Iterator[Measure]:
             pods,
             Phrase("Ready pods") if len(facts.workloads) == len(facts.pods) == 1 else label,
         )
-    measured = (url for url in facts.urls if url.progress.baseline or facts.is_current(url))
+    shows_the_end = facts.was_failing_at_the_end or not facts.has_later_news
+    measured = (
+        url for url in facts.urls if url.is_current or (url.progress.baseline and shows_the_end)
+    )
     yield from (_of_url(facts, url) for url in measured)
 
 
@@ -44,7 +47,7 @@ def shortage_of(facts: Facts, pods: Pods) -> timedelta:
     return timedelta(seconds=missing.seconds_until(now) if missing and now else 0)
 
 
-def outage_of(facts: Facts, url: CheckedUrl) -> timedelta:
+def outage_of(facts: Facts, url: UrlReading) -> timedelta:
     """Return for about how long a URL has been worse than before."""
     rounds = url.progress.rounds
     return url.worse_until(facts.outcome.observed_at or rounds[-1].at)
@@ -87,17 +90,16 @@ def _tone_of_pods(facts: Facts, pods: Pods) -> Tone:
     return "bad" if pods.fault or (facts.has_ended and pods.desired) else ""
 
 
-def _of_url(facts: Facts, url: CheckedUrl) -> Measure:
+def _of_url(facts: Facts, url: UrlReading) -> Measure:
     progress = url.progress
     before = worst = now = None
     if progress.baseline is not None:
         before = _answers(progress.baseline, _note(facts, progress.baseline_error))
-    is_judged = facts.outcome.health is not None  # The pages of a planned stop are not.
-    if url.worst_round is not None and is_judged:
+    if url.worst_round is not None:
         worst = _answers(url.worst_round, _lasting_of_url(facts, url), "bad")
-    if facts.is_current(url):
+    if url.is_current:
         tone: Tone = "warn" if url.seems_wrong else "bad" if url.is_down else "good"
-        now = _answers(progress.latest, _note(facts, progress.error), tone if is_judged else "")
+        now = _answers(progress.latest, _note(facts, progress.error), tone)
     label = Phrase("URL {name}").of(name=url.name)
     return Measure(facts.language.word(label), before, worst, now)
 
@@ -115,7 +117,7 @@ def _lasting(facts: Facts, duration: timedelta) -> str:
     return facts.language.word(text) if duration >= MEASURABLE else ""
 
 
-def _lasting_of_url(facts: Facts, url: CheckedUrl) -> str:
+def _lasting_of_url(facts: Facts, url: UrlReading) -> str:
     """Say for how long a URL was worse: as a range, if that began while it was not requested."""
     measured = outage_of(facts, url)
     if url.unmeasured_start <= _BETWEEN_ROUNDS:

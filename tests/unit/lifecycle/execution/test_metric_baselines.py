@@ -124,3 +124,14 @@ def test_progress_is_measured_toward_the_limit_that_the_value_misses(value, befo
     times = {"initial_delay_seconds": 0, "duration_seconds": 1, "interval_seconds": 1}
     check = PlannedCheck(name="a", query="a", at_least=1, at_most=2, **times)
     assert check.is_progress(value, before) == is_progress
+
+
+@pytest.mark.parametrize(
+    ("before", "health", "told"),
+    [(0.4, "Failing", "It needs another fix."), (0, "Unknown", "not checked after the rollback")],
+)
+@in_virtual_time
+async def test_a_rollback_does_not_make_a_failed_metric_healthy(before, health, told):
+    harness = await repaired([before], [0.3])
+    assert (harness.verdict, harness.request.status.outcome.health) == (ROLLED_BACK, health)
+    assert told in harness.message

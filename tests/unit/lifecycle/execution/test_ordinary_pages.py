@@ -98,7 +98,7 @@ async def test_a_quota_that_the_check_uses_up_leaves_the_health_unknown_and_noti
 @in_virtual_time
 async def test_a_few_limited_rounds_do_not_count():
     verdict, harness = await result_of(
-        RELEASE.having(url=lambda _: 429 if 50 < now() < 80 else 200)
+        RELEASE.having(url=lambda _: 429 if 50 < now() < 70 else 200)
     )
     assert (verdict, harness.request.status.outcome.health) == (VERIFIED, "Healthy")
 
@@ -140,7 +140,7 @@ async def test_without_a_baseline_a_url_is_neither_worse_nor_better(after, healt
 async def test_only_server_errors_are_worse_than_a_steady_login(before, after, verdict):
     result, harness = await result_of(RELEASE.having(url=page(before, after)))
     assert result == verdict
-    assert ("expectStatus" in harness.message) == (verdict == ROLLED_BACK or before == after)
+    assert ("expectStatus" in harness.message) == (verdict == ROLLED_BACK or after in (302, 404))
 
 
 @pytest.mark.parametrize(("after", "verdict"), [(302, VERIFIED), (200, ROLLED_BACK)])

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import io
 from dataclasses import replace
 
 import pytest
@@ -10,6 +11,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from countersign.api.phase import Phase
+from countersign.cli.plugin.output.progress import ProgressLog
+from countersign.cli.plugin.output.screen import Screen
+from countersign.client.goal import Goal
 from countersign.i18n.language import Language, Locale
 from countersign.view.result.message import result_text
 from tests.support.fakes.api_server import unavailable
@@ -43,6 +47,28 @@ def changes(overlap):
 async def test_the_first_bad_image_does_not_return_with_the_rollback_of_the_second(start, down):
     overlap = await (await Overlap.create(start=start)).run(FIRST, SECOND, down=down)
     assert (overlap.values, changes(overlap)) == (BEFORE, ["RolledBack", "RolledBack"])
+
+
+@in_virtual_time
+async def test_the_second_result_names_the_request_whose_change_it_has_restored():
+    overlap = await (await Overlap.create()).run(FIRST, SECOND)
+    assert overlap.requests[1].message == (
+        "The URL cart is failing. Its requests failed with the change (HTTP status 500), so the "
+        "change was rolled back. The rollback has restored the change of request try-1, which was "
+        "unproven. Check it now."
+    )
+
+
+@in_virtual_time
+async def test_waiting_for_the_first_request_reports_the_second():
+    overlap, output = await Overlap.create(), io.StringIO()
+    await overlap.run(RIGHT_FIRST, SECOND)
+    first = overlap.requests[0].request
+    log = ProgressLog(Screen(err=output), first, Goal.END)
+    for status in overlap.base.status_writer.saved:
+        if status.uid == first.metadata.uid:
+            log.update(first.with_status(status))
+    assert " ".join(output.getvalue().split()).count("stays open until try-2 has ended") == 1
 
 
 @in_virtual_time
@@ -98,6 +124,10 @@ async def test_the_rollback_of_a_canceled_request_waits_for_the_second(second, l
     assert "Its rollback waits for request try-2" in overlap.requests[0].message
     await running
     assert overlap.values == {"image": left}
+    if second is RIGHT_SECOND:
+        message = overlap.requests[0].message
+        assert message.startswith("Request try-2 has replaced the change."), message
+        assert "propose" not in message
 
 
 @in_virtual_time

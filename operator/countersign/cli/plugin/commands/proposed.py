@@ -48,6 +48,7 @@ async def show_plan(
         return None
     check_not_denied(request)
     screen.print(request.status.message or "")
+    _warn_of_missing_restart(screen, request)
     _suggest_show(screen, request)
     await advise_on_call(client, request, screen)
     return request
@@ -87,6 +88,18 @@ def check_not_denied(request: ApprovalRequest) -> None:
     """Raise ``UnsuccessfulError`` if a policy has denied a new request, although it has a plan."""
     if request.denied_by_policy:
         raise UnsuccessfulError(f"{request.key} is {request.phase}: {request.status.message}")
+
+
+def _warn_of_missing_restart(screen: Screen, request: ApprovalRequest) -> None:
+    """Tell the requester too, because approvers cannot add a step."""
+    plan = request.status.plan
+    affected = plan.blast_radius.affected if plan and plan.blast_radius else ()
+    if plan and any(workload.needs_restart for workload in affected):
+        from countersign.i18n.language import ENGLISH
+        from countersign.view.request import restart_warnings
+
+        text = ENGLISH.sentences(map(ENGLISH.word, restart_warnings(plan)))
+        screen.info(("warning:", "bold yellow"), f" {text}")
 
 
 def _suggest_show(screen: Screen, request: ApprovalRequest) -> None:

@@ -69,9 +69,11 @@ class ProgressLog:
         self._lines = set(lines)
 
     def _report_health(self, result: ResultView) -> None:
-        """Report each change of the health while the change is observed."""
-        if result.observation is None or result.heading == self._told:
+        """Report each change of the health while the change is observed, and a wait for another."""
+        awaited = self._request.awaited_request
+        news = (*result.heading, awaited or "")
+        if not (result.observation or awaited) or news == self._told:
             return
         texts = (*result.heading, result.account, "" if self._has_observed else _MAY_LEAVE)
         self._screen.info(" ".join(filter(None, texts)))
-        self._told, self._has_observed = result.heading, True
+        self._told, self._has_observed = news, True

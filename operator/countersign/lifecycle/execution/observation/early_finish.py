@@ -7,7 +7,7 @@ from datetime import timedelta
 
 from countersign.api.duration import format_duration
 from countersign.errors import ApiError
-from countersign.evidence.health import objections_to_finishing_early
+from countersign.evidence.readings import readings_of
 from countersign.evidence.urls import CheckedUrl, checked_urls
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal
@@ -29,7 +29,7 @@ async def finish_early(execution: Execution, seen: TargetPoll, period: timedelta
     if (
         harm := problem.message
         if problem
-        else next(objections_to_finishing_early(journal.current), None)
+        else next(iter(readings_of(journal.current).signs_of_harm), None)
     ):
         return f"It is not known to be healthy. {harm}"
     try:

@@ -11,11 +11,11 @@ from collections.abc import Coroutine
 from contextlib import suppress
 from typing import Any
 
-from countersign.evidence.changed_workloads import workload_of
 from countersign.evidence.reader import Evidence
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.observation.url_checks import UrlWatch
+from countersign.operations.impact.affected_workloads import workload_of
 from countersign.operations.impact.early_rounds import rollout_with_early_rounds
 from countersign.timing.stopping import StoppedError, unless_stopped
 

@@ -10,13 +10,14 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.causes import Cause, Problem
 from countersign.api.progress import LaterRequestWait
 from countersign.cluster.interface import JsonObject
-from countersign.evidence.changed_workloads import pod_spec_digest, workload_of
+from countersign.evidence.changed_workloads import pod_spec_digest
 from countersign.evidence.effect import Effect
 from countersign.evidence.failure_cause import problem_of
 from countersign.evidence.overwrites import changes_only
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.later_requests import LaterRequests
+from countersign.operations.impact.affected_workloads import workload_of
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import MAX_NAMES
 

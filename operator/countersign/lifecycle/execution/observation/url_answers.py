@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from countersign.api.url_progress import Round, UrlProgress
-from countersign.evidence.urls import is_bad_round
+from countersign.evidence.urls import SERIES, is_bad_round, is_unsteady
 from countersign.lifecycle.execution.context import UrlSeries
 from countersign.network.url_rounds import Answers
 
@@ -20,6 +20,7 @@ can still answer it, and that a new limit has not used up its burst.
 def baseline_of(answers: Answers, now: datetime) -> UrlProgress:
     """Return the first measurement of a URL. An incomplete round is no baseline."""
     progress = UrlProgress(
+        requested_at=now,
         rounds=(_round_of(answers.without_rate_limit, now),),
         no_baseline=answers.meets_rate_limit or answers.is_delayed or None,
         operator_delayed=answers.is_delayed or None,
@@ -68,16 +69,18 @@ def with_counted_answers(
     known = answers if progress.rate_limit_is_failure else answers.without_rate_limit
     latest, is_complete = _round_of(known, now), known == answers and not answers.is_delayed
     if is_complete or is_bad_round(progress, latest):
-        return _with_error(progress, known), latest
+        return _with_error(progress, known).model_copy(update={"requested_at": now}), latest
     return progress, None
 
 
 def with_gaps(progress: UrlProgress, series: UrlSeries) -> UrlProgress:
-    """Return the progress with the reason why a series cannot judge the URL, if there is one."""
+    """Return the progress with the reasons why the latest round of a series may not be typical."""
     is_delayed = series.lacks_rounds and series.delayed > 0
     has_lost_baseline = progress.no_baseline and progress.operator_delayed
     reasons = {
         "rate_limited": (series.lacks_rounds and not is_delayed) or None,
+        "often_limited": series.rounds.count(None) - series.delayed >= SERIES or None,
+        "unsteady": is_unsteady(progress, series.counted) or None,
         "operator_delayed": is_delayed or has_lost_baseline or None,
     }
     return progress.model_copy(update=reasons)
@@ -95,4 +98,4 @@ def _round_of(answers: Answers, now: datetime) -> Round:
 def _with_error(progress: UrlProgress, answers: Answers) -> UrlProgress:
     if (failure := answers.commonest) is None:
         return progress.with_error(None)
-    return progress.with_error(failure.text, may_be_wrong=failure.may_be_wrong_url)
+    return progress.with_error(failure.text, failure.status, may_be_wrong=failure.may_be_wrong_url)

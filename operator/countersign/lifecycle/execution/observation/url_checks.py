@@ -1,9 +1,9 @@
-"""Requests the URLs of a plan during and after its last change, and after a rollback."""
+"""Requests the URLs of a plan during and after its last change, and when the request ends."""
 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine
+from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Coroutine
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -13,8 +13,10 @@ from countersign.api.causes import Cause, Problem
 from countersign.api.url_progress import Round, UrlProgress
 from countersign.errors import CountersignError
 from countersign.evidence.leftovers import command_may_still_run, stopped_workloads
+from countersign.evidence.readings import readings_of
 from countersign.evidence.urls import (
     CheckedUrl,
+    has_just_relapsed,
     is_bad_round,
     is_repaired_round,
     result_of,
@@ -46,25 +48,33 @@ class WorseUrlError(CountersignError):
         self.problem = problem
 
 
-async def check_urls_after_rollback(execution: Execution) -> None:
-    """Request the URLs again after a rollback, to record whether they have recovered.
+async def check_urls_at_the_end(execution: Execution) -> None:
+    """Request the URLs whose latest round is outdated, so that the outcome shows their state.
 
-    Raises ``TakenOverError``.
+    These rounds decide nothing. Raises ``TakenOverError``.
     """
-    journal, stop, since = execution.journal, execution.stop.of_rollback, execution.clock.now()
-    if not (journal.progress.rollback and journal.progress.url_checks) or stop.is_set():
+    journal, now = execution.journal, execution.clock.now()
+    stop = execution.stop.of_rollback if journal.progress.rollback else execution.stop
+    current = {url.name for url in readings_of(journal.current).urls if url.is_current}
+    watches = [watch for watch in url_watches(execution) if watch.needs_last_round(current)]
+    if not watches or stop.is_set():
         return
+    since = now if journal.progress.rollback else journal.progress.observed_since or now
 
-    async def poll_targets() -> None:
-        await asyncio.gather(*(watch.until_recovered(since) for watch in url_watches(execution)))
+    async def make_rounds() -> None:
+        await asyncio.gather(*(watch.until_settled(since) for watch in watches))
 
-    if delay := max(check.initial_delay_seconds for check in journal.plan.safeguards.url_checks):
-        until = format_seconds(since + timedelta(seconds=delay))
-        await journal.checkpoint(f"Rolling back: waiting until {until} to request the URLs again.")
+    delay = max(check.initial_delay_seconds for check in journal.plan.safeguards.url_checks)
+    if (until := since + timedelta(seconds=delay)) > now:
+        waiting = f"waiting until {format_seconds(until)} to request the URLs again."
+        is_rollback = bool(journal.progress.rollback)
+        await journal.checkpoint(
+            f"Rolling back: {waiting}" if is_rollback else f"{waiting[0].upper()}{waiting[1:]}"
+        )
         stop.only_watching.set()
     try:
         with suppress(StoppedError):
-            await unless_stopped(poll_targets(), stop)
+            await unless_stopped(make_rounds(), stop)
     finally:
         stop.only_watching.clear()
 
@@ -112,13 +122,15 @@ class UrlWatch:
     async def observe(self, since: datetime, save: Callable[[], Awaitable[None]]) -> Problem | None:
         """Request the URL during the observation, and return the harm if it becomes worse.
 
-        The check goes on past its end while the latest round is bad, until a series decides.
+        The check goes on past its end while the latest round is bad, until a series decides. It
+        also does if a page that had recovered is down again.
         """
         if self._progress.result is None:
             await self.wait_for_delay(since)
             async for series in self._saved_rounds(UrlSeries(), save):
                 is_due = self.execution.clock.now() >= self.end(since)
-                is_over = is_due and series.is_long_enough and not self._is_bad(series)
+                is_open = self._is_bad(series) or has_just_relapsed(series.counted)
+                is_over = is_due and series.is_long_enough and not is_open
                 if is_over or result_of(self._progress, series.counted) == "Worse":
                     self._conclude(series)
                     break
@@ -203,25 +215,44 @@ class UrlWatch:
                 self._conclude(series)
                 return
 
-    async def until_recovered(self, since: datetime) -> None:
-        """Make rounds until one is no worse than the baseline, but at most a series.
+    def needs_last_round(self, current: Collection[str]) -> bool:
+        """Whether the request cannot end on its rounds so far. ``current`` are names of checks."""
+        if self._journal.progress.rollback:
+            return True
+        if self._progress.lacks_recent_rounds:  # Another round would not count either.
+            return False
+        age = self.execution.clock.now() - (self._progress.requested_at or self._progress.latest.at)
+        return self._check.name not in current or age.total_seconds() > _INTERVAL_SECONDS
 
-        The rollback has ended at ``since``. The old version also needs ``initialDelay`` to answer.
+    async def until_settled(self, since: datetime) -> None:
+        """Make rounds until one is no worse than expected, but at most a series.
+
+        The last change or the rollback has ended at ``since``. The old version also needs
+        ``initialDelay`` to answer. A rate limit that begins only now is not blamed on the change.
         """
         await self._sleep_for_delay(since)
+        is_rollback, before = bool(self._journal.progress.rollback), self._progress
+        earlier = [] if is_rollback else [before.latest]
+        if before.rate_limit_is_failure is None:
+            self._note(before.model_copy(update={"rate_limit_is_failure": False}))
         async for series in self._rounds(UrlSeries(needed=1)):
-            if series.is_long_enough or not self._is_open(series):
+            if not is_rollback:  # What the observation has shown still holds.
+                doubts = {"unsteady": before.unsteady, "often_limited": before.often_limited}
+                self._note(self._progress.model_copy(update=doubts))
+            is_open = self._is_open(series) or has_just_relapsed([*earlier, *series.counted])
+            if series.is_long_enough or not is_open:
                 return
 
     async def _saved_rounds(
         self, series: UrlSeries, save: Callable[[], Awaitable[object]]
     ) -> AsyncIterator[UrlSeries]:
-        """Yield like ``_rounds``, and call ``save`` after each round that changes the journal."""
-        saved = self._progress
+        """Yield like ``_rounds``, and call ``save`` if a round changes more than a time."""
+        untimed = {"requested_at": None}
+        saved = self._progress.model_copy(update=untimed)
         async for _ in self._rounds(series):
             yield series
-            if saved != self._progress:
-                saved = self._progress
+            if saved != (latest := self._progress.model_copy(update=untimed)):
+                saved = latest
                 await save()
 
     async def _rounds(self, series: UrlSeries) -> AsyncIterator[UrlSeries]:

@@ -14,11 +14,7 @@ from countersign.api.causes import Cause, Failure
 from countersign.api.progress import Improvement
 from countersign.api.url_progress import UrlProgress
 from countersign.errors import ApiError, RejectedError
-from countersign.evidence.changed_workloads import (
-    changed_workloads,
-    existing_workloads,
-    workload_of,
-)
+from countersign.evidence.changed_workloads import changed_workloads
 from countersign.evidence.leftovers import command_may_still_run
 from countersign.evidence.pod_state import STEADY
 from countersign.evidence.spared_steps import SparedSteps
@@ -34,6 +30,7 @@ from countersign.lifecycle.execution.observation.health_watch import (
 )
 from countersign.lifecycle.execution.observation.metric_checks import PATIENCE, MetricChecks
 from countersign.lifecycle.execution.observation.url_checks import url_watches
+from countersign.operations.impact.affected_workloads import existing_workloads, workload_of
 from countersign.timing.stopping import StoppedError, unless_stopped
 
 _MESSAGE = "A failure has occurred. Checking whether the change has helped before rolling it back."

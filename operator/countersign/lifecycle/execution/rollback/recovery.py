@@ -13,12 +13,7 @@ from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.baseline import Snapshot, stay_up_time, with_snapshot, without_trouble
 from countersign.evidence.blocking_pods import blocking_pods, deletion_of
-from countersign.evidence.changed_workloads import (
-    changed_workloads,
-    existing_workloads,
-    scales_down,
-    workload_of,
-)
+from countersign.evidence.changed_workloads import changed_workloads, scales_down
 from countersign.evidence.pod_state import is_created_since
 from countersign.evidence.recovery import (
     has_old_fault,
@@ -35,6 +30,7 @@ from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.observation.health_watch import new_evidence
 from countersign.lifecycle.execution.rollback_order import recovering
 from countersign.lifecycle.execution.steps.stuck_pods import delete_stuck_pod
+from countersign.operations.impact.affected_workloads import existing_workloads, workload_of
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import MAX_NAMES, VALUE_LIMIT
 from countersign.parsing.render import render

@@ -21,7 +21,7 @@ from countersign.errors import (
     StaleError,
 )
 from countersign.evidence.baseline import without_starting_pods
-from countersign.evidence.changed_workloads import affected_by, has_outgrown, with_arrivals
+from countersign.evidence.changed_workloads import has_outgrown, with_arrivals
 from countersign.evidence.effect import Effect
 from countersign.evidence.reader import Evidence
 from countersign.evidence.step_position import StepPosition, position_of
@@ -43,6 +43,7 @@ from countersign.lifecycle.execution.steps.verification_progress import verify_a
 from countersign.lifecycle.planning.reversal import OverwrittenError, plan_restart, plan_rollback
 from countersign.operations.bases import pod_test
 from countersign.operations.bases.stamp import path_of
+from countersign.operations.impact.affected_workloads import affected_by
 from countersign.operations.model.outcome import Outcome, Progress
 from countersign.operations.model.plan import VALUE_LIMIT, PlanStep
 from countersign.operations.objects.output import labelled
