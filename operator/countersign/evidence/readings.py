@@ -274,6 +274,8 @@ class _Reader:
         return symptom_of_pods(troubled) or next(map(symptom_of_url, worse), None)
 
     def _signs_of_harm(self, worse: list[UrlReading]) -> Iterator[str]:
+        if later := self.request.awaited_request:
+            yield f"Request {later} has replaced values, and has not ended yet."
         for record in self.request.status.workloads:
             if record.trouble:
                 yield record.trouble

@@ -66,9 +66,9 @@ async def is_taken_by_later_request(execution: Execution, ref: StepRef) -> bool:
 
 
 def note_restored_request(execution: Execution) -> None:
-    """Record an earlier request that was waiting for this one, if this one is rolled back."""
+    """Record an earlier request that was waiting for this one, if all of this is rolled back."""
     journal, own = execution.journal, execution.journal.request.metadata
-    if not journal.progress.rolled_back:
+    if not journal.progress.rolled_back or journal.progress.spared_steps:
         return
     earlier = (
         past

@@ -15,6 +15,7 @@ from countersign.cli.plugin.output.progress import ProgressLog
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.goal import Goal
 from countersign.i18n.language import Language, Locale
+from countersign.view.offers import can_finish_early
 from countersign.view.result.message import result_text
 from tests.support.fakes.api_server import unavailable
 from tests.support.fakes.incident_pods import Behavior
@@ -107,6 +108,8 @@ async def test_a_second_request_that_succeeds_stays_and_the_first_names_it_meanw
         "The health of web is not known yet. The change was replaced by request try-2. This "
         "request stays open until try-2 has ended, in case that is rolled back."
     )
+    assert first.request.is_observed
+    assert not can_finish_early(first.request)
     assert "try-2 結束" in result_text(first.request, Language(Locale.ZH_TW))
     await running
     assert (overlap.values, changes(overlap)) == ({"image": "3"}, ["Overwritten", "Applied"])
