@@ -73,7 +73,7 @@ def readings_of(request: ApprovalRequest) -> Readings:
     """Return the readings of a request from its stored status."""
     plan, progress = request.status.plan, request.progress
     if plan is None or progress is None:
-        return Readings()
+        return Readings(is_worse=request.trouble is not None)
     plan = with_arrivals(plan, (record.name for record in request.status.workloads))
     readings = _Reader(request, plan, progress).readings()
     if not request.phase.terminal:

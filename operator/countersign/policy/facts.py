@@ -263,7 +263,8 @@ def past_approval(
             urls=frozenset(check.page for check in plan.safeguards.url_checks),
             changed_until=steps_ended or (None if running else known.last_active),
         )
-    wait = request.status.progress.later_requests if request.status.progress else None
+    stored = None if request.is_single_action else request.progress  # A single action never waits.
+    wait = stored.later_requests if stored else None
     is_guarding = running and not (request.has_planned_downtime or request.awaited_request)
     return replace(
         known,

@@ -34,7 +34,8 @@ def in_text(text):
 
 
 _HEALTH = {
-    "Failing": r"(is|are) (still )?(partly )?(down( again)?|failing)\.|keeps? crashing\.",
+    "Failing": r"(is|are) (still )?(partly )?(down( again)?|failing)\.|keeps? crashing\."
+    r"|failing when this request ended\.",
     "Progressing": r"may be failing\.|not ready yet\.|not known yet\.",
     "Unknown": r"The health of [^.]* is unknown\.",
     "Healthy": r"(is|are) healthy( again| so far)?\.",
@@ -43,7 +44,8 @@ _CHANGE = {
     "Unknown": r"It is unknown (whether|what) |but what it did is not undone|may still be running",
     "Partial": r"Steps? [^.]*(still in place|w(as|ere) kept because [^.]*)\.|part of the change"
     r"|values of step|stays? deleted",
-    "Overwritten": r"has overwritten the change|no longer in place|replaced by request",
+    "Overwritten": r"has overwritten the change|no longer in place|replaced by request"
+    r"|has replaced the change",
     "RolledBack": r"he change was rolled back",
     "Applied": r"he change (is (still )?in place|was (made|kept))|was deleted\.",
 }

@@ -65,6 +65,20 @@ Archive      last succeeded 2026-11-27 03:17:09Z, and left 3 managed requests
 Knowledge    reaches back to 2026-11-17; ConfigMaps keep only the newest
              entries, and PostgreSQL keeps all
 """
+NO_ROLLBACK = """
+No policy requires a rollback in namespace team-00, team-01, team-02, team-03,
+team-04, team-05, team-06, team-07, team-08, team-09 and 1 more, so a failed
+change stays, unless its request has rollbackOnFailure. To roll back by default,
+apply such a policy:
+  apiVersion: countersign.dev/v1alpha1
+  kind: ApprovalPolicy
+  metadata: {name: team-00-rollback}
+  spec:
+    match:
+      namespaceSelector:
+        matchLabels: {kubernetes.io/metadata.name: "team-00"}
+    require: {rollbackOnFailure: true}
+"""
 IDLE = """\
 ! No operator has run yet: requests are not planned, approved or executed.
   kubectl get pods -n countersign-system
@@ -81,7 +95,7 @@ IDLE = """\
 def test_problems_come_first_and_make_status_1(
     cluster: StoringApi, at_terminal: Callable[..., tuple[int, str]]
 ) -> None:
-    assert at_terminal("status") == (Exit.DONE, f"No problems found.\n{KNOWN}")
+    assert at_terminal("status") == (Exit.DONE, f"No problems found.\n{KNOWN}{NO_ROLLBACK}")
     cluster.refuses = (f"{GROUP}/approvalpolicies",)
     unseen = "You may not read ApprovalPolicies.\n"
     assert at_terminal("status") == (

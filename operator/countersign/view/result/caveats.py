@@ -168,7 +168,8 @@ def _uncounted_workloads(facts: Facts) -> Iterator[Phrase]:
 
 def _pods_with_the_change(facts: Facts) -> Iterator[Phrase]:
     """Yield that a rollback has not replaced all pods. They may be what prevents the recovery."""
-    recoveries = () if facts.has_later_news else facts.progress.recovery or ()
+    is_told = facts.has_later_news or incomplete_rollbacks(facts)
+    recoveries = () if is_told else facts.progress.recovery or ()
     if left := next((recovery for recovery in recoveries if recovery.changed_pods), None):
         text = Phrase(
             "{count} pod of {name} still has the change.",

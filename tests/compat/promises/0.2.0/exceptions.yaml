@@ -14,3 +14,4 @@
 "(!has(self.rollbackOnFailure)) is new": It concerns only a new field.
 "!has(oldSelf.holdEnded) is new": It concerns only a new field.
 "propose_action takes fields action type was 'string or object', is 'string or object or array'": It also takes a list of steps.
+"defaults operator resources requests cpu was '50m', is '200m'": With less, a busy node keeps the operator from checking URLs.

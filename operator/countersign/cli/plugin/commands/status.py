@@ -10,7 +10,7 @@ import typer
 from countersign.cli.plugin import formats
 from countersign.cli.plugin.exits import Exit
 from countersign.cli.plugin.options import ClusterOptions, OperatorNamespace, OutputOptions, command
-from countersign.cli.plugin.output.lines import Line, columns, indented, line
+from countersign.cli.plugin.output.lines import Line, columns, indented, line, sentences
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
 from countersign.client.times import timestamp
@@ -93,7 +93,7 @@ def _without_rollback(namespaces: Sequence[str]) -> Iterator[Line]:
 
     if namespaces:
         yield line()
-        yield indented(advice(_shortened(namespaces)))
+        yield sentences(advice(_shortened(namespaces)))
         yield from (line("  ", (text, "cyan")) for text in rollback_policy(namespaces[0]))
 
 

@@ -172,8 +172,9 @@ class _Wait:
             )
         ]
         self.changed_pods = len(remaining)
-        if remaining and (snapshot.faults or snapshot.ready < snapshot.desired):
-            self.command = render(deletion_of(remaining))
+        # Those that serve can be all that keeps the workload up.
+        if useless := [pod for pod in remaining if pod not in snapshot.serving]:
+            self.command = render(deletion_of(useless))
 
     @property
     def _stays_scaled_down(self) -> bool:
