@@ -129,7 +129,10 @@ REQUESTS = {
 @pytest.mark.parametrize("where", REQUESTS)
 def test_a_documented_request_can_be_applied_and_gets_a_plan(cluster, operator, where: str) -> None:
     team, request = Team.new(cluster, "all"), deepcopy(REQUESTS[where])
-    team.add(workload("Deployment", "web"), workload("Deployment", "checkout"))
+    web = workload("Deployment", "web")
+    if request["metadata"].get("namespace") == "try":  # The quickstart creates it from nginx.
+        web["spec"]["template"]["spec"]["containers"][0]["name"] = "nginx"
+    team.add(web, workload("Deployment", "checkout"))
     request["metadata"].pop("namespace", None)
     requester = request["spec"].get("requestedBy", "agent")
     for result in ("created", "unchanged"):

@@ -94,7 +94,7 @@ def test_a_failed_test_rolls_back_everything(shop):
     assert status["result"]["note"]["cause"].startswith("The test failed with exit code 22: No pro")
     assert (health_and_change(status), final_pods(status)) == (("Unknown", "RolledBack"), [(1, 1)])
     assert status["result"]["note"]["state"].endswith(
-        "web is healthy. The test was neither repeated nor rolled back."
+        "The health of web is unknown. The test was neither repeated nor rolled back."
     )
     assert "Step 2 (Failed): Run" in People(shop).run("alice", "show", "fix").out
     assert not status["result"]["note"].get("needsAttention")
