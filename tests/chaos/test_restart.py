@@ -13,7 +13,7 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
-from countersign.api.approval_request_status import WITHOUT_COMMANDS
+from countersign.api.approval_request_status import OLD_VALUES_STATE, WITHOUT_COMMANDS
 from countersign.policy.facts import history_selectors
 from countersign.policy.requirements.limits import FLAPPING_WITHIN
 from devcluster import Cluster, OperatorProcess
@@ -38,7 +38,10 @@ LONG_AGO = {"status": {"completedOn": "2026-01-01"}}
 
 
 def asked_for(audit: AuditTrail, since_: str) -> list[str]:
-    """Field selectors of the requests that the operator has listed or watched since a moment."""
+    """Field selectors of the requests that the operator has listed or watched since a moment.
+
+    The search for expired values is left out, because it runs on a timer of its own.
+    """
     return [
         parse_qs(urlsplit(asked.uri).query)["fieldSelector"][0].removesuffix(f",{WITHOUT_COMMANDS}")
         for asked in audit.everything_by_operator()
@@ -46,6 +49,7 @@ def asked_for(audit: AuditTrail, since_: str) -> list[str]:
         and asked.verb in ("list", "watch")
         and asked.at > since_
         and not asked.uri.endswith(COUNTING)
+        and OLD_VALUES_STATE not in asked.uri
     ]
 
 
@@ -90,6 +94,7 @@ def test_a_new_operator_reads_no_request_that_was_complete_long_before(
     }
     assert answers == {"waits", "marker"}
     others = [a for a in audit.by_operator(since=moment) if "marker" not in a.uri]
+    others = [a for a in others if OLD_VALUES_STATE not in a.uri]
     # Once per start: the open requests, the policies, the recent approvals, and the knowledge.
     started = [a for a in others if "/events" not in a.uri]
     assert sorted({(a.verb, a.resource) for a in started}) == [
