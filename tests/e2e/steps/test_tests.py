@@ -97,7 +97,11 @@ def test_a_failed_test_rolls_back_everything(shop):
         "The health of web is unknown. The test was neither repeated nor rolled back."
     )
     assert "Step 2 (Failed): Run" in People(shop).run("alice", "show", "fix").out
-    assert not status["result"]["note"].get("needsAttention")
+    # The test has not run since the rollback, so a person has to look.
+    assert status["result"]["note"]["needsAttention"]
+    assert [advice["text"] for advice in status["result"]["note"]["advice"]] == [
+        "Check whether it works."
+    ]
     assert not is_fixed(shop)
     assert not pod_of_test(shop)
 
