@@ -1,7 +1,7 @@
 """``readings_of`` lists what a request has measured, and whether each measurement still holds.
 
-The health, the table of a result and the charts all come from these readings. They only report:
-``verdicts.py`` decides what is rolled back. docs/reference/outcome.md has the same rules.
+The health and the table of a result come from these readings. They only report: ``verdicts.py``
+decides what is rolled back. docs/reference/outcome.md has the same rules.
 """
 
 from __future__ import annotations
