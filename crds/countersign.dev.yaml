@@ -2310,6 +2310,11 @@ spec:
                     description: 'If changes were overwritten: the later request or the field manager
                       that did it, if that is known.'
                     maxLength: 253
+                  notARepair:
+                    type: boolean
+                    description: 'True if the health is Failing, but the request was not meant to change
+                      that: it only stops workloads, or it runs a Job or a command and changes no running
+                      workload. Argo CD and Flux then continue after its success.'
                   observedAt:
                     type: string
                     description: The time at which the health was true. Absent if nothing has run.
@@ -4936,6 +4941,9 @@ spec:
                           inNewPods:
                             type: boolean
                             description: True if the request had started the pods with that fault.
+                          exitCode:
+                            type: integer
+                            description: 'If the workload is a Job: the exit code of its last pod.'
                       wait:
                         type: integer
                         description: 'If a wait after that step has failed: its index.'
@@ -5475,6 +5483,11 @@ spec:
                       type: integer
                       description: The number of its ready pods that are between two crashes.
                       minimum: 0
+                    updated:
+                      type: integer
+                      description: 'If its strategy keeps some pods at an earlier template, as a partition
+                        does: the number of pods that have the present one.'
+                      minimum: 0
                     trouble:
                       type: string
                       description: What is wrong with the pods that run the change, even if it may still
@@ -5657,6 +5670,51 @@ spec:
                   - name
                   - ready
                   - desired
+              controllerReports:
+                type: array
+                description: 'For steps on autoscalers, Argo Rollouts, Argo CD Applications and Flux objects:
+                  their state when the operator last looked.'
+                maxItems: 32
+                items:
+                  type: object
+                  description: The latest state of an autoscaler's target, or of an object of Argo or
+                    Flux.
+                  properties:
+                    step:
+                      type: integer
+                      description: The last step on the object, as an index in plan.steps.
+                      minimum: 0
+                      maximum: 31
+                    health:
+                      type: string
+                      description: Progressing, Healthy, Failing or Unknown. Accept other values too.
+                      maxLength: 63
+                    message:
+                      type: string
+                      description: The state in words.
+                      maxLength: 400
+                    missingPermission:
+                      type: string
+                      description: The permission that the executor service account lacks to read the
+                        state, for example get deployments.apps.
+                      maxLength: 400
+                    afterRollback:
+                      type: boolean
+                      description: True if it was read after the rollback of the step.
+                    since:
+                      type: string
+                      description: When the object was first read after the step or its rollback.
+                      format: date-time
+                    changedAt:
+                      type: string
+                      description: When the operator first saw the present health.
+                      format: date-time
+                  required:
+                  - step
+                  - health
+                  - message
+                  - since
+                  - changedAt
               result:
                 type: object
                 description: Result of the execution.
@@ -5768,6 +5826,11 @@ spec:
                           type: integer
                           description: The number of its ready pods that are between two crashes.
                           minimum: 0
+                        updated:
+                          type: integer
+                          description: 'If its strategy keeps some pods at an earlier template, as a partition
+                            does: the number of pods that have the present one.'
+                          minimum: 0
                         missingPods:
                           type: object
                           description: Its shortages of ready pods during the request.
@@ -5813,6 +5876,9 @@ spec:
                       inNewPods:
                         type: boolean
                         description: True if the request had started the pods with that fault.
+                      exitCode:
+                        type: integer
+                        description: 'If the workload is a Job: the exit code of its last pod.'
                   observation:
                     type: string
                     description: 'For a request without status.progress: the result of its observation.'

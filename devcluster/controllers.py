@@ -41,6 +41,7 @@ kind: Stage
 metadata:
   name: exit-{code}
 spec:
+  weight: 1  # Otherwise, kwok's own stage would complete some pods of Jobs instead.
   resourceRef: {{apiGroup: v1, kind: Pod}}
   selector:
     matchExpressions:

@@ -30,6 +30,12 @@ if health == nil then
   }
 end
 
+-- A success that is still Failing is a repair that has not worked, unless the operator has marked it.
+local outcome = type(status.outcome) == "table" and status.outcome or {}
+if health == "Healthy" and outcome.health == "Failing" and not outcome.notARepair then
+  health = "Degraded"
+end
+
 local message = status.message
 if type(message) ~= "string" or message == "" then
   message = "The request is " .. status.phase .. "."

@@ -9,7 +9,7 @@ from tests.support.cluster.team import JsonObject, Team
 from tests.support.cluster.users import RBAC
 from tests.support.services.gitops import Application, Repository, operation_of
 
-_CONFIG_MAPS = {"apiGroups": [""], "resources": ["configmaps"], "verbs": ["*"]}
+_DEPLOYED = {"apiGroups": ["", "apps"], "resources": ["configmaps", "deployments"], "verbs": ["*"]}
 
 
 def settings(color: str, name: str = "settings") -> JsonObject:
@@ -40,7 +40,7 @@ class ManualSync:
         name, cluster = self.team.namespace, self.team.cluster
         about = {"apiVersion": f"{RBAC}/v1", "metadata": {"name": "deployer"}}
         self.team.create(
-            {**about, "kind": "Role", "rules": [_CONFIG_MAPS]},
+            {**about, "kind": "Role", "rules": [_DEPLOYED]},
             {
                 **about,
                 "kind": "RoleBinding",

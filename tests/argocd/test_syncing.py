@@ -16,6 +16,7 @@ from tests.argocd.syncing import ManualSync, settings
 from tests.support.cluster.caller import OWN
 from tests.support.cluster.team import Team, condition
 from tests.support.cluster.users import RBAC
+from tests.support.objects.workloads import workload
 from tests.support.services.gitops import Repository
 
 PLUGIN = str(Path(sys.executable).with_name("kubectl-countersign"))
@@ -65,6 +66,25 @@ def test_a_sync_applies_the_approved_commit_and_ends_as_the_sync_does(manual: Ma
     assert status["phase"] == "Failed"
     assert "The sync failed" in condition(status, "Verified")["message"]
     assert (manual.color, manual.history()) == ("green", [green])
+
+
+def test_the_health_of_a_sync_is_that_of_its_application_afterward(manual: ManualSync) -> None:
+    team, web = manual.team, workload("Deployment", replicas=1, minReadySeconds=3)
+    good = manual.repository.commit(web)
+    manual.create()
+    manual.compared(good)
+    manual.allow()
+    status = team.executed("good", action=f"argocd app sync {team.namespace}")
+    assert (status["phase"], status["outcome"]["health"]) == ("Succeeded", "Healthy")
+    assert team.get("Deployment", "web")["status"]["availableReplicas"] == 1
+
+    web["spec"]["template"]["spec"]["nodeSelector"] = {"pool": "missing"}
+    web["spec"]["progressDeadlineSeconds"] = 5
+    manual.compared(manual.repository.commit(web))
+    status = team.executed("bad", action=f"argocd app sync {team.namespace}")
+    assert (status["phase"], status["outcome"]["health"]) == ("Succeeded", "Failing")
+    assert status["message"].startswith(f"Application {team.namespace} is degraded.")
+    assert condition(status, "Verified") == {}
 
 
 def test_steps_stop_automated_sync_and_roll_back_under_the_destination_s_policy(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.team import JsonObject, Team
 from tests.support.services.gitops import (
     Application,
@@ -14,6 +15,7 @@ from tests.support.services.gitops import (
     request_in_git,
     said,
 )
+from tests.support.services.shop_page import shop_page
 
 Follow = Callable[..., Application]
 WAVE = "argocd.argoproj.io/sync-wave"
@@ -53,6 +55,20 @@ def test_a_request_that_is_denied_ends_the_sync_before_the_next_wave(
         lambda status: is_done("Failed")(status) and revision == last_synced(status),
         "the next sync to fail as well",
     )
+    assert not exists(team, "after")
+
+
+def test_a_repair_that_leaves_the_page_down_ends_the_sync(
+    team: Team, repository: Repository, follow: Follow
+) -> None:
+    with shop_page(lambda: 503) as page:
+        apply_policy(team, urlChecks=[{"name": "cart", "url": page.url, "timeout": "10s"}])
+        application = waiting(team, repository, follow)
+        team.sign("restart-web")
+        assert team.ended("restart-web")["phase"] == "Succeeded"
+    delete_policies(team)
+    application.health("restart-web", "Degraded")
+    application.when(is_done("Failed"), "the sync to fail")
     assert not exists(team, "after")
 
 

@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
+import json
 from itertools import count
+from pathlib import Path
 
 import pytest
 
-from countersign.operations.objects.argo_rollout import ArgoRollout
+from countersign.operations.objects.argo_rollout import API_VERSION, ArgoRollout
 from countersign.schema.resources import PROTECTION_LABEL, WRITERS_ANNOTATION
 from devcluster import Cluster, OperatorProcess
 from devcluster.delivery import ROLLOUTS_ACCOUNT
 from devcluster.system.processes import Process
-from tests.support.cluster.results import evidence, step_report
+from tests.support.cluster.pipeline import run_pipeline
+from tests.support.cluster.results import evidence, health_and_change, step_report
 from tests.support.cluster.steps import states, steps
 from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually
@@ -56,14 +59,17 @@ def test_a_canary_in_a_protected_namespace_is_aborted_retried_and_promoted(team:
     assert "at revision 2, step 2 of 4" in status["plan"]["summary"]
     assert status["plan"]["blastRadius"]["pods"] == 1
     assert images(team) == ["example/web:1"] * 2
+    assert health_and_change(status) == (None, "Applied")
 
     succeeds(team, "retry", f"{PLUGIN} retry rollout web")
     assert images(team) == ["example/web:1", "example/web:2"]
 
     status = succeeds(team, "promote", f"{PLUGIN} promote web")
     assert "it waits at revision 2, step 3 of 4" in step_report(status)
+    assert health_and_change(status) == ("Unknown", "Applied")
 
-    succeeds(team, "full", f"{PLUGIN} promote web --full")
+    status = succeeds(team, "full", f"{PLUGIN} promote web --full")
+    assert health_and_change(status) == ("Healthy", "Applied")
     assert images(team) == ["example/web:2"] * 2
 
 
@@ -162,3 +168,36 @@ def test_a_restart_evicts_nothing_while_too_few_pods_are_available(team: Team) -
     assert status["phase"] == "Failed"
     assert "0 of 2 replicas are available" in evidence(status)
     assert {pod["metadata"]["uid"] for pod in team.every("Pod")} == before
+
+
+def test_the_pipeline_passes_only_with_a_promoted_canary(team: Team, tmp_path: Path) -> None:
+    def with_image(image: str, *later: JsonObject) -> JsonObject:
+        steps = [{"setWeight": 50}, {"pause": {"duration": "3s"}}, *later]
+        body = rollout(strategy={"canary": {"steps": steps}})
+        body["spec"]["template"]["spec"]["containers"][0]["image"] = image
+        return body
+
+    pod = {"restartPolicy": "Never", "containers": [{"name": "main", "image": "example/fails"}]}
+    job = {"spec": {"backoffLimit": 0, "template": {"spec": pod}}}
+    about = {"apiVersion": API_VERSION, "kind": "AnalysisTemplate", "metadata": {"name": "errors"}}
+    template = {**about, "spec": {"metrics": [{"name": "errors", "provider": {"job": job}}]}}
+    team.kubectl("create", "-f", "-", input=json.dumps(template))
+    team.create(with_image("example/web:1"))
+    reaches(team, "Healthy")
+    grant = ("--verb=get", "--resource=rollouts.argoproj.io")
+    team.kubectl("create", "role", "read-rollouts", *grant)
+    team.kubectl("create", "rolebinding", "read-rollouts", "--role=read-rollouts", "--user=agent")
+
+    good = run_pipeline(team, tmp_path, with_image("example/web:2"))
+    assert (good.status, "Rollout web is healthy." in good.out) == (0, True), good
+    assert images(team) == ["example/web:2"] * 2
+    assert run_pipeline(team, tmp_path, approves=False).status == 0
+
+    paused = run_pipeline(team, tmp_path, with_image("example/web:3", {"pause": {}}))
+    assert (paused.status, "with 1 of 2 pods updated" in " ".join(paused.err.split())) == (1, True)
+
+    analysis = {"analysis": {"templates": [{"templateName": "errors"}]}}
+    bad = run_pipeline(team, tmp_path, with_image("example/web:4", analysis))
+    assert (bad.status, "Rollout web is degraded." in bad.err) == (1, True), bad
+    again = run_pipeline(team, tmp_path, approves=False)
+    assert (again.status, again.out) == (1, "Nothing to change.\n")

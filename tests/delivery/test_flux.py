@@ -2,13 +2,24 @@
 
 from __future__ import annotations
 
+import re
+from pathlib import Path
+
+import pytest
+import yaml
+
 from countersign.cluster.objects import strings
 from countersign.operations.flux import REQUESTED_AT
+from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.results import step_report
 from tests.support.cluster.steps import steps
-from tests.support.cluster.team import JsonObject
+from tests.support.cluster.team import JsonObject, condition
 from tests.support.objects.workloads import workload
 from tests.support.services.flux import Source
+from tests.support.services.gitops import request_in_git
+from tests.support.services.shop_page import shop_page
+
+GUIDE = Path(__file__).parents[2] / "docs/guides/flux.md"
 
 
 def requested_at(live: JsonObject) -> str | None:
@@ -34,6 +45,7 @@ def test_a_resume_and_a_reconciliation_end_when_flux_has_corrected_the_drift(
         status = team.executed(verb, action=f"flux {verb} {app}")
         assert status["phase"] == "Succeeded", status["message"]
         assert revision in step_report(status)
+        assert status["outcome"]["health"] == "Healthy"
         assert team.get("Deployment", "web")["spec"]["replicas"] == 1
 
 
@@ -66,3 +78,51 @@ def test_a_reconciliation_with_its_source_applies_the_fix_for_a_broken_revision(
     status = team.ended("pull")
     assert status["phase"] == "Succeeded", status["message"]
     assert team.get("Kustomization", "app")["status"]["lastAppliedRevision"] == fixed
+
+
+@pytest.mark.parametrize(
+    ("action", "decision", "answer", "ready"),
+    [
+        ("kubectl rollout restart deployment/web", "Approve", 200, "True"),
+        ("kubectl rollout restart deployment/web", "Deny", 200, "False"),
+        ("kubectl rollout restart deployment/web", "Approve", 503, "False"),
+        ("kubectl scale deployment/web --replicas=0", "Approve", 503, "True"),
+    ],
+    ids=["healthy", "denied", "still failing", "a planned stop"],
+)
+def test_the_guide_s_expressions_wait_for_a_request_that_works(
+    source: Source, action: str, decision: str, answer: int, ready: str
+) -> None:
+    team = source.team
+    team.deploy(replicas=1)
+    [example] = re.findall(r"```yaml\n(.*?)```", GUIDE.read_text("utf-8"), re.DOTALL)
+    gate = {key: yaml.safe_load(example)["spec"][key] for key in ("wait", "healthCheckExprs")}
+    team.patch("Kustomization", "app", {"spec": gate})
+
+    def readiness(live: JsonObject) -> str:
+        return str(condition(live.get("status", {}), "Ready").get("status"))
+
+    with shop_page(lambda: answer) as page:
+        apply_policy(team, urlChecks=[{"name": "cart", "url": page.url, "timeout": "10s"}])
+        about = {"apiVersion": "countersign.dev/v1alpha1", "kind": "ApprovalRequest"}
+        source.commit({**about, "metadata": {"name": "gate"}, "spec": {"action": action}})
+        team.becomes(
+            "Kustomization", "app", lambda _: team.find("ApprovalRequest", "gate"), "to go"
+        )
+        team.planned("gate")
+        assert readiness(team.get("Kustomization", "app")) == "Unknown"
+        team.approve("gate") if decision == "Approve" else team.sign("gate", decision="Deny")
+        team.ended("gate", recorded=False)
+    delete_policies(team)
+    ended = team.becomes(
+        "Kustomization", "app", lambda live: readiness(live) != "Unknown", "to end"
+    )
+    assert readiness(ended) == ready, ended["status"]
+
+
+def test_without_the_expressions_flux_does_not_wait(source: Source) -> None:
+    team = source.team
+    team.deploy(replicas=1)
+    team.patch("Kustomization", "app", {"spec": {"wait": True}})
+    source.applied(source.commit(request_in_git("gate")))
+    assert team.planned("gate")["phase"] == "Pending"

@@ -3856,6 +3856,53 @@ spec:
                   type: object
                 maxItems: 16
                 type: array
+              controllerReports:
+                description: 'For steps on autoscalers, Argo Rollouts, Argo CD Applications
+                  and Flux objects: their state when the operator last looked.'
+                items:
+                  description: The latest state of an autoscaler's target, or of an
+                    object of Argo or Flux.
+                  properties:
+                    afterRollback:
+                      description: True if it was read after the rollback of the step.
+                      type: boolean
+                    changedAt:
+                      description: When the operator first saw the present health.
+                      format: date-time
+                      type: string
+                    health:
+                      description: Progressing, Healthy, Failing or Unknown. Accept
+                        other values too.
+                      maxLength: 63
+                      type: string
+                    message:
+                      description: The state in words.
+                      maxLength: 400
+                      type: string
+                    missingPermission:
+                      description: The permission that the executor service account
+                        lacks to read the state, for example get deployments.apps.
+                      maxLength: 400
+                      type: string
+                    since:
+                      description: When the object was first read after the step or
+                        its rollback.
+                      format: date-time
+                      type: string
+                    step:
+                      description: The last step on the object, as an index in plan.steps.
+                      maximum: 31
+                      minimum: 0
+                      type: integer
+                  required:
+                  - step
+                  - health
+                  - message
+                  - since
+                  - changedAt
+                  type: object
+                maxItems: 32
+                type: array
               denials:
                 description: Why policies denied the request. For information only.
                 items:
@@ -4186,6 +4233,12 @@ spec:
                       too.'
                     maxLength: 63
                     type: string
+                  notARepair:
+                    description: 'True if the health is Failing, but the request was
+                      not meant to change that: it only stops workloads, or it runs
+                      a Job or a command and changes no running workload. Argo CD
+                      and Flux then continue after its success.'
+                    type: boolean
                   observedAt:
                     description: The time at which the health was true. Absent if
                       nothing has run.
@@ -6268,6 +6321,10 @@ spec:
                       symptom:
                         description: The workload or URL that failed.
                         properties:
+                          exitCode:
+                            description: 'If the workload is a Job: the exit code
+                              of its last pod.'
+                            type: integer
                           fault:
                             description: Why its pods or its requests were failing,
                               if that is known.
@@ -7376,6 +7433,10 @@ spec:
                     description: 'For a request without status.progress: the workload
                       that failed.'
                     properties:
+                      exitCode:
+                        description: 'If the workload is a Job: the exit code of its
+                          last pod.'
+                        type: integer
                       fault:
                         description: Why its pods or its requests were failing, if
                           that is known.
@@ -7445,6 +7506,12 @@ spec:
                         untried:
                           description: True if its pods showed nothing about the change.
                           type: boolean
+                        updated:
+                          description: 'If its strategy keeps some pods at an earlier
+                            template, as a partition does: the number of pods that
+                            have the present one.'
+                          minimum: 0
+                          type: integer
                       required:
                       - name
                       - ready
@@ -8292,6 +8359,12 @@ spec:
                         nothing about the change, for example because none has been
                         restarted to read a changed ConfigMap.'
                       type: boolean
+                    updated:
+                      description: 'If its strategy keeps some pods at an earlier
+                        template, as a partition does: the number of pods that have
+                        the present one.'
+                      minimum: 0
+                      type: integer
                   required:
                   - name
                   - ready

@@ -7,6 +7,7 @@ from datetime import date
 from pydantic import ConfigDict, Field
 
 from countersign.api.conditions import Condition, ConditionType, condition
+from countersign.api.controller_report import ControllerReport
 from countersign.api.helped import Helped
 from countersign.api.hold import HoldStatus
 from countersign.api.outcome import OverwrittenStep, RequestOutcome
@@ -253,6 +254,12 @@ class ApprovalRequestStatus(Model):
         description="The health of the workloads that the request changes, from just before its "
         "first step until the operator last looked.",
         max_length=MAX_NAMES,
+    )
+    controller_reports: tuple[ControllerReport, ...] = Field(
+        default=(),
+        description="For steps on autoscalers, Argo Rollouts, Argo CD Applications and Flux "
+        "objects: their state when the operator last looked.",
+        max_length=MAX_STEPS,
     )
     result: Result | None = Field(default=None, description="Result of the execution.")
     helped: Helped | None = Field(

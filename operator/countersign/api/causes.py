@@ -142,6 +142,9 @@ class Symptom(Model):
     in_new_pods: bool | None = Field(
         default=None, description="True if the request had started the pods with that fault."
     )
+    exit_code: int | None = Field(
+        default=None, description="If the workload is a Job: the exit code of its last pod."
+    )
 
 
 class Failure(Model):
@@ -197,6 +200,8 @@ class Problem:
     advice: tuple[Notice, ...] = ()
     error_reason: str = ""
     """For a failed action: the reason of its error, such as Forbidden."""
+    symptom: Symptom | None = None
+    """Set if the polls of workloads and URLs cannot tell it, as for a Job."""
     has_helped: bool = False
     """For a failed metric check: whether the change has brought it closer to its threshold."""
 

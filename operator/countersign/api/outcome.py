@@ -58,6 +58,12 @@ class RequestOutcome(Model):
         "it, if that is known.",
         max_length=WRITER_LIMIT,
     )
+    not_a_repair: bool | None = Field(
+        default=None,
+        description="True if the health is Failing, but the request was not meant to change that: "
+        "it only stops workloads, or it runs a Job or a command and changes no running workload. "
+        "Argo CD and Flux then continue after its success.",
+    )
     observed_at: Time | None = Field(
         default=None,
         description="The time at which the health was true. Absent if nothing has run.",

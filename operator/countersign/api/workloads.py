@@ -137,6 +137,12 @@ class PodCounts(WorkloadState):
     crashed_recently: int | None = Field(
         default=None, description="The number of its ready pods that are between two crashes.", ge=0
     )
+    updated: int | None = Field(
+        default=None,
+        description="If its strategy keeps some pods at an earlier template, as a partition does: "
+        "the number of pods that have the present one.",
+        ge=0,
+    )
 
     @property
     def ready_pods(self) -> int:

@@ -32,7 +32,11 @@ from countersign.operations.model.change import digest_of_changes
 from countersign.operations.model.plan import MAX_NAMES
 from countersign.operations.model.workloads import CANNOT_CREATE
 from countersign.operations.objects.differences import differences
-from countersign.operations.objects.rollout_status import available_pods, wanted_pods
+from countersign.operations.objects.rollout_status import (
+    available_pods,
+    partly_updated_pods,
+    wanted_pods,
+)
 
 _OF_READINESS = ("name", "ports", "readinessProbe", "startupProbe", "livenessProbe")
 
@@ -128,6 +132,7 @@ class Snapshot:
             name=self.workload.described,
             ready=self.ready,
             crashed_recently=crashed or None,
+            updated=partly_updated_pods(self.workload.kind, self.live) if self.live else None,
             desired=self.desired,
             fault=fault,
         )

@@ -11,12 +11,13 @@ from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
-from countersign.api.outcome import ChangeState, RequestOutcome
+from countersign.api.outcome import ChangeState, Health, RequestOutcome
 from countersign.api.status_updates import status_changes
 from countersign.cluster.interface import JsonObject
 from countersign.evidence import leftovers
 from countersign.evidence.change_state import change_state_of, paused_again, step_state_of
-from countersign.evidence.readings import readings_of
+from countersign.evidence.readings import Readings, readings_of
+from countersign.operations.impact.stops import only_stops_workloads
 
 
 def outcome_of(request: ApprovalRequest, now: datetime | None = None) -> RequestOutcome:
@@ -33,7 +34,24 @@ def outcome_of(request: ApprovalRequest, now: datetime | None = None) -> Request
     observed_at = readings.at
     if request.progress is not None and not request.phase.terminal:
         observed_at = now or (stored.observed_at if stored else None)
-    return RequestOutcome(health=readings.health, change=change, by=writer, observed_at=observed_at)
+    is_marked = readings.health == Health.FAILING and _is_not_a_repair(request, readings)
+    return RequestOutcome(
+        health=readings.health,
+        change=change,
+        by=writer,
+        not_a_repair=is_marked or None,
+        observed_at=observed_at,
+    )
+
+
+def _is_not_a_repair(request: ApprovalRequest, readings: Readings) -> bool:
+    """Whether a request prepares a sync, as a migration does, and that sync may end the outage."""
+    steps = [step.planned for step in request.steps]
+    if only_stops_workloads(steps):
+        return True
+    if readings.controllers or any(each.is_running_the_change for each in readings.workloads):
+        return False
+    return any(step.runs_program and not step.is_test for step in steps)
 
 
 @dataclass(frozen=True)

@@ -1,7 +1,7 @@
 """``readings_of`` lists what a request has measured, and whether each measurement still holds.
 
-The health and the table of a result come from these readings. They only report: ``verdicts.py``
-decides what is rolled back. docs/reference/outcome.md has the same rules.
+The health, and the table and charts of a result come from these readings. They only report:
+``verdicts.py`` decides what is rolled back. docs/reference/outcome.md has the same rules.
 """
 
 from __future__ import annotations
@@ -14,10 +14,12 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.causes import Cause, Symptom
 from countersign.api.check_progress import CheckProgress
 from countersign.api.conditions import ConditionType
+from countersign.api.controller_report import ControllerReport
 from countersign.api.outcome import Health
 from countersign.api.phase import Phase
 from countersign.api.progress import ExecutionProgress
 from countersign.evidence.changed_workloads import changed_workloads, with_arrivals
+from countersign.evidence.controllers import controlled_steps
 from countersign.evidence.failure_symptom import symptom_of_pods, symptom_of_url
 from countersign.evidence.urls import CheckedUrl, checked_urls
 from countersign.evidence.verdicts import UNHEALTHY
@@ -26,7 +28,15 @@ from countersign.operations.impact.affected_workloads import all_affected, exist
 from countersign.operations.model.checks import PlannedCheck
 from countersign.operations.model.plan import Plan
 
-__all__ = ["CheckReading", "Pods", "Readings", "UrlReading", "WorkloadReading", "readings_of"]
+__all__ = [
+    "CheckReading",
+    "ControllerReading",
+    "Pods",
+    "Readings",
+    "UrlReading",
+    "WorkloadReading",
+    "readings_of",
+]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -49,6 +59,15 @@ class CheckReading:
 
 
 @dataclass(frozen=True)
+class ControllerReading:
+    """An autoscaler, or an object of Argo or Flux. Without a ``report``, none is current."""
+
+    step: int
+    health: Health
+    report: ControllerReport | None = None
+
+
+@dataclass(frozen=True)
 class Readings:
     """Everything that shows whether production works, and the health that follows from it."""
 
@@ -57,6 +76,7 @@ class Readings:
     workloads: tuple[WorkloadReading, ...] = ()
     urls: tuple[UrlReading, ...] = ()
     checks: tuple[CheckReading, ...] = ()
+    controllers: tuple[ControllerReading, ...] = ()
     at: datetime | None = None
     """For a request that has ended: when the health was true."""
     has_later_news: bool = False
@@ -96,6 +116,7 @@ class _Reader:
             workloads=workload_readings(self.request, self.plan, self.progress),
             urls=urls,
             checks=(*self._metrics(), *self._tests()),
+            controllers=tuple(self._controllers()),
             is_worse=self.request.trouble is not None or bool(worse),
             symptom=self._symptom(worse),
             signs_of_harm=tuple(self._signs_of_harm(worse)),
@@ -104,11 +125,12 @@ class _Reader:
 
     def _health(self, readings: Readings) -> Health | None:
         """Return the health of the worst reading."""
-        if not self._has_something_to_measure:
+        if not (readings.controllers or self._has_something_to_measure):
             return None
         found = {workload.health for workload in readings.workloads if workload.health}
         found.update(url.health for url in readings.urls)
         found.update(check.health for check in readings.checks)
+        found.update(controller.health for controller in readings.controllers)
         if len(readings.urls) < len(self.plan.safeguards.url_checks):
             found.add(self._unmeasured)
         if self._has_blind_spot:
@@ -193,7 +215,9 @@ class _Reader:
             return False
         if time is None:  # Releases before 0.9.0 stored only when the counts last changed.
             return url.is_after_rollback or not self.progress.rollback
-        if any(entry.started_at > time for entry in self.progress.steps if entry.step in applied):
+        changes = [entry.started_at for entry in self.progress.steps if entry.step in applied]
+        changes += (report.changed_at for report in self.request.status.controller_reports)
+        if max(changes, default=time) > time:
             return False
         if url.is_after_rollback:
             return not self._is_overwritten_since(time)
@@ -262,6 +286,30 @@ class _Reader:
                 yield CheckReading(name, Health.FAILING)
             else:
                 yield CheckReading(name, self._unmeasured)
+
+    # --- Controllers ------------------------------------------------------------------------------
+
+    def _controllers(self) -> Iterator[ControllerReading]:
+        reports = {report.step: report for report in self.request.status.controller_reports}
+        if self.request.phase.terminal:  # Releases before 0.9.0 have read none.
+            return map(self._controller, reports.values())
+        return (
+            self._controller(reports[at])
+            if at in reports
+            else ControllerReading(at, self._unmeasured)
+            for at in controlled_steps(self.plan, self.progress)
+        )
+
+    def _controller(self, report: ControllerReport) -> ControllerReading:
+        is_rolled_back = report.step in self.progress.rolled_back
+        is_overwritten = any(s.step == report.step for s in self.request.status.overwritten_steps)
+        if is_rolled_back != bool(report.after_rollback):
+            return ControllerReading(report.step, self._unmeasured)
+        if is_overwritten and not is_rolled_back:  # The report may be about another's change.
+            return ControllerReading(report.step, self._unmeasured)
+        if report.health in (Health.HEALTHY, Health.FAILING, Health.UNKNOWN):
+            return ControllerReading(report.step, Health(report.health), report)
+        return ControllerReading(report.step, self._unmeasured, report)
 
     # --- Signs of harm ----------------------------------------------------------------------------
 
@@ -340,7 +388,7 @@ def _after_overwrite(request: ApprovalRequest, ended: Readings, at: datetime) ->
     is_down = any(pods.fault and pods.desired and not pods.ready for pods in counted)
     if is_down and request.status.condition(ConditionType.REVERTED):
         return _failing_later(request, ended, at)
-    if ended.health != Health.HEALTHY or ended.urls or ended.checks:
+    if ended.health != Health.HEALTHY or any((ended.urls, ended.checks, ended.controllers)):
         return _outdated(ended, Health.UNKNOWN, at)
     is_whole = bool(counted) and all(pods.ready >= pods.desired for pods in counted)
     return _outdated(ended, Health.HEALTHY if is_whole else Health.UNKNOWN, at)
@@ -354,6 +402,7 @@ def _outdated(ended: Readings, health: Health, at: datetime | None) -> Readings:
         workloads=tuple(each.counted_as(None) for each in ended.workloads),
         urls=tuple(replace(url, health=Health.UNKNOWN, is_current=False) for url in ended.urls),
         checks=tuple(replace(check, health=Health.UNKNOWN) for check in ended.checks),
+        controllers=tuple(ControllerReading(c.step, Health.UNKNOWN) for c in ended.controllers),
         at=at,
         has_later_news=True,
     )

@@ -13,7 +13,7 @@ from countersign.api.causes import Cause
 from countersign.api.outcome import Health
 from countersign.api.phase import Phase
 from countersign.api.progress import ExecutionProgress, Recovery
-from countersign.api.workloads import Baseline, FinalPodCounts, WorkloadRecord
+from countersign.api.workloads import Baseline, FinalPodCounts, ReadyChange, WorkloadRecord
 from countersign.evidence.baseline import stay_up_time
 from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads
 from countersign.evidence.comparison import needed_pods
@@ -35,6 +35,8 @@ class WorkloadReading:
     """None if it does not count, for example because no step has changed it yet."""
     before: Baseline | None = None
     latest: Pods | None = None
+    ready_changes: tuple[ReadyChange, ...] = ()
+    has_new_template: bool = False
     is_running_the_change: bool = False
     """Whether a step on it is in effect, and has not stopped it."""
     needs_restart: bool = False
@@ -87,10 +89,16 @@ class _Workloads:
         reading = WorkloadReading(name, self._health(name), is_idle=self._is_idle(name))
         if record is not None:
             is_shown = not self._has_ended or self._is_current(record)
-            reading = replace(reading, before=record.baseline, latest=record if is_shown else None)
+            reading = replace(
+                reading,
+                before=record.baseline,
+                latest=record if is_shown else None,
+                ready_changes=record.ready_changes,
+            )
         if change is not None and not set(change.indexes).isdisjoint(self._progress.in_effect):
             reading = replace(
                 reading,
+                has_new_template=bool(change.templates),
                 is_running_the_change=not change.is_stopped,
                 needs_restart=change.needs_restart,
             )

@@ -49,6 +49,7 @@ _KINDS = {
     "image update": ("ImageUpdateAutomation", "image.toolkit.fluxcd.io/v1"),
 }
 """The kinds by their names on the command line."""
+FLUX_KINDS = tuple(f"{kind}.{version.partition('/')[0]}" for kind, version in _KINDS.values())
 _SOURCE_KINDS = {
     "Kustomization": ("GitRepository", "OCIRepository", "Bucket"),
     "HelmRelease": ("HelmChart", "OCIRepository"),
@@ -65,7 +66,7 @@ def _command(verb: str) -> Command:
 
 
 class _FluxOperation(PatchOperation):
-    kinds = tuple(f"{kind}.{version.partition('/')[0]}" for kind, version in _KINDS.values())
+    kinds = FLUX_KINDS
     role = Role(
         "flux",
         "Suspend, resume and reconcile Flux objects. RBAC treats each of these as a `patch`.",
@@ -91,7 +92,7 @@ class _FluxOperation(PatchOperation):
 
     def check(self, live: JsonObject) -> None:
         """Reject objects that Flux does not reconcile, as they would never report completion."""
-        if _is_static(self.one, live):
+        if _is_static(live):
             raise RejectedError(
                 "Unsupported",
                 f"{self.one.described} is of type oci. Flux does not poll it, so it cannot be "
@@ -99,24 +100,35 @@ class _FluxOperation(PatchOperation):
             )
 
     def progress(self, planned: PlannedChange, live: JsonObject) -> Progress:
-        """Return the progress by the condition Ready, once Flux has seen the change."""
-        status = part(live, "status")
-        requested = _requested_at(live)
-        ready = next((c for c in listed(status, "conditions") if c.get("type") == "Ready"), {})
-        # After a failure, only the condition has the new generation.
-        seen = max(number(status, "observedGeneration"), number(ready, "observedGeneration"))
-        is_handled = not requested or status.get("lastHandledReconcileAt") == requested
-        if seen < number(live["metadata"], "generation") or not is_handled:
-            return Progress("underway", "Flux has not reconciled it yet")
-        message = clip(str(ready.get("message") or "Flux reports no status message"), 300)
-        if ready.get("status") == "True":
-            return Progress("done", message)
-        has_failed = ready.get("status") == "False" and ready.get("reason") not in _WAITS
-        return Progress("degraded" if has_failed else "underway", message)
+        return _reconciliation(live)
 
 
-def _is_static(target: Target, live: JsonObject) -> bool:
-    return target.kind == "HelmRepository" and part(live, "spec").get("type") == "oci"
+def flux_health(live: JsonObject) -> Progress:
+    """Return what Flux reports about an object; ``unverified`` if Flux does not reconcile it."""
+    if part(live, "spec").get("suspend") or _is_static(live):
+        return Progress("unverified", "Flux does not reconcile it")
+    return _reconciliation(live)
+
+
+def _reconciliation(live: JsonObject) -> Progress:
+    """Return the progress by the condition Ready, once Flux has seen the change."""
+    status = part(live, "status")
+    requested = _requested_at(live)
+    ready = next((c for c in listed(status, "conditions") if c.get("type") == "Ready"), {})
+    # After a failure, only the condition has the new generation.
+    seen = max(number(status, "observedGeneration"), number(ready, "observedGeneration"))
+    is_handled = not requested or status.get("lastHandledReconcileAt") == requested
+    if seen < number(live["metadata"], "generation") or not is_handled:
+        return Progress("underway", "Flux has not reconciled it yet")
+    message = clip(str(ready.get("message") or "Flux reports no status message"), 300)
+    if ready.get("status") == "True":
+        return Progress("done", message)
+    has_failed = ready.get("status") == "False" and ready.get("reason") not in _WAITS
+    return Progress("degraded" if has_failed else "underway", message)
+
+
+def _is_static(live: JsonObject) -> bool:
+    return live.get("kind") == "HelmRepository" and part(live, "spec").get("type") == "oci"
 
 
 def _named(words: str) -> str:
@@ -269,7 +281,7 @@ class ReconcileFlux(_FluxOperation):
         parameters = ReconcileFluxParameters(with_source=target.kind in _SOURCE_KINDS)
         of_source = self.on(target).having(parameters)
         source = await read(of_source)
-        if _is_static(target, source):
+        if _is_static(source):
             return [self.having(ReconcileFluxParameters())]
         _check_not_suspended(target, source)
         if _requested_at(source) == format_time(DRY_RUN.approved_at):

@@ -13,8 +13,8 @@ from itertools import pairwise
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
 from countersign.api.progress import StepProgress
-from countersign.api.workloads import MAX_READY_CHANGES, ReadyChange, WorkloadRecord
-from countersign.evidence.readings import UrlReading, readings_of
+from countersign.api.workloads import MAX_READY_CHANGES, ReadyChange
+from countersign.evidence.readings import UrlReading, WorkloadReading, readings_of
 
 _SHOWN = 3
 _LABEL_WIDTH = 14
@@ -75,26 +75,25 @@ def draw_charts(request: ApprovalRequest, now: datetime) -> Charts:
 
     Later changes are left out: they come from single checks, so their times are not known.
     """
-    progress, records = request.progress, request.status.workloads
+    progress, readings = request.progress, readings_of(request)
     if progress is None or not progress.steps:
         return Charts()
-    finished = request.status.condition(ConditionType.FINISHED)
-    baselines = [record.baseline.at for record in records if record.baseline]
-    baselines += (url.rounds[0].at for url in progress.url_checks)
+    finished, workloads = request.status.condition(ConditionType.FINISHED), readings.workloads
+    baselines = [workload.before.at for workload in workloads if workload.before]
+    baselines += (url.progress.rounds[0].at for url in readings.urls)
     start = min((progress.steps[0].started_at, *baselines))
     axis = TimeAxis(start, finished.last_transition_time if finished else now)
     charts = [
-        _chart(record.name, record.desired, points, _gap_starts(record, records), axis)
-        for record in records
-        if (points := [point for point in _points(record) if _is_within(point, axis)])
+        _chart(workload.name, _desired(workload), points, _gap_starts(workload, workloads), axis)
+        for workload in workloads
+        if (points := [point for point in _points(workload) if _is_within(point, axis)])
         if len({point.ready for point in points}) > 1
     ]
     charts.sort(key=lambda chart: (chart.lowest / max(chart.first, 1), chart.last / chart.top))
     began = progress.rollback[0].started_at if progress.rollback else None
     rollback = Mark(began, axis.x(began)) if began else None
     steps = tuple(_step_marks(progress.steps, axis))
-    readings = readings_of(request).urls if progress.url_checks else ()
-    urls = [_url_chart(url, began, axis) for url in readings if _varies(url)]
+    urls = [_url_chart(url, began, axis) for url in readings.urls if _varies(url)]
     return Charts(charts[:_SHOWN], len(charts[_SHOWN:]), axis, steps, rollback, urls)
 
 
@@ -126,21 +125,26 @@ def _is_within(point: ReadyChange, axis: TimeAxis) -> bool:
     return point.at.replace(microsecond=0) <= axis.end
 
 
-def _points(record: WorkloadRecord) -> tuple[ReadyChange, ...]:
-    if (baseline := record.baseline) is None:
-        return record.ready_changes
-    return (ReadyChange(at=baseline.at, ready=baseline.ready), *record.ready_changes)
+def _desired(workload: WorkloadReading) -> int:
+    pods = workload.latest or workload.before
+    return pods.desired if pods else 0
 
 
-def _gap_starts(record: WorkloadRecord, records: Sequence[WorkloadRecord]) -> set[datetime]:
+def _points(workload: WorkloadReading) -> tuple[ReadyChange, ...]:
+    if (baseline := workload.before) is None:
+        return workload.ready_changes
+    return (ReadyChange(at=baseline.at, ready=baseline.ready), *workload.ready_changes)
+
+
+def _gap_starts(workload: WorkloadReading, workloads: Sequence[WorkloadReading]) -> set[datetime]:
     """The times of the points after which changes may have been dropped.
 
     The status does not record that. When it is full, the longest records lose their middle.
     """
-    lengths, length = [len(other.ready_changes) for other in records], len(record.ready_changes)
+    lengths, length = [len(other.ready_changes) for other in workloads], len(workload.ready_changes)
     if sum(lengths) < MAX_READY_CHANGES or length < max(lengths) - 1:
         return set()
-    middle = (record.baseline, *record.ready_changes)[max(length - 1, 0) // 2 : length // 2 + 1]
+    middle = (workload.before, *workload.ready_changes)[max(length - 1, 0) // 2 : length // 2 + 1]
     return {point.at for point in middle if point}
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 import subprocess
 from pathlib import Path
@@ -79,6 +80,43 @@ def test_a_page_that_stays_down_leaves_the_incident_open_unless_its_url_is_wrong
     assert not passes_pipelines(shop, "guess")
     waited = People(shop).run("agent", "wait", "guess")
     assert (waited.status, "its health is Failing" in waited.err) == (0, is_failing)
+
+
+def test_a_failed_job_says_so_first_and_names_its_log(shop):
+    pod = {"restartPolicy": "Never", "containers": [{"name": "main", "image": "example/fails"}]}
+    job = {"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "migrate"}}
+    job["spec"] = {"backoffLimit": 0, "template": {"spec": pod}}
+    with shop_page() as page:
+        apply_policy(shop, urlChecks=[{"name": "cart", "url": page.url, "timeout": "10s"}])
+        apply = {"type": "Apply", "apply": {"manifest": json.dumps(job)}}
+        message = shop.executed("migrate", operation=apply)["message"]
+    assert message.startswith("Job migrate failed with exit code 22. The checks pass.")
+    command = message.partition("To read its log: kubectl ")[2]
+    assert "kwok plays this pod" in shop.kubectl(*command.split()).stdout
+
+
+def test_the_result_says_how_many_pods_a_partition_has_updated(team):
+    strategy = {"type": "RollingUpdate", "rollingUpdate": {"partition": 2}}
+    team.add(workload("StatefulSet", "db", replicas=3, updateStrategy=strategy))
+    team.settled("db", "StatefulSet")
+    message = team.executed("canary", action="kubectl set env statefulset/db POOL=50")["message"]
+    assert "The strategy of db gives the change to 1 of 3 pods." in message
+    assert (
+        "strategy"
+        not in team.executed("more", action="kubectl scale sts/db --replicas=2")["message"]
+    )
+
+
+@pytest.mark.parametrize(("quota", "health"), [(5, "Healthy"), (2, "Unknown")])
+def test_an_autoscaler_is_judged_by_the_pods_of_its_target(team, quota, health):
+    team.add(workload("Deployment", replicas=2))
+    team.settled()
+    team.kubectl("create", "quota", "pods", f"--hard=pods={quota}")
+    team.kubectl("autoscale", "deployment/web", "--min=2", "--max=8")
+    verify = {"timeout": "60s" if health == "Healthy" else "3s"}
+    team.executed("more", action="kubectl set bounds hpa/web --min=5 --max=8", verify=verify)
+    assert columns(team, "more") == ("Succeeded", health, "Applied")
+    assert passes_pipelines(team, "more") == (health == "Healthy")
 
 
 def test_a_second_request_overwrites_the_first_without_a_rollback(shop):

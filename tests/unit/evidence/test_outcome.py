@@ -88,6 +88,29 @@ async def test_the_outcome_at_the_end(timeline, expected):
     assert outcome.observed_at == harness.clock.now()
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("change", "then", "is_marked"),
+    [
+        (STOP, None, True),
+        (Workload(2, change="none"), "kubectl exec runner -- migrate", True),
+        (RELEASE, "kubectl exec runner -- migrate", None),
+        (RELEASE, None, None),
+    ],
+    ids=["a planned stop", "a command", "a release with a command", "a release"],
+)
+@in_virtual_time
+async def test_only_a_repair_that_has_not_worked_blocks_a_sync(change, then, is_marked):
+    harness = await proposed(Timeline("", (), change, then=then, url=page(503, 503)))
+    for toolbox in [live for path, live in harness.cluster.objects.items() if path.name == TOOLBOX]:
+        harness.cluster.put({**toolbox, "metadata": {"name": "runner"}})
+    await harness.approve()
+    await harness.execute()
+    outcome = harness.request.status.outcome
+    assert (harness.phase, outcome.health) == ("Succeeded", "Failing")
+    assert outcome.not_a_repair is is_marked
+
+
 def seconds():
     return asyncio.get_running_loop().time()
 

@@ -78,6 +78,24 @@ def test_without_a_message_the_health_shows_the_phase(phase: Phase, message: Any
     assert answer == {"status": HEALTH[phase], "message": f"The request is {phase}."}
 
 
+@for_each(
+    ("outcome", "health"),
+    [
+        ({"health": "Failing"}, "Degraded"),
+        ({"health": "Failing", "notARepair": True}, "Healthy"),
+        ({"health": "Unknown"}, "Healthy"),
+        ({"change": "None"}, "Healthy"),
+        ("Failing", "Healthy"),
+    ],
+)
+def test_a_repair_that_has_not_worked_is_degraded(outcome: Any, health: str) -> None:
+    assert (
+        run("health.lua", request({"phase": "Succeeded", "outcome": outcome}))["status"] == health
+    )
+    running = run("health.lua", request({"phase": "Executing", "outcome": outcome}))
+    assert running["status"] == "Progressing"
+
+
 @for_each("status", [None, {}, {"message": "x"}, {"phase": None}, "Succeeded", 1, []])
 def test_a_request_that_the_operator_has_not_seen_is_progressing(status: Any) -> None:
     answer = run("health.lua", request(status))

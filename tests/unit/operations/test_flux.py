@@ -77,7 +77,7 @@ def test_a_helm_repository_that_flux_does_not_reconcile_is_rejected(type_: str) 
     of = Operation.model_validate({"type": type_, "target": target})
     of.check(app())
     with pytest.raises(RejectedError, match="Specify the HelmRelease instead"):
-        of.check(app(type="oci"))
+        of.check(app(type="oci") | {"kind": "HelmRepository"})
 
 
 @for_each(

@@ -42,6 +42,7 @@ def observed(*workloads: JsonObject, phase: str = "Failed", **progress: Any) -> 
     """If the phase is final, the request took 100 seconds."""
     progress = {"writer": "a", "steps": started(0), "observedSince": at(5)} | progress
     request = item(phase=phase, status={"workloads": list(workloads), "progress": progress})
+    request["status"]["plan"]["steps"] *= len(progress["steps"])
     finished = {
         "type": "Finished",
         "status": "True",

@@ -120,7 +120,7 @@ class Recover:
 
 @dataclass(frozen=True)
 class Finish:
-    """End the attempt, because the journal has the request's outcome."""
+    """Wait for the reports of other controllers, if any, and end the attempt."""
 
 
 Action = (

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from countersign.api.causes import Cause, Failure
+from countersign.api.outcome import Health
 from countersign.api.progress import ExecutionProgress
 from countersign.api.status import Attempt, ResultNote
 from countersign.api.step_states import step_results
@@ -50,7 +51,8 @@ def _facts(journal: Journal, attempt: Attempt, note: ResultNote) -> Ending:
         urls = checked_urls(plan, progress)
         doubtful = [url for url in urls if url.is_down or url.progress.is_in_doubt]
         doubts = (progress.kept_by, progress.outages, progress.still_failing_urls, doubtful)
-        is_in_doubt = any(doubts) or unverified_steps(plan, progress)
+        is_degraded = any(each.health == Health.FAILING for each in journal.controller_reports)
+        is_in_doubt = any(doubts) or is_degraded or unverified_steps(plan, progress)
         verified = (journal.request.verification.enabled and not is_in_doubt) or None
     else:
         verified = False if progress.failed_verification else None

@@ -51,6 +51,7 @@ from countersign.lifecycle.execution.later_request_wait import (
     note_restored_request,
 )
 from countersign.lifecycle.execution.next_action import finished_tests, next_action
+from countersign.lifecycle.execution.observation.controller_reports import await_controllers
 from countersign.lifecycle.execution.observation.early_rounds import EarlyRounds
 from countersign.lifecycle.execution.observation.health_watch import stay_up_of
 from countersign.lifecycle.execution.observation.observer import Observation
@@ -220,8 +221,6 @@ class Engine:
                 has_waited=has_waited,
             )
             is_resumed, has_waited = False, has_waited or isinstance(action, Pause | Check)
-            if isinstance(action, Finish) and not _start_requested_rollback(journal, stop):
-                return
             try:
                 await self._perform(execution, action, runner)
             except Exception as error:
@@ -229,6 +228,8 @@ class Engine:
                     raise
                 log.exception("internal error while judging a request")
             journal.end_reports()
+            if isinstance(action, Finish) and not _start_requested_rollback(journal, stop):
+                return
             if isinstance(action, Recheck):
                 is_rechecked = action.is_final and not journal.progress.awaited_steps
 
@@ -263,7 +264,8 @@ class Engine:
             case Recover():
                 await recover(execution)
             case Finish():
-                pass
+                stop = _stop_of(execution.journal.progress, execution.stop)
+                await await_controllers(execution, stop)
 
     async def finish(self, request: ApprovalRequest, ending: status.Ending) -> Transition:
         """Build the final status, write the knowledge entry, and post the Event of the result.

@@ -70,6 +70,7 @@ class Journal(ABC):
         self.workloads = tuple(map(without_starting_pods, records))
         """The health of the workloads, which every write of the status includes."""
         self.overwritten_steps = request.status.overwritten_steps
+        self.controller_reports = request.status.controller_reports
         plan = request.status.plan.with_uids(self.progress.created)
         self.plan = with_arrivals(plan, (record.name for record in self.workloads))
         self._reporting = asyncio.Lock()
@@ -145,7 +146,11 @@ class Journal(ABC):
     @property
     def findings(self) -> dict[str, Any]:
         """The fields of the status that hold what the operator has seen of the targets."""
-        return {"workloads": self.workloads, "overwritten_steps": self.overwritten_steps}
+        return {
+            "workloads": self.workloads,
+            "overwritten_steps": self.overwritten_steps,
+            "controller_reports": self.controller_reports,
+        }
 
     @property
     def current(self) -> ApprovalRequest:
@@ -220,7 +225,7 @@ class Journal(ABC):
         failure = self.progress.failure or problem.failure
         if self.progress.failure is not None and problem.is_harm:
             failure = failure.model_copy(update={"harm": problem.failure.message})
-        symptom = symptom_of(problem, self.plan, self.progress, self.workloads)
+        symptom = problem.symptom or symptom_of(problem, self.plan, self.progress, self.workloads)
         decision = {
             "symptom": symptom or failure.symptom,
             "roll_back": failure.roll_back or response == "roll back",
@@ -272,9 +277,10 @@ class Journal(ABC):
 
     @property
     def _news(self) -> object:
-        """The findings whose change is worth a status write: of pods, other writers and URLs."""
+        """The findings whose change is worth a status write."""
+        pods = tuple(map(without_starting_pods, self.workloads))
         failures = tuple(url.latest.failures for url in self.progress.url_checks)
-        return tuple(map(without_starting_pods, self.workloads)), self.overwritten_steps, failures
+        return pods, failures, self.overwritten_steps, self.controller_reports
 
     async def report_health(self) -> None:
         """Write the last status message again if such findings have changed."""

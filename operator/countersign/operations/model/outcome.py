@@ -96,6 +96,7 @@ class Progress:
     ``continues``: Kubernetes keeps trying, although the change is ``degraded``.
     ``overwritten``: the target is gone, or no longer has a planned value.
     ``inconclusive``: if it is still ``underway`` at the timeout, that is not a failure.
+    ``job_failed``: it is ``degraded`` because a Job has the condition Failed.
     """
 
     state: Literal[
@@ -108,5 +109,6 @@ class Progress:
     continues: bool = False
     overwritten: bool = False
     inconclusive: bool = False
+    job_failed: bool = False
     advice: tuple[Notice, ...] = field(default=(), compare=False)
     """What users can do about a failure."""

@@ -105,6 +105,18 @@ class ArgoRollout:
         return [clip(str(each.get("reason")), _WORD_LIMIT) for each in conditions]
 
     @property
+    def waits_for_promotion(self) -> bool:
+        """Whether it is paused, and no timer will end that pause."""
+        if self.is_paused_by_user:
+            return True
+        if self.pauses == ["CanaryPauseStep"]:
+            return part(self.current_step, "pause").get("duration") is None
+        if self.pauses == ["BlueGreenPause"]:
+            is_manual = self.strategy.get("autoPromotionEnabled") is False
+            return is_manual or not self.strategy.get("autoPromotionSeconds")
+        return bool(self.pauses)
+
+    @property
     def is_resuming(self) -> bool:
         """Whether its pause was cleared, and the controller has not acted on that yet."""
         return bool(self.status.get("controllerPause")) and not self.pauses

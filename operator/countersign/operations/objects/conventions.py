@@ -57,7 +57,8 @@ def job_progress(live: JsonObject) -> Progress:
     if has_condition(live, "Complete"):
         return Progress("done", f"Job {name} is complete")
     if has_condition(live, "Failed"):
-        return Progress("degraded", f"Job {name} failed ({_why(_condition(live, 'Failed'))})")
+        why = _why(_condition(live, "Failed"))
+        return Progress("degraded", f"Job {name} failed ({why})", job_failed=True)
     if part(live, "spec").get("suspend") is True:
         return Progress("underway", "it is suspended: resume it (kubectl patch) to let it run")
     active, failed = number(status, "active"), number(status, "failed")

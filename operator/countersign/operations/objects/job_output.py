@@ -19,22 +19,26 @@ async def with_job_output(
     api: Api, progress: Progress, job: ObjectPath, live: JsonObject
 ) -> Progress:
     """Add the end of the last pod's log, or the reason why it cannot be read."""
-    labels = f"batch.kubernetes.io/controller-uid={live['metadata']['uid']}"
     try:
-        pods = await list_pods(api, job.namespace, labels=labels)
-        if not pods:
+        if (pod := await last_pod_of(api, live)) is None:
             message = f"{progress.message}; its pods were deleted, so their logs are unavailable"
             return replace(progress, message=message)
-        pod = max(pods, key=lambda pod: str(pod.created))
         where = ObjectPath("v1", "pods", job.namespace, pod.name)
-        text = await api.logs(where, _telling_container(pod))
+        text = await api.logs(where, telling_container(pod))
     except ApiError as error:
         reason = f"its log cannot be read: {clip(str(error), _MESSAGE_LIMIT)}"
         return replace(progress, message=f"{progress.message}; {reason}")
     return replace(progress, output=tail(text))
 
 
-def _telling_container(pod: Pod) -> str | None:
+async def last_pod_of(api: Api, job: JsonObject) -> Pod | None:
+    """Return the most recent pod of a Job; None if it has none. Raises ``ApiError``."""
+    labels = f"batch.kubernetes.io/controller-uid={job['metadata']['uid']}"
+    pods = await list_pods(api, job["metadata"]["namespace"], labels=labels)
+    return max(pods, key=lambda pod: str(pod.created), default=None)
+
+
+def telling_container(pod: Pod) -> str | None:
     """The container that has failed, else the one that is running, else the first one."""
     # Sidecars are init containers that are killed at the end, so the others come first.
     containers = sorted(pod.containers, key=lambda container: container.is_init)

@@ -94,6 +94,16 @@ def updated_and_total_pods(live: JsonObject) -> tuple[int, int] | None:
     return updated, number(status, "replicas") or number(status, "currentNumberScheduled")
 
 
+def partly_updated_pods(kind: str, live: JsonObject) -> int | None:
+    """Return how many pods have the present template, if the strategy keeps it from the others."""
+    wanted, counts = wanted_pods(kind, live), updated_and_total_pods(live)
+    has_partition = kind == "StatefulSet" and above_partition(live) < wanted
+    is_on_delete = part(live, "spec", "updateStrategy").get("type") == "OnDelete"
+    if counts is None or counts[0] >= wanted:
+        return None
+    return counts[0] if has_partition or is_on_delete else None
+
+
 def has_only_updated_pods(live: JsonObject) -> bool:
     """Whether the workload's controller reports pods, and that all have the present template."""
     updated, total = updated_and_total_pods(live) or (0, 0)

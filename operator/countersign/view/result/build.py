@@ -18,8 +18,13 @@ from countersign.i18n.phrase import Phrase
 from countersign.schema.notices import CHECK_URL, NEXT_STEP, UNDO, Notice
 from countersign.view.model import Tone
 from countersign.view.outcome import tone_of
-from countersign.view.result.cause import cause_clause, quoted_cause, reach_of_rollout
-from countersign.view.result.caveats import caveats_of, details_of
+from countersign.view.result.cause import (
+    about_failed_program,
+    cause_clause,
+    quoted_cause,
+    reach_of_rollout,
+)
+from countersign.view.result.caveats import caveats_of, details_of, reports_of_controllers
 from countersign.view.result.change import (
     ChangeClause,
     alarms_of,
@@ -66,7 +71,7 @@ def result_from(facts: Facts) -> ResultView:
 def _without_health(facts: Facts, change: ChangeClause) -> str:
     """Return the first sentence if nothing is measured. It must not make a failure sound calm."""
     request, failure = facts.request, facts.failure
-    if failure is None or request.undone_by or request.later_request:
+    if failure is None or facts.has_failed_program or request.undone_by or request.later_request:
         return _alone(facts, change)
     text = Phrase("The request failed, and {change}.")
     if failure.may_be(*CANCELLATIONS):
@@ -144,7 +149,9 @@ def _while_running(facts: Facts, result: ResultView, change: ChangeClause | None
     account = language.sentences((account, language.translate(activity)))
     outlook, caveat = _wait_for_later_request(facts) or _outlook(facts), ""
     is_open_ended = request.is_observed and facts.observation is None
-    if is_open_ended and request.status.outcome is not None and not request.awaited_request:
+    if request.is_observed and (report := next(reports_of_controllers(facts), None)):
+        caveat = language.word(report)
+    elif is_open_ended and request.status.outcome is not None and not request.awaited_request:
         longer = Phrase("It is observed for longer, until the pods show whether they stay ready.")
         caveat = language.word(longer)
     return replace(
@@ -205,18 +212,22 @@ def _account(facts: Facts, change: ChangeClause | None) -> tuple[str, bool]:
 
     A quoted message can be long, so it comes after the change, unless the alarms have that.
     """
-    cause, language = cause_clause(facts), facts.language
+    language = facts.language
+    if facts.has_failed_program:  # The first alarm has the cause.
+        texts = map(language.word, about_failed_program(facts))
+        return language.sentences((*texts, _alone(facts, change))), False
+    cause = cause_clause(facts)
     if cause is None:
         quoted = quoted_cause(facts, facts.failure) if facts.failure else ""
-        texts = (_alone(facts, change), quoted)
+        parts = (_alone(facts, change), quoted)
         is_mixed = facts.outcome.change in (ChangeState.PARTIAL, ChangeState.UNKNOWN)
         is_in_alarms = is_mixed or bool(incomplete_rollbacks(facts))
-        return language.sentences(texts[::-1] if is_in_alarms else texts), bool(quoted)
+        return language.sentences(parts[::-1] if is_in_alarms else parts), bool(quoted)
     if change is None or change.after_cause is None:
         sentence = language.word(Phrase("{clause}.").of(clause=cause))
         return language.sentences((_alone(facts, change), sentence)), False
-    parts = (change.after_cause.of(cause=cause, change=change.text), reach_of_rollout(facts))
-    return language.sentences(language.word(part) for part in parts if part), False
+    phrases = (change.after_cause.of(cause=cause, change=change.text), reach_of_rollout(facts))
+    return language.sentences(language.word(phrase) for phrase in phrases if phrase), False
 
 
 def _alone(facts: Facts, change: ChangeClause | None) -> str:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from countersign.api.causes import CANCELLATIONS, Cause, Failure, Symptom
 from countersign.cluster.metadata import Workload
 from countersign.i18n.phrase import Phrase
@@ -13,9 +15,12 @@ from countersign.operations.model.workloads import (
     NOT_READY,
     UNSCHEDULABLE,
 )
+from countersign.operations.objects.output import last_line
+from countersign.schema.notices import with_period
 from countersign.view.result.facts import Facts, short_name
 from countersign.view.result.state import named_urls
 
+_LINE_LIMIT = 200
 _FAULTS = {
     CRASH_LOOP: Phrase("{pods} crashed"),
     CANNOT_PULL: Phrase("{pods} could not pull their image"),
@@ -49,6 +54,16 @@ def cause_clause(facts: Facts) -> Phrase | None:
         text = Phrase("The metric check {name} failed, but went from {before} to {value}")
         return text.of(name=check.name, before=measured.baseline, value=measured.value)
     return None
+
+
+def about_failed_program(facts: Facts) -> Iterator[Phrase]:
+    """Yield what follows the news that a Job or a command has ended with an error."""
+    if (command := facts.failed_command) is None:
+        yield Phrase("The Job may have done part of its work.")
+        return
+    yield Phrase("The command may have done part of its work.")
+    if line := last_line(command.stderr, _LINE_LIMIT) or last_line(command.stdout, _LINE_LIMIT):
+        yield Phrase("Its last line was: {text}").of(text=with_period(line))
 
 
 def _timed_out_job(facts: Facts) -> str | None:

@@ -10,13 +10,16 @@ from countersign.api.outcome import ChangeState, Health
 from countersign.api.phase import Phase
 from countersign.api.progress import Recovery, StepProgress
 from countersign.i18n.phrase import Phrase
-from countersign.operations.impact.affected_workloads import all_affected, checks_only_readiness
+from countersign.operations.impact.affected_workloads import all_affected
 from countersign.operations.model.change import ORPHANED
 from countersign.operations.reverse.secret_owners import may_own_secret
+from countersign.schema.notices import with_period
 from countersign.view.result.cause import reason_of
 from countersign.view.result.change import incomplete_rollbacks
 from countersign.view.result.facts import Facts, short_name
 from countersign.view.result.state import named_urls
+
+_REPORTS_SHOWN = 2
 
 
 def caveats_of(facts: Facts) -> Iterator[str]:
@@ -28,7 +31,10 @@ def caveats_of(facts: Facts) -> Iterator[str]:
 
 
 def _limits(facts: Facts) -> Iterator[Phrase]:
-    yield from _doubts(facts) if not facts.has_later_news else ()
+    if not facts.has_later_news:
+        yield from reports_of_controllers(facts)
+        yield from _partly_updated(facts)
+        yield from _doubts(facts)
     yield from _uncounted_workloads(facts)
     if earlier := facts.progress.restored_request:
         text = Phrase("The rollback has restored the change of request {name}, which was unproven.")
@@ -44,6 +50,30 @@ def _limits(facts: Facts) -> Iterator[Phrase]:
     ):
         text = Phrase("It succeeded after {count} retry.", "It succeeded after {count} retries.")
         yield text.of(count=retries)
+
+
+def reports_of_controllers(facts: Facts) -> Iterator[Phrase]:
+    """Yield why objects of other controllers are not healthy, for the first few of them."""
+    reports = (each.report for each in facts.readings.controllers if each.report)
+    unhealthy = [report for report in reports if report.health != Health.HEALTHY]
+    for report in unhealthy[:_REPORTS_SHOWN] if facts.request.verification.enabled else ():
+        text = Phrase("{name}: {text}")
+        if report.missing_permission:
+            text = Phrase("To check {name}, the executor needs the permission {permission}.")
+        elif report.health == Health.PROGRESSING and facts.has_ended:
+            text = Phrase("{name} was still progressing: {text}")
+        message = facts.language.translate(with_period(report.message))
+        name = facts.target_of(report.step)
+        yield text.of(name=name, text=message, permission=report.missing_permission)
+
+
+def _partly_updated(facts: Facts) -> Iterator[Phrase]:
+    """Yield how many pods have the change, if the strategy of their workload keeps the others."""
+    for reading in facts.readings.workloads:
+        if reading.has_new_template and reading.latest and reading.latest.updated:
+            text = Phrase("The strategy of {name} gives the change to {updated} of {desired} pods.")
+            pods = reading.latest
+            yield text.of(name=short_name(pods.name), updated=pods.updated, desired=pods.desired)
 
 
 def _rollback_errors(facts: Facts) -> Iterator[str]:
@@ -123,7 +153,10 @@ def _doubts_about_urls(facts: Facts) -> Iterator[Phrase]:
 
 def _limits_of_success(facts: Facts) -> Iterator[Phrase]:
     request, plan = facts.request, facts.plan
-    unverified = facts.change.unverified_steps
+    reported = {plan.steps[reading.step].described for reading in facts.readings.controllers}
+    unverified = [
+        at for at in facts.change.unverified_steps if plan.steps[at].described not in reported
+    ]
     is_in_place = not facts.lost_steps
     untried = [short_name(pods.name) for pods in facts.pods if pods.untried]
     idle = [short_name(reading.name) for reading in facts.readings.workloads if reading.is_idle]
@@ -143,7 +176,7 @@ def _limits_of_success(facts: Facts) -> Iterator[Phrase]:
         # A single action stores one verdict for all its objects.
         is_one = facts.has_one_step or request.is_single_action
         yield Phrase("It could not be verified.") if is_one else facts.about_steps(text, unverified)
-    elif facts.outcome.health == Health.HEALTHY and is_in_place and checks_only_readiness(plan):
+    elif facts.outcome.health == Health.HEALTHY and is_in_place and _checks_only_readiness(facts):
         yield Phrase("Only readiness was checked.")
     limit = max(map(request.verification.timeout_of, plan.steps))
     needed = (reading.time_to_fail for reading in facts.readings.workloads)
@@ -154,6 +187,11 @@ def _limits_of_success(facts: Facts) -> Iterator[Phrase]:
     are_seen = (s.planned.affects is not None and s.forward and s.forward.verified for s in drains)
     if not all(are_seen) and not plan.safeguards.observe_seconds and not request.status.helped:
         yield Phrase("Check that the evicted pods run on other nodes.")
+
+
+def _checks_only_readiness(facts: Facts) -> bool:
+    """Whether no URL, metric or test was checked."""
+    return not (facts.readings.urls or facts.readings.checks)
 
 
 def _uncounted_workloads(facts: Facts) -> Iterator[Phrase]:

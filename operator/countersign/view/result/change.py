@@ -140,6 +140,7 @@ def alarms_of(facts: Facts) -> Iterator[Phrase]:
     """Yield what users must not miss, the most urgent first."""
     if facts.request.status.undone_by:
         return
+    yield from _failed_program(facts)
     yield from _stopped(facts)
     if outages := facts.progress.outages:
         text = Phrase(
@@ -155,6 +156,19 @@ def alarms_of(facts: Facts) -> Iterator[Phrase]:
     yield from _stayed(facts)
     if facts.request.why_it_did_not_help is not None and not facts.is_reverted_later:
         yield Phrase("The change did not help.")
+
+
+def _failed_program(facts: Facts) -> Iterator[Phrase]:
+    if (job := facts.failed_job) is not None:
+        text = Phrase("Job {name} failed with exit code {code}.")
+        if job.exit_code is None:
+            text = Phrase("Job {name} failed.")
+        yield text.of(name=short_name(job.workload or ""), code=job.exit_code)
+    elif (command := facts.failed_command) is not None and facts.failure is not None:
+        text = Phrase("The command of step {number} failed with exit code {code}.")
+        if facts.has_one_step:
+            text = Phrase("The command failed with exit code {code}.")
+        yield text.of(number=(facts.failure.step or 0) + 1, code=command.exit_code)
 
 
 def _stopped(facts: Facts) -> Iterator[Phrase]:
@@ -184,7 +198,9 @@ def left_stopped(facts: Facts) -> Phrase | None:
 def _unknown(facts: Facts) -> Iterator[Phrase]:
     plan, progress, failure = facts.plan, facts.progress, facts.failure
     unknown = facts.steps_that_are(ChangeState.UNKNOWN)
-    if failure is not None and failure.step is not None and _may_still_run(facts, failure.step):
+    if failure is not None and facts.has_failed_program:  # The account says that.
+        unknown = [index for index in unknown if index != failure.step]
+    elif failure is not None and failure.step is not None and _may_still_run(facts, failure.step):
         unknown = [index for index in unknown if index != failure.step]
         yield _still_running(facts, failure, failure.step)
     for index in [
@@ -295,9 +311,8 @@ def _stayed(facts: Facts) -> Iterator[Phrase]:
     if not (is_mixed and is_own_failure):
         return
     if deletions := lasting_deletions(facts):
-        targets = (facts.plan.steps[index].target for index in deletions)
         text = Phrase("{names} stays deleted.", "{names} stay deleted.")
-        yield facts.about(text, (f"{target.kind} {target.name}" for target in targets))
+        yield facts.about(text, map(facts.target_of, deletions))
         stayed = [index for index in stayed if index not in deletions]
     are_stops = all(facts.plan.steps[index].scales_to_zero for index in stayed)
     if stayed and not (are_stops and left_stopped(facts)):

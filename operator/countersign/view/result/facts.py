@@ -7,7 +7,8 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.causes import CANCELLATIONS, Cause, Failure
+from countersign.api.causes import CANCELLATIONS, Cause, Failure, Symptom
+from countersign.api.command_output import CommandOutput
 from countersign.api.conditions import ConditionType
 from countersign.api.outcome import ChangeState, RequestOutcome
 from countersign.api.progress import ExecutionProgress, StepProgress
@@ -52,6 +53,24 @@ class Facts:
     @property
     def failure(self) -> Failure | None:
         return self.progress.failure
+
+    @property
+    def failed_job(self) -> Symptom | None:
+        """The Job that has ended with an error, if that is why the request has failed."""
+        symptom = self.failure.symptom if self.failure else None
+        if symptom is None or symptom.workload is None:
+            return None
+        return symptom if Workload.parse(symptom.workload).kind == "Job" else None
+
+    @property
+    def failed_command(self) -> CommandOutput | None:
+        """The command in a container that has exited with an error, which ends a request."""
+        command = self.request.command_output
+        return command if command is not None and command.exit_code else None
+
+    @property
+    def has_failed_program(self) -> bool:
+        return self.failure is not None and bool(self.failed_job or self.failed_command)
 
     @property
     def has_ended(self) -> bool:
@@ -125,6 +144,16 @@ class Facts:
         recorded = [Workload.parse(record.name) for record in self.request.status.workloads]
         existing = (w for w in recorded or workloads_of(self.plan) if w not in self.removed)
         return list(dict.fromkeys(w.name for w in existing if w.described not in idle))
+
+    def controllers(self, health: str | None) -> list[str]:
+        """Return the names of the controllers' objects with this health, like ``Rollout web``."""
+        readings = (reading for reading in self.readings.controllers if reading.health == health)
+        return [self.target_of(reading.step) for reading in readings]
+
+    def target_of(self, index: int) -> str:
+        """Return the kind and name of a step's target."""
+        target = self.plan.steps[index].target
+        return f"{target.kind} {target.name}"
 
     @cached_property
     def removed(self) -> list[Workload]:

@@ -27,7 +27,8 @@ def _failing_at_the_end(facts: Facts) -> Phrase:
     if urls := named_urls(facts):
         text = Phrase("The URL {name} was failing when this request ended.")
         return text.of(name=urls[0].name)
-    names = [short_name(pods.name) for pods in _lacking(facts)] or facts.workloads
+    names = [short_name(pods.name) for pods in _lacking(facts)]
+    names = names or facts.controllers(Health.FAILING) or facts.workloads
     text = Phrase(
         "{names} was failing when this request ended.",
         "{names} were failing when this request ended.",
@@ -43,7 +44,11 @@ def _by_health(facts: Facts) -> Phrase | None:
     if facts.removed and not facts.workloads:
         text = Phrase("{names} was removed again.", "{names} were removed again.")
         return facts.about(text, (workload.name for workload in facts.removed))
-    return _of_workloads(facts) if facts.workloads else _without_workloads(facts)
+    if facts.outcome.health == Health.HEALTHY:
+        names = facts.workloads or facts.controllers(Health.HEALTHY)
+    else:  # If a controller is the reason, the workloads may well be healthy.
+        names = facts.controllers(facts.outcome.health) or facts.workloads
+    return _of_workloads(facts, names) if names else _without_workloads(facts)
 
 
 def _planned_stop(facts: Facts) -> Phrase | None:
@@ -61,27 +66,27 @@ def _planned_stop(facts: Facts) -> Phrase | None:
     return facts.about(text, map(short_name, stopped))
 
 
-def _of_workloads(facts: Facts) -> Phrase | None:
+def _of_workloads(facts: Facts, names: list[str]) -> Phrase | None:
     if facts.outcome.health == Health.PROGRESSING:
-        return _in_progress(facts)
+        return _in_progress(facts, names)
     if facts.outcome.health != Health.HEALTHY:
-        return facts.about(Phrase("The health of {names} is unknown."), facts.workloads)
+        return facts.about(Phrase("The health of {names} is unknown."), names)
     # A workload that the plan has stopped does not count as failing, but it does not work either.
     stopped = set(map(short_name, facts.change.stopped_workloads))
-    running = [name for name in facts.workloads if name not in stopped]
+    running = [name for name in names if name not in stopped]
     return _healthy(facts, running) if running else None
 
 
-def _in_progress(facts: Facts) -> Phrase:
+def _in_progress(facts: Facts, names: list[str]) -> Phrase:
     symptom = facts.readings.symptom
-    if symptom is not None:
-        names = [short_name(symptom.workload)] if symptom.workload else facts.workloads
-        return facts.about(Phrase("{names} may be failing."), names)
+    if symptom is not None and not facts.failed_job:
+        failing = [short_name(symptom.workload)] if symptom.workload else names
+        return facts.about(Phrase("{names} may be failing."), failing)
     if lacking := [short_name(pods.name) for pods in _lacking(facts)]:
         return facts.about(
             Phrase("{names} is not ready yet.", "{names} are not ready yet."), lacking
         )
-    return facts.about(Phrase("The health of {names} is not known yet."), facts.workloads)
+    return facts.about(Phrase("The health of {names} is not known yet."), names)
 
 
 def _healthy(facts: Facts, names: list[str]) -> Phrase:
@@ -142,6 +147,8 @@ def _named_failure(facts: Facts, lacking: list[Pods]) -> Phrase:
         elif was_failing_before(facts) and not facts.repaired_until_canceled:
             text = Phrase("{names} is still partly down.", "{names} are still partly down.")
         return facts.about(text, (short_name(pods.name) for pods in lacking))
+    if degraded := facts.controllers(Health.FAILING):
+        return facts.about(Phrase("{names} is degraded.", "{names} are degraded."), degraded)
     text = Phrase("{names} is failing.", "{names} are failing.")
     return facts.about(text, facts.workloads) if facts.workloads else Phrase("A check is failing.")
 

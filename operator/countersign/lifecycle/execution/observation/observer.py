@@ -20,10 +20,15 @@ from countersign.evidence.verdicts import STILL_IN_EFFECT, Stage, conclusion, no
 from countersign.lifecycle.execution.actions import Observe, StepRef
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal
+from countersign.lifecycle.execution.observation.controller_reports import follow_controllers
 from countersign.lifecycle.execution.observation.early_finish import finish_early
 from countersign.lifecycle.execution.observation.health_watch import INTERVAL
 from countersign.lifecycle.execution.observation.metric_checks import PATIENCE, MetricChecks
-from countersign.lifecycle.execution.observation.poll_targets import TargetPoll, poll_targets
+from countersign.lifecycle.execution.observation.poll_targets import (
+    TargetPoll,
+    poll_once_more,
+    poll_targets,
+)
 from countersign.lifecycle.execution.observation.url_checks import url_watches
 from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.schema.models import format_seconds
@@ -61,6 +66,7 @@ class Observation:
         metric_checks = MetricChecks.of(self._execution, self._since, self._record)
         await self._record(observed_since=self._since, checks=metric_checks.measured)
         urls = (partial(url.observe, self._since, self._record) for url in self._urls)
+        controllers = asyncio.create_task(follow_controllers(self._execution))
         try:
             watches = _first_harm(self._poll_targets, metric_checks.run, *urls)
             failure = await unless_stopped(watches, stop)
@@ -72,6 +78,7 @@ class Observation:
         except StoppedError:
             failure = await self._stopped(f"it was {stop.reason}")
         finally:
+            controllers.cancel()
             stop.only_watching.clear()
         if failure is not None:
             journal.fail(failure)
@@ -80,18 +87,16 @@ class Observation:
     async def _poll_after_checks(self) -> None:
         """Read the targets once more if URL or metric checks have outlasted the observation period.
 
-        The outcome must be true when the request ends, and a later request may be why a check has
-        failed. What this finds rolls nothing back, because the approved period is over. The pods of
-        a quiet workload are read only if the workload has changed.
+        A later request may be why a check has failed. The pods of a quiet workload are read only if
+        the workload has changed.
         """
-        now, progress = self._clock.now(), self._journal.progress
+        now = self._clock.now()
         if self._last_read is not None and now - self._last_read < _STILL_CURRENT:
             return
         if not self._journal.request.verification.enabled:
             return
         quiet = {name: known._replace(until=now + INTERVAL) for name, known in self._quiet.items()}
-        workloads = [c for c in changed_workloads(self._plan, progress.in_effect) if c.is_observed]
-        await poll_targets(self._execution, "observation", workloads, self._since, quiet=quiet)
+        await poll_once_more(self._execution, self._since, quiet)
         self._end_if_replaced()
 
     def _end_if_replaced(self) -> None:

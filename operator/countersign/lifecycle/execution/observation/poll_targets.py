@@ -180,6 +180,22 @@ async def poll_targets(
     return TargetPoll(journal, evidence, stage)
 
 
+async def poll_once_more(
+    execution: Execution,
+    since: datetime,
+    quiet: QuietWorkloads | None = None,
+    *,
+    may_wait: bool = True,
+) -> None:
+    """Read the targets and pods after a long wait, so that the outcome is true at the end.
+
+    What this finds rolls nothing back, because the approved observation is over.
+    """
+    changes = changed_workloads(execution.journal.plan, execution.journal.progress.in_effect)
+    workloads = [change for change in changes if change.is_observed]
+    await poll_targets(execution, "observation", workloads, since, quiet=quiet, may_wait=may_wait)
+
+
 async def recheck(execution: Execution, *, is_final: bool) -> None:
     """Check that the earlier steps are still in effect, and record a failure if one is not.
 

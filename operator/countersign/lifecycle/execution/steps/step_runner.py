@@ -22,6 +22,7 @@ from countersign.errors import (
 )
 from countersign.evidence.baseline import without_starting_pods
 from countersign.evidence.changed_workloads import has_outgrown, with_arrivals
+from countersign.evidence.diagnosis.failed_job import with_failed_job
 from countersign.evidence.effect import Effect
 from countersign.evidence.reader import Evidence
 from countersign.evidence.step_position import StepPosition, position_of
@@ -106,7 +107,7 @@ class StepRunner:
             if was_interrupted and step.changes and step.is_deletion:
                 self._step.note(changed=True)  # A deletion leaves no stamp, but it is in effect.
             if not self._step.needs_verification:
-                self._conclude(outcome, None)
+                await self._conclude(outcome, None)
         return None
 
     async def verify(self) -> None:
@@ -146,7 +147,7 @@ class StepRunner:
                 await self._note_findings(verifier, progress)
                 if self._is_replaced and not self._stop.is_set():
                     return  # It is verified again when the later request has ended.
-            self._conclude(outcome, progress)
+            await self._conclude(outcome, progress)
 
     @property
     def _is_replaced(self) -> bool:
@@ -331,7 +332,7 @@ class StepRunner:
         except StoppedError as error:
             raise ApiError(f"it was {self._stop.reason}") from error
 
-    def _conclude(self, outcome: Outcome, progress: Progress | None) -> None:
+    async def _conclude(self, outcome: Outcome, progress: Progress | None) -> None:
         """Record whether an applied step has succeeded, given the result of any verification."""
         index = self._ref.index
         if self._ref.is_restart and self._journal.plan.steps[index].operation.is_restart:
@@ -349,8 +350,11 @@ class StepRunner:
             )
             verified = progress.state == "done" or None
             self._step.note(state="Succeeded", verified=verified, message=message or None)
-        else:
-            self._failures.record(record_failed_verification(self._journal, self._ref, progress))
+            return
+        problem = record_failed_verification(self._journal, self._ref, progress)
+        if progress.job_failed and outcome.live is not None:
+            problem = await with_failed_job(self._step.api, problem, outcome.live)
+        self._failures.record(problem)
 
     def _verifier(self, step: PlanStep) -> Verifier:
         """Create the object that waits for this step to take effect."""

@@ -1,0 +1,135 @@
+"""Reads the evidence for steps whose effect another controller brings about.
+
+These are steps on an autoscaler, an Argo Rollout, an Argo CD Application or a Flux object. A URL
+can pass while such a step has failed, for example because the old pods of a canary serve it.
+"""
+
+from __future__ import annotations
+
+from http import HTTPStatus
+
+from countersign.api.progress import ExecutionProgress
+from countersign.cluster.interface import Api, JsonObject, ObjectPath
+from countersign.cluster.objects import number, part
+from countersign.errors import ApiError, CountersignError
+from countersign.operations.bases.stamp import path_of
+from countersign.operations.flux import FLUX_KINDS, flux_health
+from countersign.operations.model.outcome import Progress
+from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.objects import application
+from countersign.operations.objects.argo_rollout import ArgoRollout
+from countersign.operations.reverse.dependencies import is_created
+
+_AUTOSCALER = "HorizontalPodAutoscaler"
+_ROLLOUT, _APPLICATION = "Rollout.argoproj.io", "Application.argoproj.io"
+_SWITCHES = ("spec.suspend", "spec.paused", "status.abort")
+
+
+class MissingPermissionError(CountersignError):
+    """The executor may not read an object. The text is the permission, like ``get jobs.batch``."""
+
+
+def controlled_steps(plan: Plan, progress: ExecutionProgress) -> list[int]:
+    """Return the steps that have run and need a report: the last one on each object."""
+    removed = [at for at in progress.rolled_back if is_created(plan.steps[at])]
+    ran = [e.step for e in progress.steps if e.may_have_changed or e.state == "Succeeded"]
+    needing = [at for at in ran if _needs_report(plan.steps[at]) and at not in removed]
+    return sorted({plan.steps[at].described: at for at in needing}.values())
+
+
+def _needs_report(step: PlanStep) -> bool:
+    kind = step.operation.one.group_kind
+    if kind not in (_AUTOSCALER, _ROLLOUT, _APPLICATION, *FLUX_KINDS) or step.is_deletion:
+        return False
+    if not step.changes:  # A pipeline that applies a failed release again must not pass.
+        return step.operation.is_free_form and kind != _AUTOSCALER
+    if step.operation.starts_sync:
+        return True
+    changes = [change for change in step.in_full if change.before != change.after]
+    content = [change for change in changes if not change.field.startswith("metadata.")]
+    # An abort or a suspension is meant to stop the controller.
+    return not all(change.field in _SWITCHES and change.after == "true" for change in content)
+
+
+async def read_report(api: Api, step: PlanStep) -> Progress:
+    """Return whether a step's object is healthy (``done``), ``degraded`` or still ``underway``.
+
+    ``unverified`` means that waiting would not tell. Raises ``ApiError``, ``RejectedError`` and
+    ``MissingPermissionError``.
+    """
+    kind, live = step.operation.one.group_kind, await _read(api, await path_of(api, step.target))
+    if kind == _AUTOSCALER:
+        return await _of_autoscaler(api, live)
+    if kind == _ROLLOUT:
+        return _of_rollout(ArgoRollout(live))
+    if kind == _APPLICATION:
+        return _of_application(live, is_sync=step.operation.starts_sync)
+    return flux_health(live)
+
+
+async def _read(api: Api, path: ObjectPath) -> JsonObject:
+    try:
+        return await api.get(path)
+    except ApiError as error:
+        if error.code != HTTPStatus.FORBIDDEN:
+            raise
+        group = path.api_version.rpartition("/")[0]
+        raise MissingPermissionError(f"get {path.plural}.{group}".rstrip(".")) from error
+
+
+async def _of_autoscaler(api: Api, live: JsonObject) -> Progress:
+    named, namespace = part(live, "spec", "scaleTargetRef"), live["metadata"]["namespace"]
+    resource = await api.resource(named["kind"], named.get("apiVersion"))
+    path = ObjectPath(resource.api_version, resource.plural, namespace, named["name"])
+    target, least = await _read(api, path), number(part(live, "spec"), "minReplicas", 1)
+    ready, name = number(part(target, "status"), "readyReplicas"), f"{named['kind']} {path.name}"
+    counts = f"{name} has {ready} of at least {least} pods ready"
+    if ready >= least:
+        return Progress("done", counts)
+    if number(part(target, "spec"), "replicas", 1) == 0:
+        return Progress("unverified", f"{name} is scaled to zero, which turns its autoscaler off")
+    return Progress("underway", counts)
+
+
+def _of_rollout(rollout: ArgoRollout) -> Progress:
+    phase = rollout.status.get("phase")
+    if not rollout.is_observed:
+        return Progress("underway", "Argo Rollouts has not seen the change yet")
+    if phase == "Degraded":
+        return Progress("degraded", rollout.message)
+    if phase == "Healthy":
+        return Progress("done", f"revision {rollout.revision} is fully promoted")
+    updated = number(rollout.status, "updatedReplicas")
+    reach = f"{rollout.position}, with {updated} of {rollout.replicas} pods updated"
+    if rollout.waits_for_promotion:
+        return Progress("unverified", f"it is paused at {reach}")
+    return Progress("underway", f"it is at {reach}")
+
+
+def _of_application(live: JsonObject, *, is_sync: bool) -> Progress:
+    status = part(live, "status")
+    if application.is_syncing(live):
+        return Progress("underway", "Argo CD is syncing it")
+    # Argo CD assesses the health when it refreshes an Application, which it does after each sync.
+    synced_at = application.last_sync(live).get("finishedAt") or ""
+    if (status.get("reconciledAt") or "") < synced_at:
+        return Progress("underway", "Argo CD has not refreshed it since the sync")
+    if not is_sync and (pending := _undeployed_spec(live)) is not None:
+        return pending
+    health = part(status, "health").get("status", "Unknown")
+    message = f"Argo CD reports {health}"
+    if health == "Healthy":
+        return Progress("done", message)
+    if health == "Degraded":
+        return Progress("degraded", message)
+    return Progress("unverified" if health == "Suspended" else "underway", message)
+
+
+def _undeployed_spec(live: JsonObject) -> Progress | None:
+    """Return the progress while the health of an Application is still that of its old spec."""
+    if application.tracked(live) is None:
+        return Progress("underway", "Argo CD has not compared it with its source yet")
+    if part(live, "status", "sync").get("status") == "Synced":
+        return None
+    is_automated = application.is_automated(live)
+    return Progress("underway" if is_automated else "unverified", "Argo CD reports OutOfSync")

@@ -1,0 +1,51 @@
+"""Runs the pipeline of the plugin's guide, as it is printed there."""
+
+from __future__ import annotations
+
+import json
+import re
+import subprocess
+from pathlib import Path
+
+from tests.support.cluster.plugin import People, Said
+from tests.support.cluster.team import JsonObject, Team
+from tests.support.eventually import eventually
+
+GUIDE = Path(__file__).parents[3] / "docs/guides/plugin.md"
+
+
+def run_pipeline(
+    team: Team, folder: Path, *objects: JsonObject, approves: bool = True, **env: str
+) -> Said:
+    """Release the objects as the user `agent`. Approvers approve what the run proposes."""
+    blocks = re.findall(r"```sh\n(.*?)```", GUIDE.read_text("utf-8"), re.DOTALL)
+    [script] = (block for block in blocks if block.startswith("#!/bin/sh"))
+    (folder / "release").mkdir(exist_ok=True)
+    for each in objects:
+        (folder / "release" / f"{each['kind']}.json").write_text(json.dumps(each))
+    config = team.kubectl("config", "view", "--raw", "--minify", "-o", "json", user="agent").stdout
+    kubeconfig = json.loads(config)
+    kubeconfig["contexts"][0]["context"]["namespace"] = team.namespace
+    (folder / "kubeconfig").write_text(json.dumps(kubeconfig))
+    env = People(team, folder / "kubeconfig").env | env
+    pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "stdin": subprocess.DEVNULL}
+    with subprocess.Popen(["sh", "-c", script], cwd=folder, env=env, text=True, **pipes) as run:
+        eventually(lambda: run.poll() is not None or approvable(team), what="a proposal")
+        for name in approvable(team) if approves else ():
+            team.approve(name)
+        return Said(*run.communicate(timeout=180), run.returncode)
+
+
+def approvable(team: Team) -> list[str]:
+    """Return the names of the requests that an approval would run."""
+    return [
+        name
+        for name in (each["metadata"]["name"] for each in team.every("ApprovalRequest"))
+        if _is_approvable(team.request(name))
+    ]
+
+
+def _is_approvable(request: JsonObject) -> bool:
+    status = request.get("status", {})
+    is_planned = status.get("phase") == "Pending" and "plan" in status
+    return is_planned and not request["spec"].get("dryRun")

@@ -1,0 +1,249 @@
+"""A step on an autoscaler or on an object of Argo or Flux needs evidence of its own.
+
+`tests/delivery` and `tests/argocd` have the real controllers.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+
+import pytest
+
+from countersign.cluster.interface import Resource
+from countersign.evidence.outcome import outcome_of
+from countersign.timing.stopping import Stop
+from tests.support.fakes.api_server.errors import forbidden
+from tests.support.fakes.pages import CART
+from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.objects.builders import policy, request, under
+from tests.support.virtual_time import LoopClock, in_virtual_time
+
+ARGO, FLUX = "argoproj.io/v1alpha1", "kustomize.toolkit.fluxcd.io/v1"
+COMMIT = "5f2c7a1d9e8b4c3a6f0d2e1b7c9a8d4e3f6b5a01"
+PLACE = {"source": {"repoURL": "https://git.example.com/shop.git", "path": "."}}
+STEPS = [{"setWeight": 50}, {"pause": {"duration": "1m"}}, {"pause": {}}]
+OBJECTS = {
+    "rollout": {
+        "apiVersion": ARGO,
+        "kind": "Rollout",
+        "spec": {"replicas": 2, "release": 1, "strategy": {"canary": {"steps": STEPS}}},
+        "status": {"observedGeneration": "1", "phase": "Healthy", "currentPodHash": "2"},
+    },
+    "application": {
+        "apiVersion": ARGO,
+        "kind": "Application",
+        "spec": {**PLACE, "release": 1, "syncPolicy": {"automated": {}}},
+        "status": {"health": {"status": "Healthy"}},
+    },
+    "kustomization": {"apiVersion": FLUX, "kind": "Kustomization", "spec": {"release": 1}},
+    "hpa": {
+        "apiVersion": "autoscaling/v2",
+        "kind": "HorizontalPodAutoscaler",
+        "spec": {
+            "minReplicas": 3,
+            "maxReplicas": 8,
+            "scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"},
+        },
+    },
+}
+PAUSED = {"phase": "Paused", "pauseConditions": [{"reason": "CanaryPauseStep"}]}
+ABORTED = {"phase": "Degraded", "abort": True, "message": "RolloutAborted: the analysis failed"}
+SYNCED = {"sync": {"status": "Synced", "revision": COMMIT, "comparedTo": PLACE}}
+MORE_PODS = {"minReplicas": 5}
+
+
+async def approved(kind, change=None, *, url=False, **spec):
+    """Return the harness of a patch of an object `web`, which is its `target`."""
+    patch = json.dumps({"spec": change or {"release": 2}})
+    action = f"kubectl patch {kind} web --type merge -p '{patch}'"
+    harness = ReconcilerHarness(request(action=action, **spec), clock=LoopClock())
+    harness.cluster.custom += (
+        Resource("Rollout", ARGO, "rollouts"),
+        Resource("Application", ARGO, "applications"),
+        Resource("Kustomization", FLUX, "kustomizations"),
+    )
+    live = json.loads(json.dumps(OBJECTS[kind]))
+    harness.target = harness.cluster.put({**live, "metadata": {"name": "web", "generation": 1}})
+    harness.cluster.change(harness.path, lambda web: web["status"].update(readyReplicas=3))
+    if url:
+        harness.policies.circumstances = under(policy(urlChecks=[CART], observeFor="60s"))
+    await harness.approve()
+    return harness
+
+
+def reports(harness, second, **status):
+    """The controller reports this about the present spec."""
+
+    def edit(live):
+        seen = live["metadata"]["generation"]
+        live["status"] = {
+            **OBJECTS[live["kind"].lower()].get("status", {}),
+            "observedGeneration": str(seen) if live["kind"] == "Rollout" else seen,
+            **status,
+        }
+
+    harness.later(second, edit, harness.target)
+
+
+async def ended(harness):
+    """Run the request, and return its health and how many seconds it has taken."""
+    started = harness.clock.now()
+    await harness.reconcile()
+    assert harness.phase == "Succeeded", harness.message
+    return outcome_of(harness.request).health, (harness.clock.now() - started).total_seconds()
+
+
+@pytest.mark.parametrize("url", [False, True], ids=["alone", "with a URL"])
+@pytest.mark.parametrize(
+    ("status", "health", "message"),
+    [
+        ({}, "Healthy", "Rollout web is healthy. The change is in place."),
+        (ABORTED, "Failing", "Rollout web is degraded."),
+        (
+            PAUSED | {"currentStepIndex": 2, "updatedReplicas": 1},
+            "Unknown",
+            "it is paused at revision 2, step 3 of 3, with 1 of 2 pods updated.",
+        ),
+    ],
+    ids=["promoted", "aborted", "paused"],
+)
+@in_virtual_time
+async def test_a_canary_is_awaited_through_its_timed_pause(status, health, message, url):
+    harness = await approved("rollout", url=url)
+    reports(harness, 15, **PAUSED, currentStepIndex=1)
+    reports(harness, 200, **status)
+    found, seconds = await ended(harness)
+    assert (found, 200 < seconds < 220) == (health, True)
+    assert message in harness.message
+    assert "could not be verified" not in harness.message
+    told = [status.message for status in harness.status_writer.saved]
+    assert any("it is at revision 2, step 2 of 3" in text for text in told)
+    if url:  # Its observation had ended before the canary did.
+        [progress] = harness.request.progress.url_checks
+        assert (harness.clock.now() - progress.requested_at).total_seconds() < 5
+
+
+@in_virtual_time
+async def test_the_wait_runs_beside_the_observation_and_survives_a_restart():
+    harness = await approved("rollout", url=True)
+    reports(harness, 1, phase="Progressing")
+    await harness.crash_after(200)
+    assert outcome_of(harness.request).health == "Progressing"
+    health, seconds = await ended(harness)
+    assert (health, 100 <= seconds < 115) == ("Unknown", True)
+    assert "Rollout web was still progressing: it is at revision 2" in harness.message
+
+
+@in_virtual_time
+async def test_an_aborted_canary_shows_during_the_observation():
+    harness = await approved("rollout", url=True)
+    reports(harness, 1, **ABORTED)
+    await harness.crash_after(8)
+    assert (harness.phase, harness.request.status.outcome.health) == ("Executing", "Failing")
+    assert "the analysis failed" in harness.message
+
+
+@in_virtual_time
+async def test_a_release_that_is_repeated_after_its_abort_is_still_failing():
+    harness = await approved("rollout", {"release": 1})
+    reports(harness, 0, **ABORTED)
+    await asyncio.sleep(1)
+    assert (await ended(harness))[0] == "Failing"
+    assert outcome_of(harness.request).change == "None"
+
+
+@in_virtual_time
+async def test_a_report_about_a_reverted_change_says_nothing():
+    harness = await approved("rollout")
+    reports(harness, 1, phase="Progressing")
+    harness.later(60, lambda live: live["spec"].update(release=1), harness.target)
+    reports(harness, 70)
+    assert (await ended(harness))[0] == "Unknown"
+    assert outcome_of(harness.request).change == "Overwritten"
+
+
+@in_virtual_time
+async def test_a_rollback_during_the_wait_is_judged_by_a_new_report():
+    harness, stop = await approved("rollout", rollbackOnFailure=True), Stop()
+    reports(harness, 1, phase="Progressing")
+    asyncio.get_running_loop().call_later(200, lambda: stop.because("canceled", roll_back=True))
+    reports(harness, 260)
+    await harness.reconciler.execute(harness.request, stop)
+    outcome = outcome_of(harness.request)
+    assert (harness.phase, outcome.change, outcome.health) == ("Failed", "RolledBack", "Healthy")
+
+
+@pytest.mark.parametrize(
+    ("kind", "change"), [("rollout", {"paused": True}), ("kustomization", {"suspend": True})]
+)
+@in_virtual_time
+async def test_a_suspension_needs_no_evidence(kind, change):
+    harness = await approved(kind, change)
+    assert (await ended(harness))[0] is None
+
+
+@in_virtual_time
+async def test_without_a_verification_nothing_is_read():
+    harness = await approved("rollout", url=True, verify={"enabled": False})
+    assert (await ended(harness))[0] == "Unknown"
+
+
+@pytest.mark.parametrize(
+    ("status", "health"),
+    [
+        (SYNCED, "Healthy"),
+        (SYNCED | {"health": {"status": "Degraded"}}, "Failing"),
+        (SYNCED | {"health": {"status": "Suspended"}}, "Unknown"),
+        ({"sync": SYNCED["sync"] | {"status": "OutOfSync"}}, "Unknown"),
+        (SYNCED | {"operationState": {"phase": "Succeeded", "finishedAt": "2999"}}, "Unknown"),
+        ({}, "Unknown"),
+    ],
+    ids=["healthy", "degraded", "suspended", "out of sync", "not refreshed", "not compared"],
+)
+@in_virtual_time
+async def test_an_application_is_healthy_only_with_its_new_spec(status, health):
+    harness = await approved("application")
+    reports(harness, 20, **status)
+    assert (await ended(harness))[0] == health
+
+
+@in_virtual_time
+async def test_a_report_that_does_not_last_is_not_taken():
+    harness = await approved("application")
+    reports(harness, 19, **SYNCED)
+    reports(harness, 21, **SYNCED, health={"status": "Degraded"})
+    assert (await ended(harness))[0] == "Failing"
+
+
+@pytest.mark.parametrize(("ready", "health"), [("True", "Healthy"), ("False", "Failing")])
+@in_virtual_time
+async def test_a_patch_of_a_flux_object_gets_its_readiness(ready, health):
+    harness = await approved("kustomization")
+    reports(harness, 20, conditions=[{"type": "Ready", "status": ready, "message": "said Flux"}])
+    assert (await ended(harness))[0] == health
+
+
+@pytest.mark.parametrize(("ready", "health"), [(5, "Healthy"), (4, "Unknown")])
+@in_virtual_time
+async def test_an_autoscaler_needs_its_minimum_of_ready_pods(ready, health):
+    harness = await approved("hpa", MORE_PODS, url=True)
+    harness.later(100, lambda web: web["status"].update(readyReplicas=ready))
+    assert (await ended(harness))[0] == health
+    assert ("web has 4 of at least 5 pods ready" in harness.message) == (ready == 4)
+
+
+@in_virtual_time
+async def test_a_missing_permission_is_named():
+    harness = await approved("hpa", MORE_PODS, url=True)
+    get = harness.cluster.get
+
+    async def only_autoscalers(path, account):
+        if path.plural == "deployments":
+            raise forbidden()
+        return await get(path, account)
+
+    harness.cluster.get = only_autoscalers
+    health, seconds = await ended(harness)
+    assert (health, seconds < 100) == ("Unknown", True)
+    assert "the executor needs the permission get deployments.apps." in harness.message
