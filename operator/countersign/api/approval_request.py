@@ -260,6 +260,12 @@ class ApprovalRequest(Model):
         return bool(progress and progress.observed_since and progress.failure is None)
 
     @property
+    def ended_at(self) -> datetime | None:
+        """When the request has reached its final phase; None until then."""
+        finished = self.status.condition(ConditionType.FINISHED)
+        return finished.last_transition_time if finished else None
+
+    @property
     def finished_early_by(self) -> str | None:
         """The approver who finished the request early with ``--keep``; None if no one did."""
         return self.status.progress.kept_by if self.status.progress else None

@@ -12,20 +12,21 @@ from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.causes import Cause, Symptom
-from countersign.api.check_progress import CheckProgress
 from countersign.api.conditions import ConditionType
-from countersign.api.controller_report import ControllerReport
 from countersign.api.outcome import Health
 from countersign.api.phase import Phase
 from countersign.api.progress import ExecutionProgress
 from countersign.evidence.changed_workloads import changed_workloads, with_arrivals
-from countersign.evidence.controllers import controlled_steps
+from countersign.evidence.check_readings import (
+    CheckReader,
+    CheckReading,
+    ControllerReading,
+    UrlReading,
+)
 from countersign.evidence.failure_symptom import symptom_of_pods, symptom_of_url
-from countersign.evidence.urls import CheckedUrl, checked_urls
 from countersign.evidence.verdicts import UNHEALTHY
 from countersign.evidence.workload_readings import Pods, WorkloadReading, workload_readings
 from countersign.operations.impact.affected_workloads import all_affected, existing_workloads
-from countersign.operations.model.checks import PlannedCheck
 from countersign.operations.model.plan import Plan
 
 __all__ = [
@@ -37,34 +38,6 @@ __all__ = [
     "WorkloadReading",
     "readings_of",
 ]
-
-
-@dataclass(frozen=True, kw_only=True)
-class UrlReading(CheckedUrl):
-    """The rounds of a URL check. The latest one shows the present only if it ``is_current``."""
-
-    health: Health
-    is_current: bool
-
-
-@dataclass(frozen=True)
-class CheckReading:
-    """A metric check or a test. ``is_outdated`` means that the change was reversed after it."""
-
-    name: str
-    health: Health
-    is_metric: bool = False
-    is_outdated: bool = False
-    failed_before: bool = False
-
-
-@dataclass(frozen=True)
-class ControllerReading:
-    """An autoscaler, or an object of Argo or Flux. Without a ``report``, none is current."""
-
-    step: int
-    health: Health
-    report: ControllerReport | None = None
 
 
 @dataclass(frozen=True)
@@ -110,20 +83,21 @@ class _Reader:
     progress: ExecutionProgress
 
     def readings(self) -> Readings:
-        urls = tuple(map(self._url, checked_urls(self.plan, self.progress)))
+        checks = CheckReader(self.request, self.plan, self.progress)
+        urls = tuple(checks.urls())
         worse = [url for url in urls if self._can_fail_the_request(url)]
         readings = Readings(
             workloads=workload_readings(self.request, self.plan, self.progress),
             urls=urls,
-            checks=(*self._metrics(), *self._tests()),
-            controllers=tuple(self._controllers()),
+            checks=(*checks.metrics(), *checks.tests()),
+            controllers=tuple(checks.controllers()),
             is_worse=self.request.trouble is not None or bool(worse),
             symptom=self._symptom(worse),
             signs_of_harm=tuple(self._signs_of_harm(worse)),
         )
-        return replace(readings, health=self._health(readings))
+        return replace(readings, health=self._health(readings, checks.unmeasured))
 
-    def _health(self, readings: Readings) -> Health | None:
+    def _health(self, readings: Readings, unmeasured: Health) -> Health | None:
         """Return the health of the worst reading."""
         if not (readings.controllers or self._has_something_to_measure):
             return None
@@ -132,20 +106,23 @@ class _Reader:
         found.update(check.health for check in readings.checks)
         found.update(controller.health for controller in readings.controllers)
         if len(readings.urls) < len(self.plan.safeguards.url_checks):
-            found.add(self._unmeasured)
+            found.add(unmeasured)
         if self._has_blind_spot:
             found.add(Health.UNKNOWN)
-        if not self.request.phase.terminal:
-            # A repair starts with a failing workload. That is progress until the pods have had
-            # their time, unless the request has made it worse.
-            is_settling = Health.PROGRESSING in found or not self._is_only_observing
-            if Health.FAILING in found and (readings.is_worse or not is_settling):
-                return Health.FAILING
-            if is_settling or readings.is_worse:
-                return Health.PROGRESSING
+        if self._is_progressing(found, is_worse=readings.is_worse):
+            return Health.PROGRESSING
         if Health.FAILING in found:
             return Health.FAILING
         return Health.HEALTHY if found == {Health.HEALTHY} else Health.UNKNOWN
+
+    def _is_progressing(self, found: set[Health], *, is_worse: bool) -> bool:
+        """Whether it is too early to go by the worst reading."""
+        if self.request.phase.terminal:
+            return False
+        if is_worse:
+            return Health.FAILING not in found
+        # A repair starts with a failing workload. That is progress until its pods have had time.
+        return Health.PROGRESSING in found or not self._is_only_observing
 
     @property
     def _has_something_to_measure(self) -> bool:
@@ -176,64 +153,7 @@ class _Reader:
     def _is_only_observing(self) -> bool:
         return self.progress.observed_since is not None and not self.request.is_rolling_back
 
-    @property
-    def _unmeasured(self) -> Health:
-        """The health of something without a measurement. A running request can still take one."""
-        return Health.UNKNOWN if self.request.phase.terminal else Health.PROGRESSING
-
-    def _is_reversed_since(self, time: datetime) -> bool:
-        """Whether a rollback or another writer has changed a target after a measurement."""
-        if any(entry.started_at >= time for entry in self.progress.rollback_entries):
-            return True
-        return self._is_overwritten_since(time)
-
-    def _is_overwritten_since(self, time: datetime) -> bool:
-        if self.request.awaited_request:  # It can write again at any time.
-            return True
-        later = _overwrites_after_the_end(self.request)
-        times = (step.at for step in self.request.status.overwritten_steps)
-        return any(at > time for at in times if at not in later)
-
-    # --- URLs -------------------------------------------------------------------------------------
-
-    def _url(self, url: CheckedUrl) -> UrlReading:
-        is_current = self._is_current(url)
-        return UrlReading(
-            url.name,
-            url.progress,
-            url.is_after_rollback,
-            health=self._health_of_url(url) if is_current else self._unmeasured,
-            is_current=is_current,
-        )
-
-    def _is_current(self, url: CheckedUrl) -> bool:
-        """Whether the latest round that counts has followed every write, and is a recent one."""
-        time, applied = url.progress.requested_at, self.progress.possibly_applied
-        if url.progress.lacks_recent_rounds:
-            return False
-        if applied and not url.progress.was_requested_again:
-            return False
-        if time is None:  # Releases before 0.9.0 stored only when the counts last changed.
-            return url.is_after_rollback or not self.progress.rollback
-        changes = [entry.started_at for entry in self.progress.steps if entry.step in applied]
-        changes += (report.changed_at for report in self.request.status.controller_reports)
-        if max(changes, default=time) > time:
-            return False
-        if url.is_after_rollback:
-            return not self._is_overwritten_since(time)
-        return not (self.request.is_rolling_back or self._is_reversed_since(time))
-
-    def _health_of_url(self, url: CheckedUrl) -> Health:
-        progress = url.progress
-        if not url.is_down:
-            return self._unmeasured if progress.is_in_doubt else Health.HEALTHY
-        if url.seems_wrong:
-            return Health.UNKNOWN
-        # Releases up to 0.7.0 did not store the error that would tell a wrong URL from an outage.
-        had_failures = progress.baseline is not None and progress.baseline.failures > 0
-        if had_failures and progress.baseline_error is None and not url.is_worse:
-            return Health.UNKNOWN
-        return Health.FAILING
+    # --- Signs of harm ----------------------------------------------------------------------------
 
     def _can_fail_the_request(self, url: UrlReading) -> bool:
         if self.request.phase.terminal or self.progress.failure is not None:
@@ -241,77 +161,6 @@ class _Reader:
         if self.request.has_planned_downtime or self.request.awaited_request:
             return False
         return url.is_worse
-
-    # --- Metrics and tests ------------------------------------------------------------------------
-
-    def _metrics(self) -> Iterator[CheckReading]:
-        measured = dict(enumerate(self.progress.checks))
-        for index, check in enumerate(self.plan.safeguards.checks):
-            done = measured.get(index, CheckProgress(state="Running"))
-            if done.measured_at is not None:
-                yield self._metric(check, done, done.measured_at)
-            elif self.progress.in_effect or (measured and not self.progress.rollback):
-                health = self._unmeasured if done.state == "Running" else Health.UNKNOWN
-                yield CheckReading(check.name, health, is_metric=True)
-
-    def _metric(self, check: PlannedCheck, measured: CheckProgress, at: datetime) -> CheckReading:
-        failed_before = measured.baseline is not None and not check.allows(float(measured.baseline))
-        reading = CheckReading(check.name, self._unmeasured, True, failed_before=failed_before)
-        if self._is_reversed_since(at):
-            if failed_before and self.progress.rolled_back:  # The rollback has restored that state.
-                return replace(reading, health=Health.FAILING)
-            return replace(reading, is_outdated=True)
-        if measured.is_outside(check):
-            return replace(reading, health=Health.FAILING)
-        if measured.state == "Running":
-            is_passing = not (measured.missing or self.request.phase.terminal)
-            return replace(reading, health=Health.HEALTHY) if is_passing else reading
-        is_complete = measured.state != "Unknown" and not measured.missing
-        return replace(reading, health=Health.HEALTHY if is_complete else Health.UNKNOWN)
-
-    def _tests(self) -> Iterator[CheckReading]:
-        failure = self.progress.failure
-        for index in (index for index, step in enumerate(self.plan.steps) if step.is_test):
-            name, entry = self.plan.steps[index].target.name, self.progress.of_step(index)
-            if entry is None:
-                if not self.progress.rollback:
-                    yield CheckReading(name, self._unmeasured)
-            elif self._is_reversed_since(entry.started_at):
-                yield CheckReading(name, self._unmeasured, is_outdated=True)
-            elif entry.state == "Succeeded":
-                yield CheckReading(name, Health.HEALTHY)
-            elif (
-                failure is not None and failure.step == index and failure.may_be(Cause.TEST_FAILED)
-            ):
-                yield CheckReading(name, Health.FAILING)
-            else:
-                yield CheckReading(name, self._unmeasured)
-
-    # --- Controllers ------------------------------------------------------------------------------
-
-    def _controllers(self) -> Iterator[ControllerReading]:
-        reports = {report.step: report for report in self.request.status.controller_reports}
-        if self.request.phase.terminal:  # Releases before 0.9.0 have read none.
-            return map(self._controller, reports.values())
-        return (
-            self._controller(reports[at])
-            if at in reports
-            else ControllerReading(at, self._unmeasured)
-            for at in controlled_steps(self.plan, self.progress)
-        )
-
-    def _controller(self, report: ControllerReport) -> ControllerReading:
-        is_rolled_back = report.step in self.progress.rolled_back
-        is_overwritten = any(s.step == report.step for s in self.request.status.overwritten_steps)
-        if is_rolled_back != bool(report.after_rollback):
-            return ControllerReading(report.step, self._unmeasured)
-        if is_overwritten and not is_rolled_back:  # The report may be about another's change.
-            return ControllerReading(report.step, self._unmeasured)
-        if report.health in (Health.HEALTHY, Health.FAILING, Health.UNKNOWN):
-            return ControllerReading(report.step, Health(report.health), report)
-        return ControllerReading(report.step, self._unmeasured, report)
-
-    # --- Signs of harm ----------------------------------------------------------------------------
 
     def _symptom(self, worse: list[UrlReading]) -> Symptom | None:
         if self.progress.failure is not None:
@@ -338,23 +187,12 @@ class _Reader:
 # --- After the end --------------------------------------------------------------------------------
 
 
-def _end_of(request: ApprovalRequest) -> datetime | None:
-    finished = request.status.condition(ConditionType.FINISHED)
-    return finished.last_transition_time if finished else None
-
-
-def _overwrites_after_the_end(request: ApprovalRequest) -> list[datetime]:
-    """Return when the later check has found values that another writer has replaced."""
-    end = _end_of(request)
-    return [step.at for step in request.status.overwritten_steps if end and step.at > end]
-
-
 def _as_stored(request: ApprovalRequest, readings: Readings) -> Readings:
     """Return the readings at the end. The result keeps them, as the later check counts pods again.
 
     Releases before 0.8.0 did not store them there.
     """
-    result, readings = request.status.result, replace(readings, at=_end_of(request))
+    result, readings = request.status.result, replace(readings, at=request.ended_at)
     if result is None or (result.health is None and result.change is None):
         return readings
     final = {pods.name: pods for pods in result.workloads}
@@ -369,7 +207,7 @@ def _with_later_news(request: ApprovalRequest, ended: Readings) -> Readings:
     """
     status, helped = request.status, request.status.helped
     reverted = status.condition(ConditionType.REVERTED)
-    writes = _overwrites_after_the_end(request)
+    writes = [step.at for step in status.overwritten_steps if ended.at and step.at > ended.at]
     if reverted is not None:
         writes.append(reverted.last_transition_time)
     if ended.health == Health.FAILING:
@@ -388,13 +226,14 @@ def _after_overwrite(request: ApprovalRequest, ended: Readings, at: datetime) ->
     is_down = any(pods.fault and pods.desired and not pods.ready for pods in counted)
     if is_down and request.status.condition(ConditionType.REVERTED):
         return _failing_later(request, ended, at)
-    if ended.health != Health.HEALTHY or any((ended.urls, ended.checks, ended.controllers)):
+    has_other_readings = any((ended.urls, ended.checks, ended.controllers))
+    lacks_pods = any(pods.ready < pods.desired for pods in counted)
+    if has_other_readings or lacks_pods or not counted:
         return _outdated(ended, Health.UNKNOWN, at)
-    is_whole = bool(counted) and all(pods.ready >= pods.desired for pods in counted)
-    return _outdated(ended, Health.HEALTHY if is_whole else Health.UNKNOWN, at)
+    return _outdated(ended, ended.health, at)
 
 
-def _outdated(ended: Readings, health: Health, at: datetime | None) -> Readings:
+def _outdated(ended: Readings, health: str | None, at: datetime | None) -> Readings:
     """Return the readings for a later time, at which those from the end no longer hold."""
     return replace(
         ended,

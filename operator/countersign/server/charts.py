@@ -11,7 +11,6 @@ from datetime import datetime, timedelta
 from itertools import pairwise
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.conditions import ConditionType
 from countersign.api.progress import StepProgress
 from countersign.api.workloads import MAX_READY_CHANGES, ReadyChange
 from countersign.evidence.readings import UrlReading, WorkloadReading, readings_of
@@ -78,11 +77,11 @@ def draw_charts(request: ApprovalRequest, now: datetime) -> Charts:
     progress, readings = request.progress, readings_of(request)
     if progress is None or not progress.steps:
         return Charts()
-    finished, workloads = request.status.condition(ConditionType.FINISHED), readings.workloads
+    workloads = readings.workloads
     baselines = [workload.before.at for workload in workloads if workload.before]
     baselines += (url.progress.rounds[0].at for url in readings.urls)
     start = min((progress.steps[0].started_at, *baselines))
-    axis = TimeAxis(start, finished.last_transition_time if finished else now)
+    axis = TimeAxis(start, request.ended_at or now)
     charts = [
         _chart(workload.name, _desired(workload), points, _gap_starts(workload, workloads), axis)
         for workload in workloads

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.conditions import SUSPENDED, ConditionType
+from countersign.api.conditions import SUSPENDED
 from countersign.api.outcome import ChangeState, Health
 from countersign.api.review import ReviewStatus
 from countersign.client.playbooks import links_of
@@ -125,8 +125,7 @@ def _facts(request: ApprovalRequest, now: datetime) -> Iterator[str]:
 
 def outcome(request: ApprovalRequest) -> Entry:
     """Return the row for any request, with what has become of it."""
-    finished = request.status.condition(ConditionType.FINISHED)
-    time = finished.last_transition_time if finished else request.metadata.creation_timestamp
+    time = request.ended_at or request.metadata.creation_timestamp
     found = outcome_of(request)
     result = result_of(request, words.current()) if found.health == Health.FAILING else None
     note = _note(request, found.change, found.by)

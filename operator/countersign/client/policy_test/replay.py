@@ -202,8 +202,7 @@ class _History:
                 self._left_out["waiting"] += 1
             return
         self._oldest = min(created, self._oldest or created)
-        finished = request.status.condition(ConditionType.FINISHED)
-        ended_at = finished.last_transition_time if finished is not None else created
+        ended_at = request.ended_at or created
         is_of_interest = request.phase.terminal and not request.spec.dry_run
         if not is_of_interest or ended_at < self._start - MAX_HISTORY:
             return

@@ -13,7 +13,6 @@ from dataclasses import replace
 from datetime import datetime
 from typing import TYPE_CHECKING
 
-from countersign.api.conditions import ConditionType
 from countersign.api.outcome import ChangeState
 from countersign.api.phase import Phase
 from countersign.api.review import ReviewState
@@ -150,10 +149,9 @@ def row(request: ApprovalRequest, cluster: str = "") -> list[str]:
 def _execution(request: ApprovalRequest) -> tuple[str | None, ...]:
     """Return five cells: start, end, outcome, why it did not succeed, and what undid it."""
     status = request.status
-    finished = status.condition(ConditionType.FINISHED)
     return (
         format_seconds(status.attempts[0].started_at) if status.attempts else None,
-        _time(finished.last_transition_time if finished else None),
+        _time(request.ended_at),
         label_of(request),
         None if request.phase is Phase.SUCCEEDED else _why_not(request),
         ", ".join(request.undone_by) or revert_of(request) or request.later_request,

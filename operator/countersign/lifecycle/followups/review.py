@@ -5,7 +5,6 @@ from __future__ import annotations
 from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.conditions import ConditionType
 from countersign.api.review import REVIEW_PERIOD, ReviewState, ReviewStatus
 from countersign.api.tasks import REVIEW, TaskResult, TaskState, pending
 from countersign.incidents.repair import ExecutedRequest
@@ -17,10 +16,10 @@ _STATES = {"Accept": ReviewState.ACCEPTED, "Object": ReviewState.OBJECTED}
 
 def review_needed(request: ApprovalRequest) -> TaskResult | None:
     """Return a pending task if the approval of a request that has just ended needs a review."""
-    approval, finished = request.status.approval, request.status.condition(ConditionType.FINISHED)
-    if approval is None or approval.review_within is None or finished is None:
+    approval, ended_at = request.status.approval, request.ended_at
+    if approval is None or approval.review_within is None or ended_at is None:
         return None
-    due_at = finished.last_transition_time + approval.review_within
+    due_at = ended_at + approval.review_within
     return TaskResult(TaskState.PENDING, review=ReviewStatus(state=ReviewState.OPEN, due_at=due_at))
 
 

@@ -12,7 +12,6 @@ from pydantic import Field
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
-from countersign.api.conditions import ConditionType
 from countersign.api.duration import Duration, format_duration
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode, UndoneStep
@@ -68,7 +67,6 @@ def _objections(within: timedelta, review: Review, undone: Undone) -> Iterator[s
     other, request = undone.request, review.request
     proposer, key = request.spec.requested_by or "", other.key
     yield from (each.message for each in against_copies(request))
-    finished = other.status.condition(ConditionType.FINISHED)
     if why := _against_approval(other, proposer):
         yield why
     if not undone.may_approve and not request.spec.requester_groups:
@@ -76,7 +74,7 @@ def _objections(within: timedelta, review: Review, undone: Undone) -> Iterator[s
     elif not undone.may_approve:
         yield f"{proposer} can no longer approve {other.status.risk_level} risk"
     decided_at = request.status.approved_at or review.now
-    if finished is None or decided_at - finished.last_transition_time > within:
+    if other.ended_at is None or decided_at - other.ended_at > within:
         yield f"{key} ended more than {format_duration(within)} ago"
     if request.spec.service_account_name != other.spec.service_account_name:
         yield f"{key} ran as another service account"
@@ -163,8 +161,7 @@ def _covered(request: ApprovalRequest, step: Step, undo: Operation) -> set[int]:
 def undone_status(other: ApprovalRequest, undo: ApprovalRequest) -> ApprovalRequestStatus:
     """The status of a request after ``undo`` has undone some or all of its steps."""
     name = undo.metadata.name
-    finished = undo.status.condition(ConditionType.FINISHED)
-    at = finished.last_transition_time if finished else None
+    at = undo.ended_at
     by = {each.step: each for each in other.status.undone_steps}
     by |= {step: UndoneStep(step=step, by=name, at=at) for step in _steps_undone(other, undo)}
     is_whole = other.status.undone_by is not None or len(by) == len(other.changed_steps)

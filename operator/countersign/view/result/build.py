@@ -147,20 +147,27 @@ def _while_running(facts: Facts, result: ResultView, change: ChangeClause | None
     activity = _activity(facts)
     account, has_quoted_cause = _account(facts, None if activity else change)
     account = language.sentences((account, language.translate(activity)))
-    outlook, caveat = _wait_for_later_request(facts) or _outlook(facts), ""
-    is_open_ended = request.is_observed and facts.observation is None
-    if request.is_observed and (report := next(reports_of_controllers(facts), None)):
-        caveat = language.word(report)
-    elif is_open_ended and request.status.outcome is not None and not request.awaited_request:
-        longer = Phrase("It is observed for longer, until the pods show whether they stay ready.")
-        caveat = language.word(longer)
+    if outlook := _wait_for_later_request(facts) or _outlook(facts):
+        account = language.sentences((account, language.word(outlook)))
     return replace(
         result,
-        account=language.sentences((account, language.word(outlook) if outlook else "")),
-        caveats=(caveat,) if caveat else (),
+        account=account,
+        caveats=tuple(map(language.word, _what_is_awaited(facts))),
         details=tuple(details_of(facts, has_quoted_cause=has_quoted_cause)),
         observation=facts.observation,
     )
+
+
+def _what_is_awaited(facts: Facts) -> list[Phrase]:
+    """Say what an observed request waits for, besides the end of its period."""
+    request = facts.request
+    if not request.is_observed or request.awaited_request:
+        return []
+    if reports := list(reports_of_controllers(facts)):
+        return reports
+    if facts.observation or request.status.outcome is None:
+        return []
+    return [Phrase("It is observed for longer, until the pods show whether they stay ready.")]
 
 
 def _activity(facts: Facts) -> str:
@@ -182,19 +189,27 @@ def _outlook(facts: Facts) -> Phrase | None:
     if failure is not None:
         deciding = Phrase("The operator is deciding whether to roll it back.")
         return deciding if failure.observe or failure.roll_back else None
-    if not facts.readings.is_worse:
-        # The pods and pages of a planned stop are meant to go down, which rolls nothing back.
-        is_judged = facts.outcome.health is not None and not request.has_planned_downtime
-        may_roll_back = request.has_rollback_left and is_judged
-        text = Phrase("If it fails, it is rolled back.")
-        if facts.outcome.health == Health.FAILING:  # It already does, but no more than before.
-            text = Phrase("If it gets worse, it is rolled back.")
-        return text if may_roll_back else None
-    if request.has_rollback_left and facts.plan.may_spare_steps and was_failing_before(facts):
+    return _outlook_of_trouble(facts) if facts.readings.is_worse else _outlook_so_far(facts)
+
+
+def _outlook_so_far(facts: Facts) -> Phrase | None:
+    if facts.request.has_planned_downtime:  # Its pods and pages are meant to go down.
+        return None
+    if facts.readings.controllers:  # Their failure rolls nothing back.
+        return None
+    if facts.outcome.health is None or not facts.request.has_rollback_left:
+        return None
+    if facts.outcome.health == Health.FAILING:  # It already does, but no more than before.
+        return Phrase("If it gets worse, it is rolled back.")
+    return Phrase("If it fails, it is rolled back.")
+
+
+def _outlook_of_trouble(facts: Facts) -> Phrase:
+    if not facts.request.has_rollback_left:
+        return Phrase("It has no automatic rollback. To reverse it, stop it first.")
+    if facts.plan.may_spare_steps and was_failing_before(facts):
         return Phrase("If it keeps failing, it is rolled back, unless it has helped.")
-    if request.has_rollback_left:
-        return Phrase("If it keeps failing, it is rolled back automatically.")
-    return Phrase("It has no automatic rollback. To reverse it, stop it first.")
+    return Phrase("If it keeps failing, it is rolled back automatically.")
 
 
 def _wait_for_later_request(facts: Facts) -> Phrase | None:

@@ -153,31 +153,7 @@ def _doubts_about_urls(facts: Facts) -> Iterator[Phrase]:
 
 def _limits_of_success(facts: Facts) -> Iterator[Phrase]:
     request, plan = facts.request, facts.plan
-    reported = {plan.steps[reading.step].described for reading in facts.readings.controllers}
-    unverified = [
-        at for at in facts.change.unverified_steps if plan.steps[at].described not in reported
-    ]
-    is_in_place = not facts.lost_steps
-    untried = [short_name(pods.name) for pods in facts.pods if pods.untried]
-    idle = [short_name(reading.name) for reading in facts.readings.workloads if reading.is_idle]
-    if not request.verification.enabled:
-        yield Phrase("It was not verified.")
-    elif unobserved := [short_name(e.name) for _, e in all_affected(plan) if e.unobserved]:
-        yield facts.about(
-            Phrase("{names} was not observed.", "{names} were not observed."), unobserved
-        )
-    elif idle or (untried and facts.outcome.health == Health.UNKNOWN):
-        text = Phrase("No pod of {names} is known to run the change yet.")
-        yield facts.about(text, (*untried, *idle))
-    elif unverified and facts.outcome.health in (Health.HEALTHY, None) and is_in_place:
-        text = Phrase(
-            "Step {numbers} could not be verified.", "Steps {numbers} could not be verified."
-        )
-        # A single action stores one verdict for all its objects.
-        is_one = facts.has_one_step or request.is_single_action
-        yield Phrase("It could not be verified.") if is_one else facts.about_steps(text, unverified)
-    elif facts.outcome.health == Health.HEALTHY and is_in_place and _checks_only_readiness(facts):
-        yield Phrase("Only readiness was checked.")
+    yield from filter(None, [_widest_gap(facts)])
     limit = max(map(request.verification.timeout_of, plan.steps))
     needed = (reading.time_to_fail for reading in facts.readings.workloads)
     if facts.outcome.health == Health.HEALTHY and max(needed, default=timedelta()) > limit:
@@ -189,9 +165,36 @@ def _limits_of_success(facts: Facts) -> Iterator[Phrase]:
         yield Phrase("Check that the evicted pods run on other nodes.")
 
 
-def _checks_only_readiness(facts: Facts) -> bool:
-    """Whether no URL, metric or test was checked."""
-    return not (facts.readings.urls or facts.readings.checks)
+def _widest_gap(facts: Facts) -> Phrase | None:
+    """Name the most important thing that a success has not checked."""
+    health = facts.outcome.health
+    if not facts.request.verification.enabled:
+        return Phrase("It was not verified.")
+    if names := [short_name(e.name) for _, e in all_affected(facts.plan) if e.unobserved]:
+        return facts.about(Phrase("{names} was not observed.", "{names} were not observed."), names)
+    untried = [short_name(pods.name) for pods in facts.pods if pods.untried]
+    idle = [short_name(reading.name) for reading in facts.readings.workloads if reading.is_idle]
+    if idle or (untried and health == Health.UNKNOWN):
+        text = Phrase("No pod of {names} is known to run the change yet.")
+        return facts.about(text, (*untried, *idle))
+    if facts.lost_steps or health not in (Health.HEALTHY, None):
+        return None
+    return _gap_of_good_result(facts)
+
+
+def _gap_of_good_result(facts: Facts) -> Phrase | None:
+    readings, steps = facts.readings, facts.plan.steps
+    reported = {steps[reading.step].described for reading in readings.controllers}
+    if left := [at for at in facts.change.unverified_steps if steps[at].described not in reported]:
+        if facts.has_one_step or facts.request.is_single_action:  # It has one verdict for all.
+            return Phrase("It could not be verified.")
+        text = Phrase(
+            "Step {numbers} could not be verified.", "Steps {numbers} could not be verified."
+        )
+        return facts.about_steps(text, left)
+    if readings.health is None or readings.urls or readings.checks:
+        return None
+    return Phrase("Only readiness was checked.")
 
 
 def _uncounted_workloads(facts: Facts) -> Iterator[Phrase]:
