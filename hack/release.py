@@ -94,6 +94,21 @@ def krew_manifest(archive: bytes, url: str, repository: str) -> str:
     return yaml.safe_dump(manifest, sort_keys=False)
 
 
+def write_chart(folder: Path, repository: str, registry: str) -> None:
+    """Copy the chart to a new folder, and add where its source and its image are published."""
+    shutil.copytree(ROOT / "charts" / "countersign", folder)
+    image = f"{registry}/countersign"
+    values = (folder / "values.yaml").read_text("utf-8")
+    (folder / "values.yaml").write_text(
+        values.replace("  repository: countersign\n", f"  repository: {image}\n"), "utf-8"
+    )
+    chart = yaml.safe_load((folder / "Chart.yaml").read_text("utf-8"))
+    chart |= {"home": repository, "sources": [repository]}
+    images = [{"name": "countersign", "image": f"{image}:{VERSION}"}]
+    chart["annotations"]["artifacthub.io/images"] = yaml.safe_dump(images)  # Helm requires strings.
+    (folder / "Chart.yaml").write_text(yaml.safe_dump(chart, sort_keys=False), "utf-8")
+
+
 def main() -> None:
     """Write the files. The wheel is there."""
     arguments = argparse.ArgumentParser(description=__doc__)
@@ -114,13 +129,7 @@ def main() -> None:
     (DIST / name).write_bytes(archive)
     (DIST / "countersign.yaml").write_text(krew_manifest(archive, url, given.repository), "utf-8")
 
-    chart = DIST / "chart"
-    shutil.copytree(ROOT / "charts" / "countersign", chart)
-    values = (chart / "values.yaml").read_text("utf-8")
-    repository = f"  repository: {given.registry}/countersign\n"
-    (chart / "values.yaml").write_text(
-        values.replace("  repository: countersign\n", repository), "utf-8"
-    )
+    write_chart(DIST / "chart", given.repository, given.registry)
 
 
 if __name__ == "__main__":
