@@ -7,6 +7,7 @@ KIND_VERSION := 0.33.0
 ACTIONLINT_VERSION := 1.7.12
 COSIGN_VERSION := 3.1.1
 KREW_VERSION := 0.4.3
+PIP_AUDIT_VERSION := 2.10.1
 MERMAID_VERSION := 11.17.2
 SPHINX := --from=sphinx==9.0.4 --with=myst-parser==5.2.1 --with=furo==2025.12.19
 # Where a release is published.
@@ -172,6 +173,10 @@ lint: $(SYNCED) ## Run ruff, mypy and import-linter, and check generated files
 lint-workflows: $(SYNCED) ## Run actionlint (built on first use)
 	@$(RUN)/go run github.com/rhysd/actionlint/cmd/actionlint@v$(ACTIONLINT_VERSION)
 
+audit: $(UV) ## Check the locked Python packages for known vulnerabilities (requires internet access)
+	@$(UV) tool run pip-audit==$(PIP_AUDIT_VERSION) --strict --disable-pip --require-hashes \
+	  $(addprefix --requirement=,$(wildcard requirements*.lock)) $(ARGS)
+
 bench: $(SYNCED) ## Measure approvals, compared with a bare client and a plain Kopf operator (ARGS="--release 0.3.0")
 	@$(RUN)/python -m benchmarks.approval $(ARGS)
 
@@ -227,4 +232,4 @@ $(NPM): tests/browser/package.json tests/browser/package-lock.json | $(UV)
 	  --prefix $(@D) --loglevel=error --ignore-scripts --no-audit --no-fund
 	@touch $@
 
-.PHONY: help demo test test-rest test-full test-stored test-releases test-unit test-unit-slow core-e2e test-chaos test-twin test-oldest test-compat test-argocd test-delivery test-alerts test-chart test-browser test-kind test-node test-image image site release-files release lint lint-workflows bench bench-incidents bench-scale bench-search cluster generate format lock clean
+.PHONY: help demo test test-rest test-full test-stored test-releases test-unit test-unit-slow core-e2e test-chaos test-twin test-oldest test-compat test-argocd test-delivery test-alerts test-chart test-browser test-kind test-node test-image image site release-files release lint lint-workflows audit bench bench-incidents bench-scale bench-search cluster generate format lock clean
