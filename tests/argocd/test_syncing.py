@@ -10,10 +10,13 @@ from pathlib import Path
 
 import pytest
 
+from countersign.operations.objects.differences import LAST_APPLIED
+from countersign.operations.objects.gitops import TRACKING_ID
 from devcluster import Cluster, OperatorProcess
 from devcluster.argocd import ArgoCD
 from tests.argocd.syncing import ManualSync, settings
 from tests.support.cluster.caller import OWN
+from tests.support.cluster.plugin import People
 from tests.support.cluster.team import Team, condition
 from tests.support.cluster.users import RBAC
 from tests.support.objects.workloads import workload
@@ -85,6 +88,30 @@ def test_the_health_of_a_sync_is_that_of_its_application_afterward(manual: Manua
     assert (status["phase"], status["outcome"]["health"]) == ("Succeeded", "Failing")
     assert status["message"].startswith(f"Application {team.namespace} is degraded.")
     assert condition(status, "Verified") == {}
+
+
+def test_a_file_from_git_with_a_new_tag_changes_only_the_image(
+    manual: ManualSync, tmp_path: Path
+) -> None:
+    team, web = manual.team, workload("Deployment", replicas=1)
+    commit = manual.repository.commit(web)
+    manual.create()
+    manual.compared(commit)
+    manual.sync_by_hand(commit)
+    assert TRACKING_ID in team.get("Deployment", "web")["metadata"]["annotations"][LAST_APPLIED]
+
+    web["spec"]["template"]["spec"]["containers"][0]["image"] = "example/web:2"
+    (tmp_path / "web.json").write_text(json.dumps(web))
+    People(team).run("agent", "propose", "-f", str(tmp_path / "web.json"), "--name", "tag")
+    status = team.planned("tag")
+    fields = [change["field"] for change in status["plan"]["steps"][0]["changes"]]
+    assert (fields, status["riskLevel"]) == (
+        ["spec.template.spec.containers[main].image"],
+        "medium",
+    )
+    team.approve("tag")
+    assert team.ended("tag")["phase"] == "Succeeded"
+    assert TRACKING_ID in team.get("Deployment", "web")["metadata"]["annotations"]
 
 
 def test_steps_stop_automated_sync_and_roll_back_under_the_destination_s_policy(

@@ -37,7 +37,7 @@ def test_a_rollout_that_is_stuck_reports_why_and_can_be_stopped_and_undone(
     show(page, web, "memory-web")
     approve(page)
     expect(page.get_by_role("region", name="Now")).to_contain_text("Insufficient memory")
-    expect(page.get_by_text("pods of web are updated")).to_contain_text("1 of 3")
+    expect(page.get_by_role("status")).to_contain_text("1 of 3 replicas are updated")
     page.locator("#ask-cancel").click()
     page.get_by_role("button", name="Yes, stop it").click()
     expect(page.get_by_role("status")).to_contain_text("Failed")

@@ -113,7 +113,7 @@ def test_the_page_draws_a_url_that_got_worse_and_came_back(cluster, operator, op
     delete_policies(web)
     expect_healthy_rollback(page)
     counts = page.get_by_role("row", name="cart").get_by_role("cell")
-    expect(counts).to_contain_text(["20/20", "0/", "20/20"])
+    expect(counts).to_contain_text(["OK", "0/", "OK"])
     chart = page.get_by_role("figure").first
     expect(chart).to_contain_text("First 100%, lowest recorded 0%, last 100%")
     check(page, "url-phone")

@@ -62,9 +62,7 @@ def test_every_metric_is_documented_and_no_other() -> None:
 
 def test_the_flux_health_check_knows_every_terminal_phase() -> None:
     text = (DOCS / "guides/flux.md").read_text("utf-8")
-    [done, failed] = re.findall(
-        r"^    (?:current|failed): status\.phase (?:==|in) (.*)", text, re.MULTILINE
-    )
+    [done, failed] = re.findall(r"(?:current:|failed: >-)\s+status\.phase (?:==|in) (.*)", text)
     ends = {each for each in Phase if each.terminal}
     assert set(re.findall(r"'(\w+)'", failed)) == ends - {Phase.SUCCEEDED}
     assert done == f"'{Phase.SUCCEEDED}'"

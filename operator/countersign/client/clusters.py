@@ -130,10 +130,8 @@ def choose(
         return next(iter(matching))
     if matching:
         places = " ".join(f"{described(key)} is {each.server}." for key, each in matching.items())
-        raise ClientError(
-            f"Nothing was done, because different clusters have the name {name}. {places}",
-            hint="Choose one with --context, and ask an administrator to give each its own name.",
-        )
+        why, advice = why_ambiguous(name, list(matching.values()))
+        raise ClientError(f"Nothing was done, because {why}. {places}", hint=advice)
     known = [
         f"{described(context)} is {f'cluster {each.name}' if each.name else 'an unnamed cluster'}."
         for context, each in clusters.items()
@@ -150,6 +148,15 @@ def choose(
     elif unread:
         hint = "If it is one of those that cannot be read, try again later."
     raise (UnreachableError if unread else ClientError)(problem, hint=hint)
+
+
+def why_ambiguous(name: str, clusters: Sequence[Cluster]) -> tuple[str, str]:
+    """Say why a name does not select one of these clusters, and what to do."""
+    if len({cluster.uid for cluster in clusters}) > 1:
+        advice = "Choose one with --context, and ask an administrator to give each its own name."
+        return f"different clusters have the name {name}", advice
+    why = f"cluster {name} is at two addresses, or one of them is a restored copy"
+    return why, f"Choose one with --context, or keep only one of them in {CONTEXTS}."
 
 
 def _unnamed(clusters: dict[str | None, Cluster]) -> list[str]:

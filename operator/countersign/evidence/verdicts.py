@@ -179,7 +179,10 @@ def findings_of(comparisons: Comparisons, proof: Proof | None = None) -> Iterato
         # Otherwise, a requester could build trust in a repair that only removes a probe.
         if result == "whole" and is_unproven:
             result = "untried"
-            message += " Changed probes, added replicas or starting pods can explain that."
+            message += (
+                " That proves no repair, because new probes, more replicas or pods that were "
+                "already starting raise the number too."
+            )
         _, answer, reason = _CONSEQUENCES[result]
         shown_by: Proof | None = "Pods" if gain and gain.earned else proof
         shown_by = shown_by if answer == "Yes" else None

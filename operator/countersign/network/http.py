@@ -22,6 +22,12 @@ from countersign.errors import CountersignError
 from countersign.network.proxies import proxy_for
 
 TIMED_OUT = "timed out"
+_UNKNOWN_NAME = (
+    "TLSV1_UNRECOGNIZED_NAME",
+    "TLSV1_ALERT_INTERNAL_ERROR",
+    "SSLV3_ALERT_HANDSHAKE_FAILURE",
+)
+"""How servers without a default certificate end a handshake for a name that they do not have."""
 _TIMEOUT = partial(asyncio.timeout, 10.0)
 for _library in ("httpx", "httpcore"):  # They log URLs.
     logging.getLogger(_library).setLevel(logging.WARNING)
@@ -36,6 +42,10 @@ class NoAnswerError(CountersignError):
     def __init__(self, message: str, *, may_be_wrong_url: bool = False) -> None:
         super().__init__(message)
         self.may_be_wrong_url = may_be_wrong_url
+
+
+class HandshakeError(NoAnswerError):
+    """The TLS handshake has failed, so that no request was sent."""
 
 
 class TimedOutError(NoAnswerError):
@@ -81,16 +91,20 @@ class HttpClient:
         headers: Mapping[str, str] | None = None,
         body: bytes = b"",
         read: int = 0,
+        tls_name: str | None = None,
     ) -> HttpResponse:
         """Send a request once. Raises ``NoAnswerError``.
 
         ``read`` is the maximum size of the response body in bytes; without it, none is read.
+        ``tls_name`` replaces the URL's host in the TLS handshake, unless a proxy is used.
         """
         sent = {"User-Agent": "countersign", "Accept-Encoding": "identity", **(headers or {})}
+        tls = {"sni_hostname": tls_name} if tls_name else None
         try:
+            client = self._client(url)
             async with (
                 self._timeout(),
-                self._client(url).stream(method, url, headers=sent, content=body) as response,
+                client.stream(method, url, headers=sent, content=body, extensions=tls) as response,
             ):
                 received = await _body(response, read) if read else b""
                 return HttpResponse(response.status_code, response.headers, received)
@@ -178,7 +192,9 @@ def _no_answer(error: Exception) -> NoAnswerError:
     while cause is not None:
         if isinstance(cause, ssl.SSLCertVerificationError):
             reason = f"its certificate is not trusted: {cause.verify_message}"
-            return NoAnswerError(f"no answer ({reason})", may_be_wrong_url=True)
+            return HandshakeError(f"no answer ({reason})", may_be_wrong_url=True)
+        if isinstance(cause, ssl.SSLError) and cause.reason in _UNKNOWN_NAME:
+            return HandshakeError(f"no answer ({type(error).__name__})")
         if isinstance(cause, socket.gaierror):
             return NoAnswerError("no answer (its host is unknown)", may_be_wrong_url=True)
         if isinstance(cause, ConnectionRefusedError):

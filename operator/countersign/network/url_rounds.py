@@ -15,7 +15,7 @@ from http import HTTPStatus
 from math import ceil
 from typing import NamedTuple
 
-from countersign.network.http import HttpClient, NoAnswerError, TimedOutError
+from countersign.network.http import HandshakeError, HttpClient, NoAnswerError, TimedOutError
 from countersign.network.loop_delay import LoopDelay
 
 _ROUND_SECONDS = 10
@@ -216,7 +216,7 @@ class UrlRounds:
         """Send one request on a new connection, and return why it has failed, if it has."""
         with LoopDelay() as delay:
             try:
-                status = (await self._client.send("GET", self._url, headers=self._headers)).code
+                status = await self._status()
             except TimedOutError as error:
                 was_late = delay.seconds > _TOLERATED_DELAY * self._timeout_seconds
                 return FailedRequest(str(error), is_own_delay=was_late)
@@ -226,3 +226,14 @@ class UrlRounds:
             return None
         is_of_wrong_url = status in _OF_WRONG_URL and status != HTTPStatus.TOO_MANY_REQUESTS
         return FailedRequest(f"HTTP status {status}", status, is_of_wrong_url)
+
+    async def _status(self) -> int:
+        """Request the URL. Its certificate may also be one for the name in the header ``Host``."""
+        request = partial(self._client.send, "GET", self._url, headers=self._headers)
+        try:
+            return (await request()).code
+        except HandshakeError:
+            host = next((v for name, v in self._headers.items() if name.lower() == "host"), None)
+            if host is None:
+                raise
+        return (await request(tls_name=host.rsplit(":", 1)[0])).code

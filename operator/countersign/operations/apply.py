@@ -39,6 +39,7 @@ from countersign.operations.objects.differences import LAST_APPLIED, differences
 from countersign.operations.objects.gitops import GITOPS_MANAGERS, HELM, deploys_files
 from countersign.operations.objects.managed_fields import (
     entries_of,
+    is_autoscaled,
     is_kubectl,
     omits_any,
     taken_fields,
@@ -223,7 +224,9 @@ class Apply(DryRunOperation):
             return after
         taken = [f'"{manager}": {field}' for manager, field in _taken_from_controllers(live, after)]
         if taken and not self.parameters.force_conflicts:
-            raise self._conflict(", ".join(taken))
+            # Leaving a field out of the file removes it, unless an autoscaler has set it.
+            is_autoscaler = all(field.endswith(": .spec.replicas") for field in taken)
+            raise self._conflict(", ".join(taken), may_omit=is_autoscaler and is_autoscaled(live))
         return after
 
     def warnings(self, live: JsonObject | None) -> tuple[str, ...]:
@@ -249,11 +252,12 @@ class Apply(DryRunOperation):
                 )
         return ""
 
-    def _conflict(self, owners: str) -> RejectedError:
+    def _conflict(self, owners: str, *, may_omit: bool = True) -> RejectedError:
+        edit = "remove them from" if may_omit else "give them their present values in"
         return RejectedError(
             "Conflict",
             f"{self.one.described} has fields owned by other field managers: "
-            f"{clip(owners, _MESSAGE)}. Change them through their manager, remove them from "
+            f"{clip(owners, _MESSAGE)}. Change them through their manager, {edit} "
             "the manifest, or set apply.forceConflicts to take ownership. With the plugin, add "
             "--force-conflicts. To change only other fields, propose kubectl patch.",
         )

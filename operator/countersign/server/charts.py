@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from itertools import pairwise
+from itertools import dropwhile, pairwise
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.progress import StepProgress
@@ -70,7 +70,7 @@ class Charts:
 
 
 def draw_charts(request: ApprovalRequest, now: datetime) -> Charts:
-    """Draw the counts that have changed, until the request ended or until ``now``.
+    """Draw the counts that have gone up and down, until the request ended or until ``now``.
 
     Later changes are left out: they come from single checks, so their times are not known.
     """
@@ -86,18 +86,30 @@ def draw_charts(request: ApprovalRequest, now: datetime) -> Charts:
         _chart(workload.name, _desired(workload), points, _gap_starts(workload, workloads), axis)
         for workload in workloads
         if (points := [point for point in _points(workload) if _is_within(point, axis)])
-        if len({point.ready for point in points}) > 1
+        if _has_lacked_pods(workload) and _falls_after_rising(points, _desired(workload))
     ]
     charts.sort(key=lambda chart: (chart.lowest / max(chart.first, 1), chart.last / chart.top))
     began = progress.rollback[0].started_at if progress.rollback else None
     rollback = Mark(began, axis.x(began)) if began else None
     steps = tuple(_step_marks(progress.steps, axis))
-    urls = [_url_chart(url, began, axis) for url in readings.urls if _varies(url)]
+    urls = [
+        _url_chart(url, began, axis)
+        for url in readings.urls
+        if _falls_after_rising(_percentages(url), 100)
+    ]
     return Charts(charts[:_SHOWN], len(charts[_SHOWN:]), axis, steps, rollback, urls)
 
 
-def _varies(url: UrlReading) -> bool:
-    return len({point.ready for point in _percentages(url)}) > 1
+def _has_lacked_pods(workload: WorkloadReading) -> bool:
+    """Whether its count may have changed for another reason than a rollout."""
+    return workload.latest is None or workload.latest.missing_pods is not None
+
+
+def _falls_after_rising(points: Sequence[ReadyChange], full: int) -> bool:
+    """Whether a chart shows more than the table, which has the start, the low point and the end."""
+    counts = [min(point.ready, full) for point in points]
+    changes = [later - earlier for earlier, later in pairwise(counts)]
+    return any(change < 0 for change in dropwhile(lambda change: change <= 0, changes))
 
 
 def _percentages(url: UrlReading) -> list[ReadyChange]:
@@ -126,7 +138,7 @@ def _is_within(point: ReadyChange, axis: TimeAxis) -> bool:
 
 def _desired(workload: WorkloadReading) -> int:
     pods = workload.latest or workload.before
-    return pods.desired if pods else 0
+    return pods.desired if pods else max(point.ready for point in workload.ready_changes)
 
 
 def _points(workload: WorkloadReading) -> tuple[ReadyChange, ...]:

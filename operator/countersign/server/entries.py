@@ -16,13 +16,13 @@ from countersign.server import words
 from countersign.server.result_card import worst_count
 from countersign.server.states import change_text, phase_text
 from countersign.server.words import count, page_text
-from countersign.view.model import RequestView
+from countersign.view.model import NetLine, RequestView
 from countersign.view.request import view_of
 from countersign.view.result.build import result_of
 from countersign.view.state import Aftermath, aftermath_of
 
 _SOON = timedelta(hours=6)
-_MOST_BADGES = 2
+_MOST_BADGES = _MOST_VALUES = 2
 NOTED = (
     Aftermath.ROLLBACK_FAILED,
     Aftermath.KEPT_EARLY,
@@ -54,6 +54,8 @@ class Waiting:
     facts: tuple[str, ...]
     effect: str
     dangers: str
+    new_values: tuple[NetLine, ...] = ()
+    """The first changes whose new value the title does not state."""
 
 
 @dataclass(frozen=True)
@@ -86,7 +88,9 @@ def entry(request: ApprovalRequest, *, has_incident: bool = False) -> Waiting:
     room = _MOST_BADGES - view.shows_risk  # A high or critical risk is a badge too.
     facts = (*(badge.label for badge in badges[room:]), *_facts(request, datetime.now(UTC)))
     effect = words.current().sentences(view.summary[:2])
-    return Waiting(request, tuple(badges[:room]), facts, effect, view.dangers)
+    lines = (line for changed in view.net_change.objects for line in changed.lines)
+    new = tuple(line for line in lines if line.field and line.new and line.new not in view.title)
+    return Waiting(request, tuple(badges[:room]), facts, effect, view.dangers, new[:_MOST_VALUES])
 
 
 def _to_review(request: ApprovalRequest, review: ReviewStatus) -> Waiting:
@@ -119,7 +123,7 @@ def _facts(request: ApprovalRequest, now: datetime) -> Iterator[str]:
         yield page_text("frozen for {time}", time=words.duration(now, frozen))
     if (ends := request.status.expires_at) is not None and ends - now < _SOON:
         yield page_text("{time} left", time=words.duration(now, ends))
-    if request.status.signed:
+    if request.status.signed and request.status.missing_signatures:
         yield page_text("{signed} approvals", signed=request.status.signed)
 
 

@@ -1,4 +1,4 @@
-"""How far a change has come: the pods of its target, as the user may read them."""
+"""Why the pods of a running change are not ready, as far as the user may read them."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from countersign.client.transport.listing import pages
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import ObjectPath
 from countersign.cluster.kinds import built_in
-from countersign.cluster.objects import number, part, selector_query
+from countersign.cluster.objects import part, selector_query
 from countersign.cluster.pods import Pod
 from countersign.errors import ApiError
 from countersign.evidence.symptoms import symptom
@@ -24,14 +24,9 @@ _KINDS_WITH_REPLICAS = ("Deployment", "StatefulSet")
 
 @dataclass(frozen=True)
 class Rollout:
-    """``updated`` of ``total`` pods have the new template; ``causes`` are why pods are not ready.
-
-    Each cause has the number of pods that it keeps from being ready.
-    """
+    """A workload, and why its pods are not ready. Each cause has its number of pods."""
 
     name: str
-    updated: int
-    total: int
     causes: tuple[tuple[str, int], ...]
 
 
@@ -60,8 +55,7 @@ async def _read(client: Client, target: ObjectReference) -> Rollout | None:
         pods = [Pod.of(item) async for page in listing for item in page] if labels else []
     except ApiError:  # They may not read it, or it was deleted. The request shows the progress.
         return None
-    status, total = part(live, "status"), number(part(live, "spec"), "replicas")
-    return Rollout(target.name, min(number(status, "updatedReplicas"), total), total, _causes(pods))
+    return Rollout(target.name, _causes(pods))
 
 
 def _causes(pods: list[Pod]) -> tuple[tuple[str, int], ...]:

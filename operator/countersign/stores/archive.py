@@ -24,8 +24,11 @@ class Archive(ABC):
     """Its location, for messages."""
 
     @abstractmethod
-    async def save(self, requests: Sequence[JsonObject]) -> None:
-        """Store requests. They are safe when this returns. One that is there is replaced."""
+    async def save(self, requests: Sequence[JsonObject]) -> list[str]:
+        """Store requests, and return the UIDs of those that are new. The others are replaced.
+
+        They are safe when this returns.
+        """
 
     @abstractmethod
     def pages(

@@ -39,14 +39,15 @@ class FileArchive(Archive):
         self._versions: dict[str, str] = {}
         """The ``resourceVersion`` of each request that is there, by its UID."""
 
-    async def save(self, requests: Sequence[JsonObject]) -> None:
+    async def save(self, requests: Sequence[JsonObject]) -> list[str]:
         try:
-            self._save(requests)
+            return self._save(requests)
         except OSError as error:
             raise StoreError(f"{self._path} cannot be written: {error.strerror}") from error
 
-    def _save(self, requests: Sequence[JsonObject]) -> None:
+    def _save(self, requests: Sequence[JsonObject]) -> list[str]:
         file = self._file = self._file or self._open()
+        new = [uid for uid, _ in map(_version, requests) if uid not in self._versions]
         for each in requests:
             uid, version = _version(each)
             if self._versions.get(uid) != version:
@@ -55,6 +56,7 @@ class FileArchive(Archive):
                 self._versions[uid] = version
         file.flush()
         os.fsync(file.fileno())
+        return new
 
     def _open(self) -> BufferedRandom:
         """Open the file for this process alone, and find out what is there."""

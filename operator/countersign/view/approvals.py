@@ -65,6 +65,8 @@ def missing(request: ApprovalRequest, language: Language) -> Iterator[Phrase]:
         who = _anyone_of(status.approvers.users, status.approvers.groups, language)
         if who and who not in named:
             yield Phrase("Approvers include {who}.").of(who=who)
+        if why := status.approvers.missing_right(str(status.risk_level)):
+            yield Phrase("{text}").of(text=language.translate(why))
 
 
 def _anyone_of(users: Iterable[str], groups: Iterable[str], language: Language) -> str:

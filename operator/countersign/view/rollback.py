@@ -112,7 +112,10 @@ def _kept_values_note(request: ApprovalRequest, plan: Plan, language: Language) 
     if not names:
         return
     kept = request.status.old_values
-    text = Phrase("A ConfigMap keeps the old values of {names} until the request is deleted.")
+    text = Phrase(
+        "For an undo, the old values of {names} are copied to another ConfigMap, "
+        "until the request is deleted."
+    )
     if kept is not None and kept.state == "Deleted":
         text = Phrase("The old values of {names} have expired, and were deleted.")
     elif kept is not None and kept.error:
@@ -123,7 +126,8 @@ def _kept_values_note(request: ApprovalRequest, plan: Plan, language: Language) 
         text = text.of(time=language.time(kept.until))
     elif plan.keeps_old_values_seconds and not has_ended:
         text = Phrase(
-            "A ConfigMap keeps the old values of {names} for {period} after the request ends."
+            "For an undo, the old values of {names} are copied to another ConfigMap. "
+            "The copy is deleted {period} after the request ends."
         )
         period = timedelta(seconds=plan.keeps_old_values_seconds)
         days = Phrase("{count} day", "{count} days").of(count=period.days)

@@ -18,6 +18,7 @@ from tests.support.cluster.grants import (
 from tests.support.cluster.plugin import People
 from tests.support.cluster.team import EXECUTOR, JsonObject, Team, condition
 from tests.support.for_each import for_each
+from tests.support.objects.workloads import config_map
 
 QUOTA = {
     "apiVersion": "v1",
@@ -166,3 +167,11 @@ def test_the_advice_for_an_account_of_the_chart_names_its_values(team: Team) -> 
     said = People(team).run("admin", "setup", "--allow", "storage", "--allow-kind", "Lease")
     assert said.status
     assert values in " ".join(said.err.split())
+
+
+def test_an_unreadable_object_of_a_file_can_be_left_out(team: Team) -> None:
+    setup(team, "--allow", "objects")
+    account = {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "web"}}
+    advice = "If you have not changed ServiceAccount/web, leave that out of the file"
+    assert advice in rejection(team, operation=applying(account, config_map("flags")))
+    assert "leave that out" not in rejection(team, "alone", operation=applying(account))

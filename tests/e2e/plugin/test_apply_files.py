@@ -259,3 +259,15 @@ def test_only_users_who_may_read_an_object_see_what_a_plan_deletes(people: Peopl
     shown = people.run("admin", "show", "drop", "--as", "sam")
     assert ("Delete ConfigMap" in shown.out, "northbound" in shown.out) == (True, False)
     assert "northbound" not in json.dumps(team.request("drop"))
+
+
+def test_a_conflict_about_an_omitted_field_does_not_advise_to_omit_it(cluster, operator) -> None:
+    team = Team.new(cluster, account="all")
+    team.kubectl("apply", "-f", "-", input=json.dumps(config_map("flags") | {"data": {"a": "1"}}))
+    team.kubectl("patch", "configmap/flags", "--field-manager=tuner", "-p", '{"data":{"a":"2"}}')
+    manifest = json.dumps(config_map("flags") | {"data": {"b": "1"}})
+    team.propose(
+        "b", operation={"type": "Apply", "apply": {"manifest": manifest, "clientSide": True}}
+    )
+    message = team.ended("b", recorded=False)["message"]
+    assert "give them their present values in the manifest" in message

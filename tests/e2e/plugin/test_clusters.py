@@ -175,7 +175,7 @@ def test_two_servers_with_one_name_are_rejected_but_two_contexts_of_one_server_a
         listed = run("list", "--all-clusters")
     finally:
         publish_cluster_name(fleet.us.cluster, US)
-    assert "lead to different clusters with the name prod-eu" in listed.err
+    assert "different clusters have the name prod-eu" in listed.err
     assert (said.status, chosen.status) == (Exit.REFUSED, Exit.DONE)
     assert "different clusters have the name prod-eu" in said.err
     assert signers(fleet.eu) == signers(fleet.us) == []

@@ -38,7 +38,7 @@ def test_a_copy_expires_as_planned_although_the_setting_changes(cluster):
         first, brief = operator("2"), planned()
         assert first.terminate() == 0
         second, lasting = operator("0"), planned()
-        assert "keeps the old values of settings for 2s after the request ends" in shown(brief)
+        assert "The copy is deleted 2s after the request ends" in shown(brief)
         for team in (lasting, brief):
             team.approve("fix")
             status = team.when("fix", lambda status: "completedOn" in status)

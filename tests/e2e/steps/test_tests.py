@@ -124,7 +124,7 @@ def test_a_test_gives_services_time_to_notice_the_step_before_it(shop):
 def test_a_failed_test_stops_the_later_steps_even_without_verification(shop):
     status = shop.executed("fix", **steps(FAILS, FIX, verify={"enabled": False}))
     assert (failure(status), states(status)) == (("CheckFailed", False), [(0, "Failed")])
-    assert "nothing was changed, except by the test." in status["message"].lower()
+    assert "only the test has run." in status["message"].lower()
 
 
 @pytest.mark.parametrize(("action", "phase"), [(PASSES, "Succeeded"), (FAILS, "Failed")])

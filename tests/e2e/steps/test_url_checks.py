@@ -76,7 +76,7 @@ def test_a_repair_is_proven_and_its_undo_is_rolled_back_because_the_url_gets_wor
         status = shop.ended("fix")
         assert (status["phase"], condition(status, "Verified")["status"]) == ("Succeeded", "True")
         assert status["progress"]["urlChecks"][0]["result"] == "Better"
-        counts = "URL cart 0/20 (HTTP status 502) 20/20"
+        counts = "URL cart 0/20 (HTTP status 502) OK"
         assert shown(shop, "fix").count(counts) == 1
 
         assert People(shop).run("agent", "undo", "fix", "--name", "undo").status == 0

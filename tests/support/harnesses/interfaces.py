@@ -41,7 +41,8 @@ _HEALTH = {
     "Healthy": r"(is|are) healthy( again| so far)?\.",
 }
 _CHANGE = {
-    "Unknown": r"It is unknown (whether|what) |but what it did is not undone|may still be running",
+    "Unknown": r"It is unknown (whether|what) |but what it did is not undone|may still be running"
+    r"|may have done part of its work",
     "Partial": r"Steps? [^.]*(still in place|w(as|ere) kept because [^.]*)\.|part of the change"
     r"|values of step|stays? deleted",
     "Overwritten": r"has overwritten the change|no longer in place|replaced by request"

@@ -17,8 +17,10 @@ CA, SERVER = (
 )
 
 
-def old_authority(folder: Path, monkeypatch: pytest.MonkeyPatch) -> tuple[Path, ssl.SSLContext]:
-    """Its certificate, and what a server on 127.0.0.1 needs. Makes Python as strict as 3.13."""
+def old_authority(
+    folder: Path, monkeypatch: pytest.MonkeyPatch, host: str = ""
+) -> tuple[Path, ssl.SSLContext]:
+    """Its certificate, and what a server for `host` or 127.0.0.1 needs. Makes Python as strict as 3.13."""
     authority, own = (ec.generate_private_key(ec.SECP256R1()) for _ in range(2))
     ca, pem = folder / "ca.crt", folder / "server.pem"
     ca.write_bytes(_certificate(CA, authority, authority))
@@ -27,7 +29,7 @@ def old_authority(folder: Path, monkeypatch: pytest.MonkeyPatch) -> tuple[Path, 
         serialization.PrivateFormat.PKCS8,
         serialization.NoEncryption(),
     )
-    pem.write_bytes(_certificate(SERVER, own, authority) + private)
+    pem.write_bytes(_certificate(SERVER, own, authority, host) + private)
     tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
     tls.load_cert_chain(pem)
     create = ssl.create_default_context
@@ -42,7 +44,10 @@ def old_authority(folder: Path, monkeypatch: pytest.MonkeyPatch) -> tuple[Path, 
 
 
 def _certificate(
-    name: x509.Name, key: ec.EllipticCurvePrivateKey, signed_with: ec.EllipticCurvePrivateKey
+    name: x509.Name,
+    key: ec.EllipticCurvePrivateKey,
+    signed_with: ec.EllipticCurvePrivateKey,
+    host: str = "",
 ) -> bytes:
     now = datetime.now(UTC)
     builder = x509.CertificateBuilder(
@@ -53,7 +58,7 @@ def _certificate(
         not_valid_before=now - timedelta(hours=1),
         not_valid_after=now + timedelta(hours=1),
     )
-    address = x509.IPAddress(ipaddress.ip_address("127.0.0.1"))
+    address = x509.DNSName(host) if host else x509.IPAddress(ipaddress.ip_address("127.0.0.1"))
     builder = builder.add_extension(x509.BasicConstraints(name == CA, None), critical=True)
     builder = builder.add_extension(x509.SubjectAlternativeName([address]), critical=False)
     return builder.sign(signed_with, hashes.SHA256()).public_bytes(serialization.Encoding.PEM)

@@ -126,6 +126,14 @@ def test_protect_proceeds_with_yes_or_if_it_does_not_start_rejecting(
     assert invoke(["protect", "shop", *options]) == Exit.DONE
 
 
+def test_protect_says_that_it_has_changed_the_mode(
+    cluster: ProtectedCluster, capsys: Output
+) -> None:
+    cluster.metadata["labels"] = {LABEL: "warn"}
+    assert invoke(["protect", "shop", "--yes"]) == Exit.DONE
+    assert "Its protection mode has changed from warn to refuse." in capsys.readouterr().out
+
+
 @pytest.mark.usefixtures("cluster")
 def test_a_dry_run_changes_nothing(api: StoringApi, capsys: Output) -> None:
     assert invoke(["protect", "shop", "--dry-run"]) == Exit.DONE

@@ -203,5 +203,5 @@ def test_a_request_is_canceled_or_its_execution_stopped(
     assert invoke(["cancel", "scale-web", "-m", "It is over."]) == Exit.DONE
     assert capsys.readouterr() == (out, err)
     assert api.patches[-1] == {"spec": {"cancelled": True, "cancelComment": "It is over."}}
-    assert invoke(["cancel", "scale-web", "-o", "name"]) == Exit.DONE
+    assert invoke(["cancel", "scale-web", "-y", "-o", "name"]) == Exit.DONE
     assert capsys.readouterr() == ("shop/scale-web\n", "")

@@ -299,3 +299,19 @@ async def test_empty_lines_in_a_copy_of_the_archive_are_ignored(cluster: Cluster
     await cluster.archive()
     cluster.path.write_bytes(cluster.path.read_bytes().replace(b"\n", b"\r\n\r\n"))
     assert await cluster.missing_from(cluster.path) == []
+
+
+async def test_a_copy_from_before_a_repeated_run_is_outdated(tmp_path: Path) -> None:
+    cluster, copy = Cluster(tmp_path / "old.jsonl"), tmp_path / "copy.jsonl"
+
+    async def run_that_deletes_nothing(*names: str) -> None:
+        for name in names:
+            cluster.server.put(ended(name, 200))
+        await cluster.archive()
+
+    await run_that_deletes_nothing("b", "c")
+    copy.write_bytes(cluster.path.read_bytes())
+    for names in (("a", "b", "c"), ("b", "c")):
+        await run_that_deletes_nothing(*names)
+        assert len(await cluster.missing_from(copy)) == 1
+        assert await cluster.missing_from(cluster.path) == []

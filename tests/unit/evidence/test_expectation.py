@@ -132,7 +132,7 @@ async def test_a_kind_without_conventions_is_applied_but_not_verified() -> None:
     harness = await approved("""kubectl patch configmap/a -p '{"data": {"x": "y"}}'""", settings)
     await harness.reconcile()
     assert (harness.phase, harness.condition("Verified")) == (Phase.SUCCEEDED, None)
-    assert harness.message == "The change is in place. It could not be verified."
+    assert harness.message == "The change is in place. Nothing shows whether it has taken effect."
 
 
 @pytest.mark.parametrize(

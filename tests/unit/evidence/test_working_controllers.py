@@ -41,7 +41,7 @@ def assert_kept_and_observed(harness):
     assert (harness.phase, harness.replicas) == (Phase.SUCCEEDED, 5), harness.message
     assert harness.condition("Verified") is None
     assert harness.result.alarms == (), harness.message
-    assert harness.result.caveats == ("Step 2 could not be verified.",)
+    assert harness.result.caveats == ("Nothing shows whether step 2 has taken effect.",)
     assert "Observed for 2m" in harness.details
 
 

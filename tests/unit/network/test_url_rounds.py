@@ -10,6 +10,7 @@ import pytest
 
 from countersign.network.url_rounds import UrlRounds
 from tests.support.fakes import pages
+from tests.support.services.old_authority import old_authority
 from tests.support.services.shop_page import ENDLESS_BODY, ENDLESS_HEADERS, HANG, shop_page
 from tests.support.virtual_time import in_virtual_time
 
@@ -36,6 +37,28 @@ async def test_each_request_has_a_new_connection_and_no_credentials():
     assert (len(page.requests), first) == (20, "GET /cart HTTP/1.1")
     names = {header.partition(":")[0] for header in headers}
     assert names == {*("Host", "Accept", "Accept-Encoding", "Connection", "User-Agent"), *NO_CACHE}
+
+
+@pytest.mark.parametrize(
+    ("certified", "failures"),
+    [("", 0), ("shop.example.com", 0), ("other.example.com", 2)],
+    ids=["the URL's name", "the name in Host", "another name"],
+)
+async def test_a_certificate_can_be_for_the_url_or_its_host(
+    certified, failures, tmp_path, monkeypatch
+):
+    ca, tls = old_authority(tmp_path, monkeypatch, certified)
+    monkeypatch.setenv("SSL_CERT_FILE", str(ca))
+
+    async def answer(reader, writer):
+        await reader.readuntil(b"\r\n\r\n")
+        writer.write(b"HTTP/1.1 204 OK\r\n\r\n")
+        writer.close()
+
+    async with await asyncio.start_server(answer, "127.0.0.1", 0, ssl=tls) as server:
+        url = f"https://127.0.0.1:{server.sockets[0].getsockname()[1]}/cart"
+        answers = await UrlRounds(url, 10, 2, {"Host": "shop.example.com:443"}).next_round()
+    assert len(answers.failed) == failures
 
 
 @pytest.mark.parametrize(

@@ -27,6 +27,7 @@ def workload(changes: dict[int, int], name: str = "web") -> JsonObject:
         "ready": [4, *changes.values()][-1],
         "desired": 4,
         "baseline": {"at": at(0), "ready": 4, "desired": 4},
+        "missingPods": {"fewestReady": min(changes.values(), default=4)},
         "readyChanges": [{"at": at(second), "ready": ready} for second, ready in changes.items()],
     }
 
@@ -58,10 +59,13 @@ def charts_of(request: JsonObject) -> Charts:
 
 
 def test_the_line_follows_the_record_until_the_request_ends() -> None:
-    record = workload({20: 1, 80: 4, 150: 0})
+    record = workload({20: 1, 80: 4, 90: 2, 150: 0})
     [chart] = charts_of(observed(record)).shown
-    assert (chart.line, chart.gaps) == ("M0 0H20M20 0V75M20 75H80M80 75V0M80 0H100", "")
-    assert (chart.first, chart.lowest, chart.last) == (4, 1, 4)
+    assert (chart.line, chart.gaps) == (
+        "M0 0H20M20 0V75M20 75H80M80 75V0M80 0H90M90 0V50M90 50H100",
+        "",
+    )
+    assert (chart.first, chart.lowest, chart.last) == (4, 1, 2)
     [running] = charts_of(observed(record, phase="Executing")).shown
     assert running.line.endswith("M75 100H100")
 
@@ -74,8 +78,9 @@ def test_steps_and_the_rollback_are_marked_and_close_steps_share_a_label() -> No
 
 
 def test_the_workloads_that_lost_most_are_shown_and_the_others_counted() -> None:
-    charts = charts_of(observed(*(workload({9: ready}, f"w{ready}") for ready in (5, 2, 3, 0, 1))))
-    assert ([chart.lowest for chart in charts.shown], charts.others) == ([0, 1, 2], 2)
+    flapping = (workload({9: ready, 10: 4, 11: 3}, f"w{ready}") for ready in (2, 3, 0, 1))
+    charts = charts_of(observed(*flapping))
+    assert ([chart.lowest for chart in charts.shown], charts.others) == ([0, 1, 2], 1)
 
 
 def test_dropped_changes_leave_a_gap() -> None:
@@ -91,16 +96,17 @@ def test_dropped_changes_leave_a_gap() -> None:
     assert "H31" not in chart.line
 
 
-def test_a_flat_line_is_not_drawn() -> None:
+def test_what_the_table_shows_is_not_drawn() -> None:
     assert not charts_of(item()).shown
-    assert not charts_of(observed(workload({}))).shown
-    assert not charts_of(observed(workload({50: 4}) | {"baseline": None})).shown
-    [created] = charts_of(observed(workload({50: 2, 60: 4}) | {"baseline": None})).shown
-    assert created.line == "M50 50H60M60 50V0M60 0H100"
+    steady, surge, outage, decline = {}, {20: 5, 30: 4}, {20: 0, 50: 2, 60: 4}, {20: 3, 50: 1}
+    for changes in (steady, surge, outage, decline):
+        assert not charts_of(observed(workload(changes))).shown
+    [created] = charts_of(observed(workload({50: 2, 55: 4, 60: 2}) | {"baseline": None})).shown
+    assert created.line == "M50 50H55M55 50V0M55 0H60M60 0V50M60 50H100"
 
 
 async def test_the_page_has_the_chart_and_its_facts_as_text() -> None:
-    request = observed(workload({20: 1, 80: 4}), rollback=started(50))
+    request = observed(workload({20: 1, 80: 4, 85: 3, 90: 4}), rollback=started(50))
     page = await request_page.request(user_who_sees(request), "scale-web")
     assert '<path d="M0 0H20' in page
     assert "First 4, lowest recorded 1, last 4" in page

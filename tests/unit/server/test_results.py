@@ -23,8 +23,8 @@ from tests.unit.server.test_charts import observed, workload
 from tests.unit.server.test_layout import text_of
 
 PODS = Measure("Ready pods", Cell(3, 3), None, Cell(2, 3, "OOMKilled", "bad"))
-CART = Measure("URL cart", Cell(20, 20), None, Cell(0, 20, "HTTP 503", "bad"))
-WELL = Measure("URL home", Cell(20, 20), None, Cell(20, 20, tone="good"))
+CART = Measure("URL cart", Cell(20, 20, word="OK"), None, Cell(0, 20, "HTTP 503", "bad"))
+WELL = Measure("URL home", Cell(20, 20, word="OK"), None, Cell(20, 20, tone="good", word="OK"))
 DOWN = ResultView("bad", "web is down.", account="It crashed.", table=(PODS, CART))
 CHANGE = 'class="net changed"'
 
@@ -59,7 +59,7 @@ def page_with(monkeypatch):
 
     async def render(result, phase="Failed"):
         monkeypatch.setattr(request_page, "result_of", lambda *_: result)
-        return await page_of(observed(workload({20: 1, 80: 4}), phase=phase))
+        return await page_of(observed(workload({20: 1, 80: 4, 90: 3}), phase=phase))
 
     return render
 
@@ -92,13 +92,13 @@ async def test_the_table_has_a_middle_column_only_if_something_was_worse(page_wi
     assert cells(await page_with(DOWN, "Executing")) == [
         ["", "Before", "Now"],
         ["Ready pods", "3/3", "2/3 OOMKilled"],
-        ["URL cart", "20/20", "0/20 HTTP 503"],
+        ["URL cart", "OK", "0/20 HTTP 503"],
     ]
     table = PODS, replace(WELL, worst=Cell(0, 20, "for 38s", "bad"))
     assert cells(await page_with(replace(DOWN, table=table, observed_at=START))) == [
         ["", "Before", "Worst", "At 2026-03-01 12:00 UTC"],
         ["Ready pods", "3/3", "\N{EN DASH}", "2/3 OOMKilled"],
-        ["URL home", "20/20", "0/20 for 38s", "20/20"],
+        ["URL home", "OK", "0/20 for 38s", "OK"],
     ]
 
 

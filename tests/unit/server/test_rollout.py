@@ -8,7 +8,7 @@ from tests.support.fakes.connection import Server
 from tests.support.objects.builders import item
 
 
-async def test_users_see_how_many_pods_are_updated_and_why_pods_are_not_ready() -> None:
+async def test_users_see_why_pods_are_not_ready() -> None:
     selector = {"matchLabels": {"app": "web"}}
     live = {"spec": {"replicas": 3, "selector": selector}, "status": {"updatedReplicas": 2}}
     waiting = {"waiting": {"reason": "ImagePullBackOff", "message": "not found"}}
@@ -19,7 +19,7 @@ async def test_users_see_how_many_pods_are_updated_and_why_pods_are_not_ready() 
         server = Server(live, {"items": [*[pod] * count, leaving]})
         [found] = await rollout(server.client, read(item(phase="Executing")))
         why = "container None: ImagePullBackOff: not found"
-        assert found == Rollout("web", 2, 3, ((why, count),))
+        assert found == Rollout("web", ((why, count),))
 
 
 async def test_nothing_is_read_before_a_request_runs() -> None:

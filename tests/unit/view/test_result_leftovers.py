@@ -129,7 +129,7 @@ async def test_a_canceled_runbook_names_the_workload_whose_pods_were_not_counted
     [
         (
             Timeline("useless", (), Workload(2), url=lambda _: 503),
-            "If it gets worse, it is rolled back.",
+            "It was failing before too, so that alone causes no rollback.",
         ),
         (
             Timeline(

@@ -49,7 +49,7 @@ async def test_an_outage_of_a_page_between_the_first_and_the_last_round_is_told(
 
     request = (await executed(named("old pods stop slowly").having(url=page))).request
     assert (request.phase, request.status.outcome.health) == ("Succeeded", "Healthy")
-    assert cells(request)["URL cart"] == ("20/20", "0/20 (for about 20s)", "2/2")
+    assert cells(request)["URL cart"] == ("OK", "0/20 (for about 20s)", "OK")
     assert "The URL cart failed for about 20s in between." in request.status.message
 
 
@@ -89,4 +89,4 @@ async def test_a_url_is_not_shown_as_working_during_a_rollback_that_does_not_req
     shown = [cells(request)["URL cart"][2] for request in requests if request.is_rolling_back]
     assert harness.request.progress.observed_since is not None
     # The last write before the end already has the round that follows the rollback.
-    assert (set(shown[:-1]), cells(harness.request)["URL cart"][2]) == ({None}, "2/2")
+    assert (set(shown[:-1]), cells(harness.request)["URL cart"][2]) == ({None}, "OK")

@@ -344,10 +344,14 @@ def _of_approvers(found: Inventory) -> Iterator[Problem]:
         )
         if not each.status.missing_signatures or risk is None:
             continue
-        if known and (why := known.missing_right(risk)):
+        if known and known.without_right:
             command = _binding(risk, known.without_right[0], namespace)
-            yield Problem(message=f"{each.key}: {why}", command=command)
-        elif not known and not has_none and not found.approvers.cover(risk, namespace):
+            yield Problem(message=f"{each.key}: {known.missing_right(risk)}", command=command)
+        elif (
+            not (known and known.described)
+            and not has_none
+            and not found.approvers.cover(risk, namespace)
+        ):
             unbound.setdefault((risk, namespace), []).append(each.key)
     for (risk, namespace), keys in unbound.items():
         yield Problem(

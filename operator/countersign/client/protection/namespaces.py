@@ -55,9 +55,12 @@ class ProtectionPlan:
     """If the installed policy is of version 0.2.0: the subjects that only a newer one exempts."""
 
     @property
+    def mode_before(self) -> str | None:
+        return strings(self.live, "metadata", "labels").get(PROTECTION_LABEL)
+
+    @property
     def starts_rejecting(self) -> bool:
-        before = strings(self.live, "metadata", "labels").get(PROTECTION_LABEL)
-        return self.mode is Protection.REFUSE and before != Protection.REFUSE
+        return self.mode is Protection.REFUSE and self.mode_before != Protection.REFUSE
 
     @property
     def new_broad_writers(self) -> dict[Writer, tuple[Subject, ...]]:

@@ -36,8 +36,9 @@ class Removed(Model):
     place: str | None = Field(default=None, description="None if they were discarded.")
     witnesses: tuple[str, ...] = Field(
         default=(),
-        description="The UIDs of the first and the last one. Paths and URLs differ between "
-        "machines, so these identify the archive, and show that a copy of it is up to date.",
+        description="The UIDs of the first one, the one that was last new to the archive, and "
+        "the last one. Paths and URLs differ between machines, so these identify the archive, and "
+        "show that a copy of it is up to date.",
     )
     commands_until: Time | None = Field(default=None, description="The latest end of a command.")
     others_until: Time | None = Field(default=None, description="That of any other request.")
@@ -92,9 +93,13 @@ class ArchiveReport(Model):
         return [each for each in parts if each is not None]
 
     async def with_removed(
-        self, requests: Sequence[JsonObject], archive: Archive | None
+        self, requests: Sequence[JsonObject], archive: Archive | None, newest: str | None = None
     ) -> ArchiveReport:
-        """Add requests that are in an archive now, or that are discarded (None)."""
+        """Add requests that are in an archive now, or that are discarded (None).
+
+        ``newest`` is the UID of one that was not there before. A run after an interruption writes
+        requests again, and those are in older copies too.
+        """
         if archive is None:
             others = [each for each in self.removed if each.place is not None]
         else:
@@ -102,11 +107,13 @@ class ArchiveReport(Model):
         earlier = [each for each in self.removed if each not in others]
         uids = [uid for each in earlier for uid in each.witnesses]
         uids += (each["metadata"]["uid"] for each in requests)
+        earlier_newest = (uid for each in earlier for uid in each.witnesses[1:2])
+        newest = newest or next(earlier_newest, uids[-1])
         commands = [ended_at(each) for each in requests if is_listed_command(each)]
         rest = [ended_at(each) for each in requests if not is_listed_command(each)]
         merged = Removed(
             place=archive.place if archive else None,
-            witnesses=(uids[0], uids[-1]) if archive else (),
+            witnesses=(uids[0], newest, uids[-1]) if archive else (),
             commands_until=_latest(*commands, *(each.commands_until for each in earlier)),
             others_until=_latest(*rest, *(each.others_until for each in earlier)),
             earliest=min([*commands, *rest, *(each.earliest or _EVER for each in earlier)]),
@@ -157,9 +164,11 @@ class Reporter:
     is_required: bool
     problem: str = ""
 
-    async def removing(self, requests: Sequence[JsonObject], archive: Archive | None) -> None:
+    async def removing(
+        self, requests: Sequence[JsonObject], archive: Archive | None, newest: str | None
+    ) -> None:
         """Report requests before their deletion, so that an interruption hides none of them."""
-        await self._update(lambda report: report.with_removed(requests, archive))
+        await self._update(lambda report: report.with_removed(requests, archive, newest))
 
     async def succeeded(self, success: Success) -> None:
         async def with_success(report: ArchiveReport) -> ArchiveReport:

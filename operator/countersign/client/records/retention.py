@@ -108,11 +108,12 @@ class Retention:
                 old.append(item)
             else:
                 result.left[item["metadata"]["uid"]] = reason
+        new = []
         if self.archive is not None:
             origin = {CLUSTER: self.cluster} if self.cluster else {}
-            await self.archive.save([each | origin for each in old])
+            new = await self.archive.save([each | origin for each in old])
         if old:
-            await self.reporter.removing(old, self.archive)
+            await self.reporter.removing(old, self.archive, new[-1] if new else None)
         await gather(*(self._delete(each, result) for each in old))
 
     async def _delete(self, item: JsonObject, result: RetentionReport) -> None:

@@ -314,4 +314,4 @@ def _present_revision(step: PlanStep) -> str | None:
 
 def _lacks_approvers(approvers: Approvers | None) -> bool:
     """Whether no users or groups are known who could give all the missing approvals."""
-    return approvers is None or bool(approvers.without_right)
+    return approvers is None or bool(approvers.without_right) or not approvers.described

@@ -34,6 +34,7 @@ from countersign.text.suggestions import suggested
 from countersign.text.untrusted import clip
 from countersign.timing import backoff
 
+_ALONE = "alone"
 _APPROVED_REASONS = {
     ApprovalMode.SIGNATURES: "QuorumReached",
     ApprovalMode.AUTOMATIC: "AutoApproved",
@@ -223,7 +224,8 @@ def waiting(
     draft = StatusDraft(request, now)
     draft.set(ConditionType.APPROVED, "False", wait.reason, wait.message)
     signers = tuple(each.signer for each in quorum.approvals)
-    if quorum.signed != request.status.signed or _signers_changed(request, signers):
+    is_news = quorum.signed != request.status.signed or _signers_changed(request, signers)
+    if is_news and fields["signed"] != _ALONE:
         signed = f"Approvals {quorum.signed}"
         if signers:
             draft.add_event("sign", "success", signed, wait.message, actor=signers, role="signer")
@@ -249,10 +251,16 @@ def _signers_changed(request: ApprovalRequest, signers: tuple[str, ...]) -> bool
     return False
 
 
+def _signed(assessment: Assessment) -> str:
+    """Return the value of ``status.signed``. A requester's own approval is not in the quorum."""
+    approval = assessment.approval
+    return _ALONE if approval is not None and approval.own_request else assessment.quorum.signed
+
+
 def _assessed_fields(assessment: Assessment) -> dict[str, Any]:
     """Return the fields of the status that depend on the approvals and the policies."""
     return {
-        "signed": assessment.quorum.signed,
+        "signed": _signed(assessment),
         "required_signatures": assessment.quorum.required,
         "missing_signatures": assessment.missing,
         "ignored_signatures": assessment.quorum.ignored,
@@ -309,8 +317,6 @@ def approved(request: ApprovalRequest, approve: Approve, now: datetime) -> Appro
     draft.fields["own_approval"] = None
     if approval.mode is ApprovalMode.AUTOMATIC:
         draft.fields["signed"] = "automatic"
-    elif approval.own_request:
-        draft.fields["signed"] = "alone"
     return draft.done(message)
 
 
@@ -361,10 +367,10 @@ def stale(request: ApprovalRequest, message: str, now: datetime) -> ApprovalRequ
     otherwise cause an endless loop for automatically approved requests.
     """
     draft = StatusDraft(request, now)
-    text = f"{message} Earlier approvals no longer count; approve the new plan."
+    text = f"{message} Earlier approvals no longer count. The operator tries to plan it again."
     delay = _plan_delay(request.status.plan)
     if delay:
-        text += f" It will be created at {format_seconds(now + delay)}."
+        text += f" That starts at {format_seconds(now + delay)}."
     draft.set(ConditionType.PLANNED, "False", STALE, text)
     draft.set(ConditionType.APPROVED, "False", STALE, text)
     draft.drop(ConditionType.EXECUTED)

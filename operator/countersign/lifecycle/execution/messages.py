@@ -43,7 +43,7 @@ def suspended_message(progress: ExecutionProgress, index: int, reason: str) -> s
     state = " ".join(f"{name}: {_step_list(steps)}." for name, steps in groups.items() if steps)
     if not state:  # What the command of a test has done is not known.
         has_tested = any(entry.removed for entry in progress.steps)
-        state = "Nothing was changed, except by the test." if has_tested else "Nothing was changed."
+        state = "Only the test has run." if has_tested else "Nothing was changed."
     return f"{state} Waiting before step {index + 1}. {reason}"
 
 

@@ -68,6 +68,7 @@ async def with_advice(
         return error
     try:
         survey = _MissingGrants(cluster.acting_as(account), await _live_account(cluster, request))
+        error += await survey.advice_to_leave_out([operation for operation, _ in wanted])
         for operation, undone in wanted:
             await survey.add(operation, undone)
     except _NotGrantableError as obstacle:
@@ -120,6 +121,31 @@ class _MissingGrants:
             command = grants.command(self._namespace)
             sentences.append(f"Ask an administrator to run this, then propose it again: {command}")
         return "".join(f" {sentence}" for sentence in sentences)
+
+    async def advice_to_leave_out(self, operations: Sequence[Operation]) -> str:
+        """Name the objects of files that the account cannot read, if it can read the others.
+
+        A rendered chart has objects that a release does not change, such as its ServiceAccount.
+        """
+        files = (operation for operation in operations if operation.manifest)
+        try:
+            targets = [part.one for file in files for part in file.split(self._namespace)]
+            unread = [each.short for each in targets if not await self._is_readable(each)]
+        except RejectedError:
+            return ""
+        if len(unread) in (0, len(targets)):
+            return ""
+        names = clip(", ".join(unread), _LEAST_OF_ERROR * 2)
+        return (
+            f" If you have not changed {names}, leave that out of the file, and propose it again."
+        )
+
+    async def _is_readable(self, target: Target) -> bool:
+        resource = await self._api.resource(target.kind or "", target.api_version)
+        namespace = target.namespace if resource.namespaced else None
+        return await self._has_permissions(
+            [_Permission("get", resource.full_name, namespace, target.name)]
+        )
 
     async def add(self, operation: Operation, undone: str | None) -> None:
         """Add to ``missing`` the grants that the account lacks for an operation.

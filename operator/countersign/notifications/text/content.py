@@ -18,6 +18,7 @@ from countersign.notifications.summary import marks_of
 from countersign.operations.model.roles import EXECUTOR
 from countersign.operations.objects.secrets import without_secrets
 from countersign.parsing.render import on_one_line
+from countersign.schema.notices import with_period
 from countersign.schema.resources import DECIDING, SIGNATURES_MISSING
 from countersign.text.untrusted import clip, one_line
 from countersign.view.approvals import actor, counted_approvals
@@ -192,9 +193,13 @@ def _approvals(message: Notification, view: RequestView, language: Language) -> 
 
 def approved_by(message: Notification, language: Language) -> str:
     """Return the sentence that names the approvers; empty if no user has approved."""
+    if message.own_request and message.signers:
+        requester = message.signers[0]
+        alone = language.word(APPROVED_ALONE.of(names=requester.name))
+        reason = Phrase("Reason: {text}").of(text=with_period(requester.comment or ""))
+        return language.sentences((alone, language.word(reason) if requester.comment else ""))
     names = _signers(message, language)
-    sentence = APPROVED_ALONE if message.own_request else Phrase("Approved by {names}.")
-    return names and language.word(sentence.of(names=names))
+    return names and language.word(Phrase("Approved by {names}.").of(names=names))
 
 
 def result_lines(

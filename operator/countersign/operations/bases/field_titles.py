@@ -28,6 +28,8 @@ _TITLES_WITH_VALUE: dict[_Verb, Phrase] = {
 
 def field_title(change: Change) -> Phrase:
     """Return the title for the change of one field, without its value."""
+    if change.field == "spec.suspend":
+        return Phrase("Suspend {name}") if change.after == "true" else Phrase("Resume {name}")
     label, is_removal = label_of(change.field) or last_key(change), change.after is None
     if isinstance(label, Phrase) and not label.values["key"]:  # "env A" has no article.
         return _TITLES["remove" if is_removal else "change"].of(field=label)

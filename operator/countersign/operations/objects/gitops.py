@@ -19,6 +19,11 @@ ARGO_CD, ARGO_CD_REPLACING = "argocd-controller", "argocd-application-controller
 HELM = "helm"
 _BOOKKEEPING = ("kubectl.kubernetes.io/", "deployment.kubernetes.io/")
 TRACKING_ID = "argocd.argoproj.io/tracking-id"
+_TRACKING = {
+    "annotations": (TRACKING_ID, "argocd.argoproj.io/installation-id"),
+    "labels": ("app.kubernetes.io/instance", "argocd.argoproj.io/instance"),
+}
+"""What Argo CD adds to the objects from Git. The second label is a common setting."""
 GITOPS_MANAGERS = {
     ARGO_CD: ("Argo CD", "may"),
     ARGO_CD_REPLACING: ("Argo CD", "may"),  # With Replace=true, and in old versions.
@@ -49,6 +54,15 @@ def gitops_managers(live: JsonObject) -> list[str]:
     name = part(live, "metadata").get("name")
     is_tracked = f"/{live.get('kind')}:" in tracking_id and tracking_id.endswith(f"/{name}")
     return names or ([ARGO_CD] if is_tracked else [])
+
+
+def drop_tracking(manifest: JsonObject, live: JsonObject) -> None:
+    """Remove from a manifest that Argo CD has applied what it has added to track the object."""
+    if {ARGO_CD, ARGO_CD_REPLACING}.isdisjoint(gitops_managers(live)):
+        return
+    for field, keys in _TRACKING.items():
+        for key in keys:
+            part(manifest, "metadata", field).pop(key, None)
 
 
 def is_applied_by_helm(live: JsonObject) -> bool:

@@ -23,6 +23,7 @@ from countersign.cluster.objects import part, strings
 from countersign.operations.model.change import compact
 from countersign.operations.objects.accumulation import merge_patched, ordered
 from countersign.operations.objects.differences import LAST_APPLIED, drop_hold_marker
+from countersign.operations.objects.gitops import drop_tracking
 from countersign.operations.objects.managed_fields import (
     all_fields,
     applied_fields,
@@ -40,7 +41,8 @@ def apply_patch(manifest: JsonObject, live: JsonObject) -> JsonObject:
     """Return the merge patch that applies ``manifest`` to ``live``."""
     owned = all_fields(live)
     # Annotations are removed one by one, because kubectl's own is never part of a manifest.
-    metadata = {"annotations": {}, **manifest["metadata"]}
+    # So are labels, of which other writers have their own.
+    metadata = {"annotations": {}, "labels": {}, **manifest["metadata"]}
     previous = _previous(live, owned)
     if is_autoscaled(live):  # kubectl would scale to the default of one replica.
         part(previous, "spec").pop("replicas", None)
@@ -61,6 +63,7 @@ def _previous(live: JsonObject, owned: JsonObject) -> JsonObject:
     if not isinstance(found, dict):
         return {}
     drop_hold_marker(found)
+    drop_tracking(found, live)
     removable = ("annotations", "finalizers", "labels", "ownerReferences")
     metadata = {key: value for key, value in part(found, "metadata").items() if key in removable}
     return {key: value for key, value in found.items() if key != "status"} | {"metadata": metadata}

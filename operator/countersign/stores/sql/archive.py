@@ -25,7 +25,7 @@ class SqlArchive(SqlConnections, Archive):
 
     place = f"the table {REQUESTS.name}"
 
-    async def save(self, requests: Sequence[JsonObject]) -> None:
+    async def save(self, requests: Sequence[JsonObject]) -> list[str]:
         rows = [
             {
                 "id": each["metadata"]["uid"],
@@ -36,12 +36,17 @@ class SqlArchive(SqlConnections, Archive):
             for each in requests
         ]
         if not rows:
-            return
+            return []
+        uids = [each["metadata"]["uid"] for each in requests]
         async with self._writing() as connection:
+            held = set(
+                await connection.scalars(select(REQUESTS.c.id).where(REQUESTS.c.id.in_(uids)))
+            )
             insert = INSERT[connection.dialect.name](REQUESTS)
             changed = {"document": insert.excluded.document}
             upsert = insert.on_conflict_do_update(index_elements=["id"], set_=changed)
             await connection.execute(upsert, rows)
+        return [uid for uid in uids if uid not in held]
 
     async def pages(
         self, namespace: str | None, start: datetime, end: datetime

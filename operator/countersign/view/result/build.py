@@ -200,7 +200,7 @@ def _outlook_so_far(facts: Facts) -> Phrase | None:
     if facts.outcome.health is None or not facts.request.has_rollback_left:
         return None
     if facts.outcome.health == Health.FAILING:  # It already does, but no more than before.
-        return Phrase("If it gets worse, it is rolled back.")
+        return Phrase("It was failing before too, so that alone causes no rollback.")
     return Phrase("If it fails, it is rolled back.")
 
 

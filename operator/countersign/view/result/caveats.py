@@ -103,7 +103,7 @@ def _doubts(facts: Facts) -> Iterator[Phrase]:
         yield Phrase("The plan had warned that a URL that goes down triggers no rollback.")
     others = (url.started_during for url in progress.url_checks if url.started_during)
     if progress.possibly_applied and (other := next(others, None)):
-        text = Phrase("A URL was failing during request {name} already, so it may not show harm.")
+        text = Phrase("A URL was already failing during request {name}, which can hide new harm.")
         yield text.of(name=other)
     decided = (url for url in progress.url_checks if url.result in ("Worse", "Better"))
     if other := next(filter(None, (url.other_request for url in decided)), None):
@@ -187,9 +187,10 @@ def _gap_of_good_result(facts: Facts) -> Phrase | None:
     reported = {steps[reading.step].described for reading in readings.controllers}
     if left := [at for at in facts.change.unverified_steps if steps[at].described not in reported]:
         if facts.has_one_step or facts.request.is_single_action:  # It has one verdict for all.
-            return Phrase("It could not be verified.")
+            return Phrase("Nothing shows whether it has taken effect.")
         text = Phrase(
-            "Step {numbers} could not be verified.", "Steps {numbers} could not be verified."
+            "Nothing shows whether step {numbers} has taken effect.",
+            "Nothing shows whether steps {numbers} have taken effect.",
         )
         return facts.about_steps(text, left)
     if readings.health is None or readings.urls or readings.checks:

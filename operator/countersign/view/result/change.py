@@ -116,7 +116,7 @@ def _unchanged(facts: Facts) -> Phrase:
     if not facts.has_ended:
         return Phrase("nothing has changed yet")
     if any(entry.removed for entry in facts.progress.steps):  # What a test did is not known.
-        return Phrase("nothing was changed, except by the test")
+        return Phrase("only the test has run")
     return Phrase("nothing was changed") if facts.failure else Phrase("nothing had to be changed")
 
 

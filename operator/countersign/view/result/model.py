@@ -20,10 +20,12 @@ class Cell:
     total: int
     note: str = ""
     tone: Tone = ""
+    word: str = ""
+    """What is shown instead of the count, if that would tell nothing."""
 
     @property
     def value(self) -> str:
-        return f"{self.count}/{self.total}"
+        return self.word or f"{self.count}/{self.total}"
 
     @property
     def written(self) -> str:

@@ -18,7 +18,7 @@ from countersign.view.result.change import incomplete_rollbacks, lasting_deletio
 from countersign.view.result.facts import Facts
 from countersign.view.result.state import was_failing_before
 
-NO_ACTION = Phrase("No action is needed now.")
+NO_ACTION = Phrase("Nothing is urgent.")
 _CHECK = Phrase("Check whether it works.")
 _PROPOSE_AGAIN = Phrase("Decide whether to propose the change again.")
 _WAIT_FOR_JOB = Phrase("Wait for the Job, or stop it.")

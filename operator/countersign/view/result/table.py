@@ -94,18 +94,20 @@ def _of_url(facts: Facts, url: UrlReading) -> Measure:
     progress = url.progress
     before = worst = now = None
     if progress.baseline is not None:
-        before = _answers(progress.baseline, _note(facts, progress.baseline_error))
+        before = _answers(facts, progress.baseline, _note(facts, progress.baseline_error))
     if url.worst_round is not None:
-        worst = _answers(url.worst_round, _lasting_of_url(facts, url), "bad")
+        worst = _answers(facts, url.worst_round, _lasting_of_url(facts, url), "bad")
     if url.is_current:
         tone: Tone = "warn" if url.seems_wrong else "bad" if url.is_down else "good"
-        now = _answers(progress.latest, _note(facts, progress.error), tone)
+        now = _answers(facts, progress.latest, _note(facts, progress.error), tone)
     label = Phrase("URL {name}").of(name=url.name)
     return Measure(facts.language.word(label), before, worst, now)
 
 
-def _answers(answers: Round, note: str, tone: Tone = "") -> Cell:
-    return Cell(answers.successes, answers.size, note, tone)
+def _answers(facts: Facts, answers: Round, note: str, tone: Tone = "") -> Cell:
+    """Rounds differ in size, so 20/20 and then 2/2 would look like a change."""
+    word = "" if answers.failures else facts.language.word(Phrase("OK"))
+    return Cell(answers.successes, answers.size, note, tone, word)
 
 
 def _note(facts: Facts, fault: str | None) -> str:

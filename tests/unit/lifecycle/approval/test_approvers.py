@@ -12,6 +12,7 @@ from countersign.api.status import MAX_APPROVERS, Approvers
 from countersign.cluster.connection import Call
 from countersign.errors import ApiError
 from countersign.policy.approval_policy import ParsedPolicy
+from countersign.view.request import view_of
 from tests.support.harnesses.reconciler import OperatorHarness, ReconcilerHarness
 from tests.support.objects.builders import policy, signature, signed, under
 from tests.support.virtual_time import LoopClock, in_virtual_time, settle
@@ -106,6 +107,15 @@ async def test_all_groups_of_the_team_are_named_however_many_teams_there_are() -
     await of.reconcile()
     assert approvers(of) == (("leads", "on-call"), ())
     assert "accountants" not in of.access.asked
+
+
+async def test_the_requester_is_told_if_no_one_in_the_team_may_approve() -> None:
+    of = harness(risk_level="critical")
+    of.team_groups = {"shop": ["leads"]}
+    of.reconciler = of.started()
+    await of.reconcile()
+    told = "The team's approvers may not approve critical risk. Ask a cluster administrator."
+    assert view_of(of.request).missing[-1] == told
 
 
 async def test_on_a_new_cluster_the_groups_of_the_settings_are_asked_about() -> None:

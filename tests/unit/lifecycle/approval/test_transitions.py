@@ -322,7 +322,7 @@ def test_after_three_stale_plans_the_next_ones_are_delayed_up_to_an_hour(
 ) -> None:
     status = transitions.stale(approved(made=plan(revision=revision)), "It has changed.", START)
     assert status.next_attempt_at == (after(seconds) if seconds else None)
-    assert ("It will be created at" in (status.message or "")) == bool(seconds)
+    assert ("That starts at" in (status.message or "")) == bool(seconds)
 
 
 def test_a_retry_reports_its_number_time_and_reason() -> None:

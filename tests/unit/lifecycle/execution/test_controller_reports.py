@@ -116,7 +116,7 @@ async def test_a_canary_is_awaited_through_its_timed_pause(status, health, messa
     found, seconds = await ended(harness)
     assert (found, 200 < seconds < 220) == (health, True)
     assert message in harness.message
-    assert "could not be verified" not in harness.message
+    assert "Nothing shows" not in harness.message
     told = [status.message for status in harness.status_writer.saved]
     assert any("it is at revision 2, step 2 of 3" in text for text in told)
     if url:  # Its observation had ended before the canary did.

@@ -52,7 +52,7 @@ async def test_a_bad_release_is_rolled_back_before_half_of_the_pods_have_it(down
     assert (verdict, 2 <= count < 6) == (ROLLED_BACK, True)
     assert harness.message == (
         "web is healthy again. The URL cart failed (HTTP status 500), so the change was rolled "
-        f"back. By then, {count} of 12 pods had the new image. No action is needed now."
+        f"back. By then, {count} of 12 pods had the new image. Nothing is urgent."
     )
 
 

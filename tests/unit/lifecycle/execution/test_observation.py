@@ -81,7 +81,7 @@ async def test_an_autoscaler_that_scales_further_leaves_the_request_unverified(w
     harness.later(10, scales(8, AUTOSCALER))
     await harness.reconcile()
     assert (harness.phase, harness.condition("Verified")) == (Phase.SUCCEEDED, None)
-    assert harness.result.caveats == ("It could not be verified.",)
+    assert harness.result.caveats == ("Nothing shows whether it has taken effect.",)
     assert "it was scaled to 8 since" in harness.details
 
 

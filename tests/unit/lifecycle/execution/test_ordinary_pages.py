@@ -56,7 +56,7 @@ async def test_a_healthy_change_sends_at_most_50_requests_and_reports_the_real_c
     verdict, harness = await result_of(RELEASE.having(url=url))
     assert harness.request.status.plan.safeguards.observe_seconds == 120
     assert (verdict, len(answers)) == (VERIFIED, 1 + 20 + 2 + 13 * 2)  # One early round.
-    assert harness.counts("URL cart") == ("20/20", None, "2/2")
+    assert harness.counts("URL cart") == ("OK", None, "OK")
 
 
 @in_virtual_time
@@ -155,7 +155,7 @@ async def test_only_the_expected_status_succeeds(after, verdict):
 async def test_approvers_learn_that_a_url_is_failing(status, is_named):
     harness = await proposed(RELEASE.having(url=lambda _: status))
     await harness.reconcile()
-    warning = "(HTTP status 400). If it still fails when the change starts, it may not show harm."
+    warning = "(HTTP status 400). If it still fails when the change starts, it cannot show"
     warning += " If the page works, its policy needs httpHeaders or expectStatus."
     assert any(warning in text for text in view_of(harness.request).warnings) == is_named
     assert "harm" not in str(view_of(harness.request, Language(Locale.ZH_TW)).warnings)

@@ -49,13 +49,13 @@ def health(harness):
 async def test_a_right_change_is_verified_after_a_delay_of_less_than_a_minute(start, end):
     harness = await with_pauses(page(SLOW, SLOW), start, end)
     assert (harness.verdict, health(harness)) == (VERIFIED, "Healthy")
-    assert harness.counts("URL cart")[:2] == ("20/20", None)
+    assert harness.counts("URL cart")[:2] == ("OK", None)
 
 
 @in_virtual_time
 async def test_a_delayed_baseline_is_repeated_so_that_it_shows_the_harm():
     harness = await with_pauses(page(SLOW, 503), 0, 45)
-    assert (harness.verdict, harness.counts("URL cart")[0]) == (ROLLED_BACK, "20/20")
+    assert (harness.verdict, harness.counts("URL cart")[0]) == (ROLLED_BACK, "OK")
 
 
 @pytest.mark.parametrize("answer", [SLOW, HANGS], ids=["answers", "hangs"])

@@ -110,7 +110,7 @@ async def test_a_total_failure_behind_ready_pods_is_rolled_back_within_45_second
         f"error: {error}."
     )
     before, worst, after_rollback = harness.counts("URL cart")
-    assert (before, worst.split()[0], after_rollback) == ("20/20", "0/20", "20/20")
+    assert (before, worst.split()[0], after_rollback) == ("OK", "0/20", "OK")
     assert not note.needs_attention
 
 
@@ -122,7 +122,7 @@ async def test_a_rollback_that_does_not_bring_the_url_back_needs_attention():
     assert note.state.startswith("The URL cart is failing.")
     assert "improve their readiness probe, or set initialDelay" in harness.message
     before, _, after_rollback = harness.counts("URL cart")
-    assert (before, after_rollback) == ("20/20", "0/20 (HTTP status 503)")
+    assert (before, after_rollback) == ("OK", "0/20 (HTTP status 503)")
 
 
 @pytest.mark.parametrize("seed", range(5))
@@ -208,7 +208,7 @@ async def test_the_baseline_survives_a_restart(down_at):
 async def test_a_repaired_url_proves_that_the_request_helped():
     verdict, harness = await result_of(RELEASE.having(url=page(502, 200)))
     assert verdict == VERIFIED
-    assert harness.counts("URL cart") == ("0/20 (HTTP status 502)", None, "20/20")
+    assert harness.counts("URL cart") == ("0/20 (HTTP status 502)", None, "OK")
     assert "readiness" not in harness.message
     answer = await helped(harness)
     assert (answer.answer, answer.proof, answer.url_proof) == ("Yes", None, "cart")

@@ -188,3 +188,4 @@ async def test_its_success_earns_no_trust():
 async def test_what_stops_break_glass_stops_an_own_approval(require, entry, reason):
     harness = await signed_alone(team(**require), **entry)
     assert (harness.phase, harness.condition("Approved")) == ("Pending", f"False/{reason}")
+    assert harness.request.status.signed == ("0/1" if reason == "SignaturesMissing" else "alone")

@@ -40,7 +40,7 @@ def test_a_set_keeps_the_values_of_others_and_an_atomic_list_does_not() -> None:
 @for_each("annotation", ["", "[1]", '{"metadata": {"uid": 1}, "status": 1}', "[" * 5000])
 def test_an_odd_annotation_removes_nothing(annotation: str) -> None:
     live = {"metadata": {"annotations": {LAST_APPLIED: annotation}}, "data": {"a": "b"}}
-    assert apply_patch({"metadata": {}}, live) == {"metadata": {"annotations": {}}}
+    assert apply_patch({"metadata": {}}, live) == {"metadata": {"annotations": {}, "labels": {}}}
 
 
 @for_each(
@@ -50,3 +50,16 @@ def test_replicas_that_leave_the_manifest_stay_with_an_autoscaler(manager, patch
     live = applied({"replicas": 2}, {"replicas": 4}, {"f:replicas": {}})
     live["metadata"]["managedFields"][0] |= {"manager": manager, "subresource": "scale"}
     assert apply_patch({"metadata": {}, "spec": {}}, live)["spec"] == patched
+
+
+@for_each(("manager", "is_removed"), [("argocd-controller", False), ("kubectl", True)])
+def test_the_label_by_which_argo_cd_tracks_an_object_stays(manager: str, is_removed: bool) -> None:
+    labels = {"app.kubernetes.io/instance": "shop", "old": "gone"}
+    annotations = {LAST_APPLIED: json.dumps({"metadata": {"labels": labels}})}
+    metadata = {
+        "labels": labels,
+        "annotations": annotations,
+        "managedFields": [{"manager": manager}],
+    }
+    removed = apply_patch({"metadata": {}}, {"metadata": metadata})["metadata"]["labels"]
+    assert removed == dict.fromkeys(labels if is_removed else ["old"])

@@ -193,6 +193,9 @@ def _report(plan: ProtectionPlan, *, applied: bool) -> Iterator[Line]:
         yield sentences((_DONE[plan.mode].format(name), "bold"))
     else:
         yield sentences((_UNVERIFIED.format(name, plan.mode), "bold"))
+    if applied and plan.mode is not None and plan.mode_before not in (None, plan.mode):
+        changed = f"Its protection mode has changed from {plan.mode_before} to {plan.mode}."
+        yield sentences(("! ", "bold yellow"), changed)
     if access is None or plan.mode is None:
         return
     if not access.has_executor:
@@ -215,11 +218,7 @@ def _report(plan: ProtectionPlan, *, applied: bool) -> Iterator[Line]:
 
 def _modes(plan: ProtectionPlan) -> str:
     """The current mode, and the one that the plan would set."""
-    from countersign.cluster.objects import strings
-    from countersign.schema.resources import PROTECTION_LABEL
-
-    before = strings(plan.live, "metadata", "labels").get(PROTECTION_LABEL) or "off"
-    after = plan.mode or "off"
+    before, after = plan.mode_before or "off", plan.mode or "off"
     if before == after:
         return f"Its protection mode is already {before}."
     return f"Its protection mode would change from {before} to {after}."

@@ -284,6 +284,9 @@ async def cancel(
         bool,
         typer.Option("--keep", help="End the observation of a healthy change as a success."),
     ] = False,
+    _yes: Annotated[
+        bool, typer.Option("--yes", "-y", help="Has no effect, because cancel does not ask.")
+    ] = False,
 ) -> None:
     """Cancel a request, stop it, or end its observation.
 

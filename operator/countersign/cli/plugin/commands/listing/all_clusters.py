@@ -80,10 +80,8 @@ async def list_clusters(
     view = ListView(choice, NamespaceScope(not where.namespace), output, all_clusters=True)
     items, error = _merged(named, by_urgency=view.is_inbox), _incomplete(named, unread)
     for name, sharing in _shared_names(named).items():
-        Screen().info(
-            f"The contexts {', '.join(sharing)} lead to different clusters with the name {name}. "
-            "List and act with --context, and ask an administrator to give each its own name."
-        )
+        why, advice = clusters.why_ambiguous(name, [named[each].cluster for each in sharing])
+        Screen().info(f"With the contexts {', '.join(sharing)}, {why}. {advice}")
     if items or error is None:  # A program would take an empty list for an answer.
         view.show(items)
     if error is not None:
@@ -108,12 +106,12 @@ def _merged(found: Mapping[str, _InCluster], *, by_urgency: bool) -> list[JsonOb
     """Return each request once, with the fields ``cluster`` and ``context``, in one order."""
     from countersign.client.transport.listing import oldest_first
 
-    unique: dict[tuple[str, str], tuple[Urgency | None, JsonObject]] = {}
+    unique: dict[str, tuple[Urgency | None, JsonObject]] = {}
     for context, each in found.items():
         for urgency, item in each.ranked:
             placed = {"cluster": each.cluster.name or "", "context": context, **item}
-            # Two contexts can lead to the same cluster.
-            unique.setdefault((each.cluster.server, item["metadata"]["uid"]), (urgency, placed))
+            # Two contexts can lead to the same cluster, also at different addresses.
+            unique.setdefault(item["metadata"]["uid"], (urgency, placed))
     if by_urgency:
         return [item for _, item in sorted(unique.values(), key=lambda pair: pair[0] or ())]
     return oldest_first([[item for _, item in unique.values()]])[::-1]
