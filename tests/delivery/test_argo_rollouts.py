@@ -184,9 +184,6 @@ def test_the_pipeline_passes_only_with_a_promoted_canary(team: Team, tmp_path: P
     team.kubectl("create", "-f", "-", input=json.dumps(template))
     team.create(with_image("example/web:1"))
     reaches(team, "Healthy")
-    grant = ("--verb=get", "--resource=rollouts.argoproj.io")
-    team.kubectl("create", "role", "read-rollouts", *grant)
-    team.kubectl("create", "rolebinding", "read-rollouts", "--role=read-rollouts", "--user=agent")
 
     good = run_pipeline(team, tmp_path, with_image("example/web:2"))
     assert (good.status, "Rollout web is healthy." in good.out) == (0, True), good

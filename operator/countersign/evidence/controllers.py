@@ -6,23 +6,31 @@ can pass while such a step has failed, for example because the old pods of a can
 
 from __future__ import annotations
 
+from contextlib import suppress
+from dataclasses import replace
+from datetime import datetime
 from http import HTTPStatus
 
 from countersign.api.progress import ExecutionProgress
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.objects import number, part
+from countersign.cluster.metadata import Workload, name_of
+from countersign.cluster.objects import listed, number, part
+from countersign.cluster.pods import selected_pods
 from countersign.errors import ApiError, CountersignError
+from countersign.evidence.baseline import Snapshot
 from countersign.operations.bases.stamp import path_of
-from countersign.operations.flux import FLUX_KINDS, flux_health
+from countersign.operations.flux import flux_health
+from countersign.operations.impact.controlled_objects import (
+    APPLICATION,
+    AUTOSCALER,
+    ROLLOUT,
+    needs_report,
+)
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.objects import application
 from countersign.operations.objects.argo_rollout import ArgoRollout
 from countersign.operations.reverse.dependencies import is_created
-
-_AUTOSCALER = "HorizontalPodAutoscaler"
-_ROLLOUT, _APPLICATION = "Rollout.argoproj.io", "Application.argoproj.io"
-_SWITCHES = ("spec.suspend", "spec.paused", "status.abort")
 
 
 class MissingPermissionError(CountersignError):
@@ -33,36 +41,22 @@ def controlled_steps(plan: Plan, progress: ExecutionProgress) -> list[int]:
     """Return the steps that have run and need a report: the last one on each object."""
     removed = [at for at in progress.rolled_back if is_created(plan.steps[at])]
     ran = [e.step for e in progress.steps if e.may_have_changed or e.state == "Succeeded"]
-    needing = [at for at in ran if _needs_report(plan.steps[at]) and at not in removed]
+    needing = [at for at in ran if needs_report(plan.steps[at]) and at not in removed]
     return sorted({plan.steps[at].described: at for at in needing}.values())
 
 
-def _needs_report(step: PlanStep) -> bool:
-    kind = step.operation.one.group_kind
-    if kind not in (_AUTOSCALER, _ROLLOUT, _APPLICATION, *FLUX_KINDS) or step.is_deletion:
-        return False
-    if not step.changes:  # A pipeline that applies a failed release again must not pass.
-        return step.operation.is_free_form and kind != _AUTOSCALER
-    if step.operation.starts_sync:
-        return True
-    changes = [change for change in step.in_full if change.before != change.after]
-    content = [change for change in changes if not change.field.startswith("metadata.")]
-    # An abort or a suspension is meant to stop the controller.
-    return not all(change.field in _SWITCHES and change.after == "true" for change in content)
-
-
-async def read_report(api: Api, step: PlanStep) -> Progress:
+async def read_report(api: Api, step: PlanStep, now: datetime) -> Progress:
     """Return whether a step's object is healthy (``done``), ``degraded`` or still ``underway``.
 
     ``unverified`` means that waiting would not tell. Raises ``ApiError``, ``RejectedError`` and
     ``MissingPermissionError``.
     """
     kind, live = step.operation.one.group_kind, await _read(api, await path_of(api, step.target))
-    if kind == _AUTOSCALER:
+    if kind == AUTOSCALER:
         return await _of_autoscaler(api, live)
-    if kind == _ROLLOUT:
-        return _of_rollout(ArgoRollout(live))
-    if kind == _APPLICATION:
+    if kind == ROLLOUT:
+        return await _with_fault_of_pods(api, _of_rollout(ArgoRollout(live)), live, now)
+    if kind == APPLICATION:
         return _of_application(live, is_sync=step.operation.starts_sync)
     return flux_health(live)
 
@@ -88,21 +82,40 @@ async def _of_autoscaler(api: Api, live: JsonObject) -> Progress:
         return Progress("done", counts)
     if number(part(target, "spec"), "replicas", 1) == 0:
         return Progress("unverified", f"{name} is scaled to zero, which turns its autoscaler off")
-    return Progress("underway", counts)
+    conditions = listed(part(target, "status"), "conditions")
+    errors = (each.get("message") for each in conditions if each.get("type") == "ReplicaFailure")
+    return Progress("underway", ": ".join((counts, *map(str, errors))))
+
+
+async def _with_fault_of_pods(
+    api: Api, progress: Progress, rollout: JsonObject, now: datetime
+) -> Progress:
+    """Add why pods are failing. Argo Rollouts reports those as progress, until its deadline."""
+    fault, (namespace, name) = None, name_of(rollout)
+    if progress.state == "underway":
+        with suppress(ApiError):
+            pods = await selected_pods(api, rollout, "Rollout")
+            fault = Snapshot(Workload(namespace, "Rollout", name), None, pods, now).state.fault
+    message = f"{progress.message}; pods are failing ({fault})"
+    return replace(progress, message=message) if fault else progress
 
 
 def _of_rollout(rollout: ArgoRollout) -> Progress:
     phase = rollout.status.get("phase")
     if not rollout.is_observed:
         return Progress("underway", "Argo Rollouts has not seen the change yet")
+    if rollout.is_aborted and rollout.serves_only_stable:
+        serving = "the update was aborted, and the previous revision serves"
+        return Progress("degraded", f"{serving}: {rollout.message}")
     if phase == "Degraded":
         return Progress("degraded", rollout.message)
     if phase == "Healthy":
         return Progress("done", f"revision {rollout.revision} is fully promoted")
     updated = number(rollout.status, "updatedReplicas")
     reach = f"{rollout.position}, with {updated} of {rollout.replicas} pods updated"
-    if rollout.waits_for_promotion:
-        return Progress("unverified", f"it is paused at {reach}")
+    if rollout.is_paused_by_user or rollout.waits_for_promotion:
+        state = "it is paused at" if rollout.is_paused_by_user else "it waits for a promotion at"
+        return Progress("unverified", f"{state} {reach}")
     return Progress("underway", f"it is at {reach}")
 
 

@@ -36,7 +36,6 @@ class WorkloadReading:
     before: Baseline | None = None
     latest: Pods | None = None
     ready_changes: tuple[ReadyChange, ...] = ()
-    has_new_template: bool = False
     is_running_the_change: bool = False
     """Whether a step on it is in effect, and has not stopped it."""
     needs_restart: bool = False
@@ -98,7 +97,6 @@ class _Workloads:
         if change is not None and not set(change.indexes).isdisjoint(self._progress.in_effect):
             reading = replace(
                 reading,
-                has_new_template=bool(change.templates),
                 is_running_the_change=not change.is_stopped,
                 needs_restart=change.needs_restart,
             )

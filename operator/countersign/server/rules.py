@@ -116,6 +116,10 @@ def _sentences(policy: ParsedPolicy) -> Iterator[str]:
             "Approved automatically if the conditions are met: {what}.",
             what=words.translate(automatic),
         )
+    if require.rollback_on_failure:
+        yield page_text("A change that fails is rolled back.")
+    for check in require.url_checks:
+        yield page_text("Checks the URL {name} after a change.", name=check.name)
     yield from _times(require)
 
 

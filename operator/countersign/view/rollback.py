@@ -12,6 +12,7 @@ from countersign.api.progress import ExecutionProgress, RollbackOutcome
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.affected_workloads import all_affected, workloads_of
+from countersign.operations.impact.controlled_objects import needs_report
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.safeguards import OBSERVE_SECONDS
 from countersign.operations.reverse.outlook import undo_outlook
@@ -61,6 +62,8 @@ def rollback_summary(plan: Plan) -> Phrase:
     if not plan.has_rollback:
         return Phrase("No automatic rollback.")
     limited = (plan.steps[index] for index, _ in _limits(plan, set(range(len(plan.steps)))))
+    if any(map(needs_report, plan.steps)) and not workloads_of(plan):
+        return Phrase("Rolls back only if a step or a check fails.")
     if any(step.operation.leaves_a_change for step in limited):  # A restart leaves none.
         return Phrase("Rolls back on failure, but only in part.")
     return Phrase("Rolls back on failure.")
@@ -173,6 +176,7 @@ def _planned(plan: Plan, language: Language) -> Iterator[Phrase]:
         if plan.safeguards.rollback_required:
             yield _REQUIRED
         yield from _beyond_reverse(plan, language)
+        yield from _beyond_checks(plan, language)
     else:
         yield Phrase("No step can be rolled back.")
     yield from _observation(plan, language)
@@ -203,6 +207,19 @@ def _beyond_reverse(plan: Plan, language: Language) -> Iterator[Phrase]:
     if stuck := names(step for step in plan.steps if step.deletes_stuck_pods):
         deletes = Phrase("The rollback deletes new pods of {names} that are not ready.")
         yield deletes.of(names=stuck)
+
+
+def _beyond_checks(plan: Plan, language: Language) -> Iterator[Phrase]:
+    """Yield that a canary or a sync can fail without a rollback, and can outlast the checks."""
+    if names := dict.fromkeys(step.target.name for step in plan.steps if needs_report(step)):
+        text = Phrase(
+            "If only the controller of {names} reports a failure, nothing is rolled back."
+        )
+        yield text.of(names=language.listed(names))
+        if plan.safeguards.url_checks and plan.safeguards.observe_seconds:
+            period = format_duration(timedelta(seconds=plan.safeguards.observe_seconds))
+            text = Phrase("URLs can start the rollback for {period}, even if it takes longer.")
+            yield text.of(period=period)
 
 
 def _observed(plan: Plan, language: Language) -> dict[str, str] | None:

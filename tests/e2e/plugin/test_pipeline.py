@@ -31,7 +31,7 @@ def test_a_config_map_is_released_with_its_restart_and_only_once(team, tmp_path)
     assert team.revisions() == 2
 
     again = run_pipeline(team, tmp_path, *release("50"), approves=False)
-    assert (again.status, again.out) == (0, "Nothing to change.\n"), again
+    assert (again.status, "Nothing to change." in again.out) == (0, True), again
     assert (team.revisions(), approvable(team)) == (2, [])
 
 
@@ -39,3 +39,12 @@ def test_a_run_without_an_approval_leaves_nothing_to_approve(team, tmp_path):
     team.add(*release("10"))
     late = run_pipeline(team, tmp_path, *release("50"), approves=False, APPROVAL_TIME="3s")
     assert (late.status, "Expired" in late.err, approvable(team)) == (1, True, []), late
+
+
+def test_a_repeated_run_does_not_pass_after_a_failed_rollout(team, tmp_path):
+    settings, web = release("10")
+    web["spec"] |= {"progressDeadlineSeconds": 1}
+    web["spec"]["template"]["spec"]["nodeSelector"] = {"pool": "missing"}
+    team.create(settings, web)
+    again = run_pipeline(team, tmp_path, settings, web, approves=False)
+    assert (again.status, "exceeded its progress deadline" in again.err) == (1, True), again

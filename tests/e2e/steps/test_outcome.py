@@ -94,28 +94,32 @@ def test_a_failed_job_says_so_first_and_names_its_log(shop):
     command = message.partition("To read its log: kubectl ")[2]
     assert "kwok plays this pod" in shop.kubectl(*command.split()).stdout
 
+    again = shop.executed("again", steps=[{"operation": apply}, {"action": FIX}])
+    assert again["message"].startswith("Job migrate failed with exit code 22.")
+    assert not env_of(shop.get("Deployment", "web"))
+
 
 def test_the_result_says_how_many_pods_a_partition_has_updated(team):
     strategy = {"type": "RollingUpdate", "rollingUpdate": {"partition": 2}}
     team.add(workload("StatefulSet", "db", replicas=3, updateStrategy=strategy))
     team.settled("db", "StatefulSet")
     message = team.executed("canary", action="kubectl set env statefulset/db POOL=50")["message"]
-    assert "The strategy of db gives the change to 1 of 3 pods." in message
-    assert (
-        "strategy"
-        not in team.executed("more", action="kubectl scale sts/db --replicas=2")["message"]
-    )
+    assert "The strategy of db has updated only 1 of 3 pods." in message
+    rest = """kubectl patch sts/db -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":0}}}}'"""
+    assert "strategy" not in team.executed("rest", action=rest)["message"]
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(("quota", "health"), [(5, "Healthy"), (2, "Unknown")])
 def test_an_autoscaler_is_judged_by_the_pods_of_its_target(team, quota, health):
     team.add(workload("Deployment", replicas=2))
     team.settled()
     team.kubectl("create", "quota", "pods", f"--hard=pods={quota}")
     team.kubectl("autoscale", "deployment/web", "--min=2", "--max=8")
-    verify = {"timeout": "60s" if health == "Healthy" else "3s"}
+    verify = {"timeout": "60s" if health == "Healthy" else "25s"}
     team.executed("more", action="kubectl set bounds hpa/web --min=5 --max=8", verify=verify)
     assert columns(team, "more") == ("Succeeded", health, "Applied")
+    assert ("exceeded quota" in team.request("more")["status"]["message"]) == (health == "Unknown")
     assert passes_pipelines(team, "more") == (health == "Healthy")
 
 

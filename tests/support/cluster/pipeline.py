@@ -20,7 +20,11 @@ def run_pipeline(
     """Release the objects as the user `agent`. Approvers approve what the run proposes."""
     blocks = re.findall(r"```sh\n(.*?)```", GUIDE.read_text("utf-8"), re.DOTALL)
     [script] = (block for block in blocks if block.startswith("#!/bin/sh"))
-    (folder / "release").mkdir(exist_ok=True)
+    if not (folder / "release").exists():
+        (folder / "release").mkdir()
+        read = ("--verb=get,list,watch", *(f"--resource={each['kind']}" for each in objects))
+        team.kubectl("create", "role", "pipeline", *read)
+        team.kubectl("create", "rolebinding", "pipeline", "--role=pipeline", "--user=agent")
     for each in objects:
         (folder / "release" / f"{each['kind']}.json").write_text(json.dumps(each))
     config = team.kubectl("config", "view", "--raw", "--minify", "-o", "json", user="agent").stdout

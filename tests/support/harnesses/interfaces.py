@@ -34,7 +34,7 @@ def in_text(text):
 
 
 _HEALTH = {
-    "Failing": r"(is|are) (still )?(partly )?(down( again)?|failing)\.|keeps? crashing\."
+    "Failing": r"(is|are) (still )?(partly )?(down( again)?|failing|degraded)\.|keeps? crashing\."
     r"|failing when this request ended\.",
     "Progressing": r"may be failing\.|not ready yet\.|not known yet\.",
     "Unknown": r"The health of [^.]* is unknown\.",

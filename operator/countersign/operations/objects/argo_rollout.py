@@ -106,9 +106,7 @@ class ArgoRollout:
 
     @property
     def waits_for_promotion(self) -> bool:
-        """Whether it is paused, and no timer will end that pause."""
-        if self.is_paused_by_user:
-            return True
+        """Whether the controller has paused it, and no timer will end that pause."""
         if self.pauses == ["CanaryPauseStep"]:
             return part(self.current_step, "pause").get("duration") is None
         if self.pauses == ["BlueGreenPause"]:

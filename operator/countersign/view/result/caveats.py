@@ -33,6 +33,7 @@ def caveats_of(facts: Facts) -> Iterator[str]:
 def _limits(facts: Facts) -> Iterator[Phrase]:
     if not facts.has_later_news:
         yield from reports_of_controllers(facts)
+        yield from _left_to_controllers(facts)
         yield from _partly_updated(facts)
         yield from _doubts(facts)
     yield from _uncounted_workloads(facts)
@@ -67,12 +68,23 @@ def reports_of_controllers(facts: Facts) -> Iterator[Phrase]:
         yield text.of(name=name, text=message, permission=report.missing_permission)
 
 
+def _left_to_controllers(facts: Facts) -> Iterator[Phrase]:
+    """Yield what users may expect of a request that has succeeded, and what it has not done."""
+    request, readings = facts.request, facts.readings
+    if not (request.phase is Phase.SUCCEEDED and readings.controllers):
+        return
+    if request.spec.cancelled and facts.controllers(Health.UNKNOWN):
+        yield Phrase("Canceling has only ended the wait, so the controller continues.")
+    if facts.plan.has_rollback and readings.health == Health.FAILING:
+        yield Phrase("Nothing was rolled back, because no check got worse during the observation.")
+
+
 def _partly_updated(facts: Facts) -> Iterator[Phrase]:
     """Yield how many pods have the change, if the strategy of their workload keeps the others."""
     for reading in facts.readings.workloads:
-        if reading.has_new_template and reading.latest and reading.latest.updated:
-            text = Phrase("The strategy of {name} gives the change to {updated} of {desired} pods.")
-            pods = reading.latest
+        pods = reading.latest if reading.is_running_the_change else None
+        if pods is not None and pods.updated is not None:
+            text = Phrase("The strategy of {name} has updated only {updated} of {desired} pods.")
             yield text.of(name=short_name(pods.name), updated=pods.updated, desired=pods.desired)
 
 
@@ -223,7 +235,9 @@ def _pods_with_the_change(facts: Facts) -> Iterator[Phrase]:
 def _failing_extra_pods(facts: Facts) -> Iterator[Phrase]:
     """Yield that a workload has all its ready pods, but the pods that are to replace them fail."""
     faults = (pods.fault for pods in facts.pods if pods.ready >= pods.desired > 0)
-    if fault := next(filter(None, faults), None):
+    symptom = facts.readings.symptom
+    told = symptom.fault if symptom and facts.outcome.change == ChangeState.APPLIED else None
+    if fault := next((fault for fault in faults if fault not in (None, told)), None):
         yield Phrase("Other pods are failing ({reason}).").of(reason=reason_of(facts, fault))
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from countersign.api.causes import Cause, Failure
-from countersign.api.outcome import ChangeState
+from countersign.api.outcome import ChangeState, Health
 from countersign.evidence.readings import Pods
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.operation import Polled
@@ -87,7 +87,9 @@ def _in_place(facts: Facts) -> ChangeClause:
     if facts.has_one_step and first.runs_program and facts.has_ended:
         ran = Phrase("the command has run") if first.operation.argv else Phrase("the Job has run")
         return ChangeClause(ran)
-    if not any(step.operation.leaves_a_change for step in facts.plan.steps):
+    # The controller of a canary may have kept the change from its pods.
+    is_pending = any(reading.health != Health.HEALTHY for reading in facts.readings.controllers)
+    if is_pending or not any(step.operation.leaves_a_change for step in facts.plan.steps):
         return ChangeClause(Phrase("the change was made"))
     if facts.has_one_step and first.is_deletion:
         is_complete = facts.has_ended and not facts.change.unverified_steps

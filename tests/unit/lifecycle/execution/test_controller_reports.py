@@ -13,6 +13,7 @@ import pytest
 from countersign.cluster.interface import Resource
 from countersign.evidence.outcome import outcome_of
 from countersign.timing.stopping import Stop
+from countersign.view.request import view_of
 from tests.support.fakes.api_server.errors import forbidden
 from tests.support.fakes.pages import CART
 from tests.support.harnesses.reconciler import ReconcilerHarness
@@ -99,11 +100,15 @@ async def ended(harness):
     ("status", "health", "message"),
     [
         ({}, "Healthy", "Rollout web is healthy. The change is in place."),
-        (ABORTED, "Failing", "Rollout web is degraded."),
+        (
+            ABORTED,
+            "Failing",
+            "The change was made. Rollout web: the update was aborted, and the previous",
+        ),
         (
             PAUSED | {"currentStepIndex": 2, "updatedReplicas": 1},
             "Unknown",
-            "it is paused at revision 2, step 3 of 3, with 1 of 2 pods updated.",
+            "it waits for a promotion at revision 2, step 3 of 3, with 1 of 2 pods updated.",
         ),
     ],
     ids=["promoted", "aborted", "paused"],
@@ -247,3 +252,40 @@ async def test_a_missing_permission_is_named():
     health, seconds = await ended(harness)
     assert (health, seconds < 100) == ("Unknown", True)
     assert "the executor needs the permission get deployments.apps." in harness.message
+
+
+@in_virtual_time
+async def test_the_plan_and_the_result_say_that_an_abort_rolls_nothing_back():
+    harness = await approved("rollout", url=True, rollbackOnFailure=True)
+    view = view_of(harness.request)
+    assert "Rolls back only if a step or a check fails." in view.summary
+    lines = " ".join(line for section in view.sections for line in section.own_lines)
+    assert "URLs can start the rollback for" in lines
+    reports(harness, 200, **ABORTED)
+    await ended(harness)
+    assert "Nothing was rolled back, because no check got worse" in harness.message
+
+
+@in_virtual_time
+async def test_the_fault_of_a_canary_s_pods_is_named():
+    harness = await approved("rollout")
+    selector = {"matchLabels": {"app": "canary"}}
+    harness.cluster.change(harness.target, lambda live: live["spec"].update(selector=selector))
+    container = {"name": "main", "state": {"waiting": {"reason": "ImagePullBackOff"}}}
+    pod = {"kind": "Pod", "metadata": {"name": "new", "labels": selector["matchLabels"]}}
+    harness.cluster.put({**pod, "status": {"phase": "Pending", "containerStatuses": [container]}})
+    reports(harness, 1, phase="Progressing")
+    assert (await ended(harness))[0] == "Unknown"
+    assert "pods are failing (" in harness.message
+
+
+@in_virtual_time
+async def test_a_cancellation_only_ends_the_wait():
+    harness, stop = await approved("rollout"), Stop()
+    reports(harness, 1, phase="Progressing")
+    asyncio.get_running_loop().call_later(60, stop.because, "canceled")
+    await harness.reconciler.execute(harness.request, stop)
+    spec = harness.request.spec.model_copy(update={"cancelled": True})
+    harness.request = harness.request.model_copy(update={"spec": spec})
+    assert harness.phase == "Succeeded"
+    assert "so the controller continues" in harness.result.caveats[-1]

@@ -62,7 +62,7 @@ async def _until_settled(execution: Execution) -> None:
             journal.update(observed_until=None)
             if await journal.report(f"Waiting for {target}: {told.message}."):
                 execution.stop.only_watching.set()
-        await asyncio.sleep(_CONFIRMATION.total_seconds())
+        await asyncio.sleep((INTERVAL if working else _CONFIRMATION).total_seconds())
         await _read_reports(execution)
 
 
@@ -93,7 +93,7 @@ async def _read_report(execution: Execution, index: int) -> ControllerReport:
     try:
         if journal.request.verification.enabled:
             api = execution.cluster.acting_as(journal.account(StepRef(index)))
-            seen = await read_report(api, journal.plan.steps[index])
+            seen = await read_report(api, journal.plan.steps[index], execution.clock.now())
             health, message = _HEALTH.get(seen.state, Health.UNKNOWN), seen.message
     except MissingPermissionError as error:
         permission, message = clip(str(error), REPORT_LIMIT), "it could not be read"

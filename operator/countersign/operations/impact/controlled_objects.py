@@ -1,0 +1,25 @@
+"""The objects whose change only the report of another controller can judge."""
+
+from __future__ import annotations
+
+from countersign.operations.flux import FLUX_KINDS
+from countersign.operations.model.plan import PlanStep
+
+AUTOSCALER = "HorizontalPodAutoscaler"
+ROLLOUT, APPLICATION = "Rollout.argoproj.io", "Application.argoproj.io"
+_SWITCHES = ("spec.suspend", "spec.paused", "status.abort")
+
+
+def needs_report(step: PlanStep) -> bool:
+    """Whether a step is on an autoscaler, or on an object of Argo or Flux, and needs evidence."""
+    kind = step.operation.one.group_kind
+    if kind not in (AUTOSCALER, ROLLOUT, APPLICATION, *FLUX_KINDS) or step.is_deletion:
+        return False
+    if not step.changes:  # A pipeline that applies a failed release again must not pass.
+        return step.operation.is_free_form and kind != AUTOSCALER
+    if step.operation.starts_sync:
+        return True
+    changes = [change for change in step.in_full if change.before != change.after]
+    content = [change for change in changes if not change.field.startswith("metadata.")]
+    # An abort or a suspension is meant to stop the controller.
+    return not all(change.field in _SWITCHES and change.after == "true" for change in content)
