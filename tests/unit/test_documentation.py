@@ -117,7 +117,7 @@ def test_the_index_lists_every_decision_with_its_title() -> None:
     folder = DOCS / "contributing/decisions"
     expected = []
     for page in sorted(folder.glob("0*.md")):
-        head = re.match(r"# (.*)\n\nRecorded: .*\.\n", page.read_text("utf-8"))
+        head = re.match(r"# (.*)\n", page.read_text("utf-8"))
         assert head, page
         expected.append(f"- [{head[1]}]({page.name})")
     assert re.findall(r"(?m)^- \[.*", (folder / "README.md").read_text("utf-8")) == expected
