@@ -1934,9 +1934,9 @@ spec:
                   rule: self == oldSelf
               requestedBy:
                 type: string
-                description: User name of the requester, who cannot approve the request. It must be your
-                  own name unless you have the request-as verb. Kubernetes 1.36 and later fill it in;
-                  on earlier versions, set it in your manifest.
+                description: User name of the requester, who cannot approve the request unless a policy
+                  has breakGlass.ownRequests. It must be your own name unless you have the request-as
+                  verb. Kubernetes 1.36 and later fill it in; on earlier versions, set it in your manifest.
                 maxLength: 512
                 x-kubernetes-validations:
                 - message: spec.requestedBy cannot be changed after creation; create a new request.

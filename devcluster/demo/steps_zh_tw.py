@@ -69,7 +69,7 @@ EOF""",
                 ),
                 Say("聊天室收到通知："),
                 Hear(
-                    "等待簽核",
+                    "等待核准",
                     shows=(
                         "動作：重啟 deployment web",
                         "3 個 Pod",
@@ -81,7 +81,7 @@ EOF""",
             "團隊知道要重啟什麼、影響多大。此時什麼都還沒有執行。",
         ),
         Step(
-            "Alice 簽核",
+            "Alice 核准",
             (
                 Run(
                     "kubectl countersign approve restart-web --context=alice --yes \\\n"
@@ -90,7 +90,7 @@ EOF""",
                 ),
                 Hear("已核准", shows=("已由 alice 核准。", "儀表板上也看到了")),
             ),
-            "簽核的是這一份計畫。如果目標在執行前有變更，就要重新簽核。",
+            "核准的是這一份計畫。如果目標在執行前有變更，就要重新核准。",
         ),
         Step(
             "執行一次，並確認結果",
@@ -133,13 +133,13 @@ kubectl --context=alice get approval restart-web -o jsonpath='
                     """\
 kubectl countersign search --context=admin --show $(
   kubectl get approval restart-web -o jsonpath='{.metadata.uid}')""",
-                    shows=("執行結果.*web 運作正常", "簽核者.*alice"),
+                    shows=("執行結果.*web 運作正常", "核准者.*alice"),
                 ),
             ),
-            "誰提案、誰簽核、做了什麼、結果如何，都留下紀錄。",
+            "誰提案、誰核准、做了什麼、結果如何，都留下紀錄。",
         ),
         Step(
-            "服務中斷時，錯誤的修復會自動回復",
+            "服務中斷時，錯誤的修復會自動回滾",
             (
                 Say("checkout 部署新版後，Pod 反覆當機。agent 提案換回上一版。"),
                 steps.SHOW_OUTAGE,
@@ -147,10 +147,10 @@ kubectl countersign search --context=admin --show $(
                 steps.approve("old-release"),
                 Say("但新版已遷移資料庫，舊版也會當機。operator 會等三次重啟，約 30 秒。"),
                 steps.WAIT_FOR_WRONG_FIX,
-                Hear("checkout 仍然中斷", shows=("變更已回復", "old-release")),
+                Hear("checkout 仍然中斷", shows=("變更已回滾", "old-release")),
                 steps.SHOW_IMAGE,
             ),
-            "operator 已回復變更並指出原因，不需要再次簽核。",
+            "operator 已回滾變更並指出原因，不需要再次核准。",
         ),
         Step(
             "正確的修復讓服務恢復",
@@ -164,7 +164,7 @@ kubectl countersign search --context=admin --show $(
             "checkout 的三個 Pod 都已就緒。",
         ),
         Step(
-            "名稱打錯時，不會驚動任何人簽核",
+            "名稱打錯時，不會驚動任何人核准",
             (
                 Run(
                     """\
@@ -186,7 +186,7 @@ EOF""",
             "規劃時就發現問題，並說明如何修正。",
         ),
     ),
-    end="提案、簽核、執行一次、留下紀錄：每一步都如預期。",
+    end="提案、核准、執行一次、留下紀錄：每一步都如預期。",
     following="""\
 接下來：
 

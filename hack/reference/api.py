@@ -15,7 +15,8 @@ _INTRODUCTION = """
     This page describes every field of the custom resources in the API group `countersign.dev`:
     [ApprovalRequest](#approvalrequest), [ApprovalPolicy](#approvalpolicy), [Incident](#incident)
     and [Playbook](#playbook). To read the same descriptions in a terminal, run `kubectl explain
-    approvalrequests.spec`.
+    approvalrequests.spec`. The plugin and the chat relay maintain a fifth kind,
+    [ChatLink](../guides/chat.md#link-your-account), which you only list and delete.
 
     A *duration* is a string such as `30s`, `5m` or `1h30m`. A *timestamp* is an RFC 3339 string
     such as `2027-01-31T22:00:00Z`.

@@ -70,11 +70,17 @@ class SchemaField(NamedTuple):
             yield from child.descendants()
 
 
+def _plural(type_: str) -> str:
+    """Return ``lists of strings`` for ``list of strings``."""
+    noun, of, rest = type_.partition(" of ")
+    return f"{noun}s{of}{rest}"
+
+
 def _type(schema: Schema) -> str:
     if "items" in schema:
-        return f"list of {_type(schema['items'])}s"
+        return f"list of {_plural(_type(schema['items']))}"
     if "additionalProperties" in schema:
-        return f"map of {_type(schema['additionalProperties'])}s"
+        return f"map of {_plural(_type(schema['additionalProperties']))}"
     if schema.get("pattern") == duration.PATTERN:
         return "duration"
     formats = {"date-time": "timestamp", "date": "date"}

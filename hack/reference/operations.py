@@ -85,6 +85,8 @@ def _undo(of: type[Operation]) -> str:
         return f"yes, with [{opposite}](#{opposite.lower()})"
     if getattr(of, "undo", PatchOperation.undo) is not PatchOperation.undo:  # That returns None.
         return "yes"
+    if of.restores_revision:  # Its plan has the revision to return to.
+        return "yes"
     return "no" if of.leaves_a_change else "nothing to undo"
 
 

@@ -16,7 +16,7 @@ spec:
     - {name: SRE, groups: [sre, sre-leads]}
     - {name: owner, groups: [owners]}
     comment: true
-    expiresAfter: 24h
+    expiresAfter: 72h
     cooldown: 10m
     rateLimit: {count: 10, per: 1h}
     breakGlass: {groups: [sre-leads]}

@@ -27,7 +27,7 @@ pytestmark = pytest.mark.slow
 ROOT = Path(__file__).parents[2]
 PLACEHOLDERS = {
     "COMMAND": "date", "FILE": "x.yaml", "HOST": "worker-1", "KEY": "k", "KIND": "deployment", "NAME": "web", "OPERATION": "Scale",
-    "P": "restart-web", "POD": "web-0", "VALUE": "v", "…": "",
+    "P": "restart-web", "PLAYBOOK": "restart-web", "POD": "web-0", "VALUE": "v", "…": "",
 }  # fmt: skip
 SHOWN_AS_REJECTED = {
     "kubectl label deployment/web countersign.dev/held-",

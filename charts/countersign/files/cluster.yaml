@@ -2403,9 +2403,10 @@ spec:
                     a new request.
                   rule: self == oldSelf
               requestedBy:
-                description: User name of the requester, who cannot approve the request.
-                  It must be your own name unless you have the request-as verb. Kubernetes
-                  1.36 and later fill it in; on earlier versions, set it in your manifest.
+                description: User name of the requester, who cannot approve the request
+                  unless a policy has breakGlass.ownRequests. It must be your own
+                  name unless you have the request-as verb. Kubernetes 1.36 and later
+                  fill it in; on earlier versions, set it in your manifest.
                 maxLength: 512
                 type: string
                 x-kubernetes-validations:

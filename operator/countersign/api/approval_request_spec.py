@@ -372,7 +372,8 @@ class ApprovalRequestSpec(Model):
     )
     requested_by: str | None = Field(
         default=None,
-        description="User name of the requester, who cannot approve the request. It must be your "
+        description="User name of the requester, who cannot approve the request unless a policy "
+        "has breakGlass.ownRequests. It must be your "
         "own name unless you have the request-as verb. Kubernetes 1.36 and later fill it in; on "
         "earlier versions, set it in your manifest.",
         max_length=USER_NAME_LIMIT,

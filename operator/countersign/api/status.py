@@ -122,8 +122,8 @@ class Approvers(LeanModel):
     def missing_right(self, risk: str) -> str | None:
         """Return advice on approvers who lack the permission; None if there are none."""
         if not self.without_right:
-            team = f"The team's approvers may not approve {risk} risk. Ask a cluster administrator."
-            return None if self.described else team
+            none = f"No known approver may approve {risk} risk here. Ask a cluster administrator."
+            return None if self.described else none
         who = " and ".join(self.without_right)
         return (
             f"It cannot be approved yet: {who} may not approve {risk} risk. Bind the ClusterRole "

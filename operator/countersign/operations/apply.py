@@ -30,12 +30,11 @@ from countersign.operations.bases.stamp import STAMP, reference, stamp_after
 from countersign.operations.model.change import Change, compact
 from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.operations.model.operation import OPERATIONS, Draft, Operation, register
-from countersign.operations.model.outcome import Progress, StepContext
+from countersign.operations.model.outcome import StepContext
 from countersign.operations.model.parameters import MANIFEST_LIMIT, Parameters
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.roles import OBJECTS
 from countersign.operations.model.target import Target
-from countersign.operations.objects.conventions import job_progress
 from countersign.operations.objects.differences import LAST_APPLIED, differences
 from countersign.operations.objects.gitops import GITOPS_MANAGERS, HELM, deploys_files
 from countersign.operations.objects.managed_fields import (
@@ -230,12 +229,15 @@ class Apply(DryRunOperation):
             raise self._conflict(", ".join(taken), may_omit=is_autoscaler and is_autoscaled(live))
         return after
 
-    def progress(self, planned: PlannedChange, live: JsonObject) -> Progress:
-        """A Job does not run again, so applying one that has failed must not start later steps."""
-        is_job = (planned.target.api_version, planned.target.kind) == ("batch/v1", "Job")
-        if is_job and has_condition(live, "Failed"):
-            return job_progress(live)
-        return super().progress(planned, live)
+    async def plan(self, api: Api) -> Draft:
+        """Reject a Job that has failed. A repeated release would otherwise skip its migration."""
+        draft = await super().plan(api)
+        if self.one.group_kind == "Job" and has_condition(draft.live, "Failed"):
+            raise _rejected(
+                f"{self.one.described} has failed, and applying it does not run it again. Give it "
+                "a new name, or delete it in an earlier step."
+            )
+        return draft
 
     def warnings(self, live: JsonObject | None) -> tuple[str, ...]:
         staying = self._staying_fields(live) if live else ""

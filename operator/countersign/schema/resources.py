@@ -45,7 +45,7 @@ SHELL_VERB = "open"
 """With this verb on ``pods/exec``, protection admits a user's own kubectl exec."""
 SHELL_RISKS = (
     "A shell session is neither approved nor recorded. It exposes the pod's Secrets, and a shell "
-    "in a writer's pod is that writer."
+    "in the pod of an exempt controller bypasses approval."
 )
 WRITERS_ANNOTATION = f"{GROUP}/writers"
 """The annotation of a namespace with the accounts that may write there as running pods."""

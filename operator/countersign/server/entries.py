@@ -14,7 +14,7 @@ from countersign.client.playbooks import links_of
 from countersign.evidence.outcome import outcome_of
 from countersign.server import words
 from countersign.server.result_card import worst_count
-from countersign.server.states import change_text, phase_text
+from countersign.server.states import change_text, health_text, phase_text
 from countersign.server.words import count, page_text
 from countersign.view.model import NetLine, RequestView
 from countersign.view.request import view_of
@@ -96,12 +96,14 @@ def entry(request: ApprovalRequest, *, has_incident: bool = False) -> Waiting:
 def _to_review(request: ApprovalRequest, review: ReviewStatus) -> Waiting:
     """Return the row for a finished request whose break-glass approval the user can review."""
     badge = Badge(page_text("Review overdue"), "bad")
-    facts: tuple[str, ...] = (phase_text(request), change_text(outcome_of(request).change))
+    ended = outcome(request)
+    facts: tuple[str, ...] = (ended.worst or phase_text(request), change_text(ended.change))
     if not review.overdue:
         badge = Badge(page_text("Needs review"), "warn")
         left = words.duration(datetime.now(UTC), review.due_at)
         facts += (page_text("{time} left", time=left),)
-    return Waiting(request, (badge,), facts, "", "")
+    failing = (Badge(health_text(Health.FAILING), "bad"),) * (ended.health == Health.FAILING)
+    return Waiting(request, (badge, *failing), facts, "", "")
 
 
 def _badges(request: ApprovalRequest, view: RequestView) -> Iterator[Badge]:

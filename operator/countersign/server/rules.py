@@ -10,6 +10,7 @@ from countersign.client.api import gather
 from countersign.client.permitted import PermittedReader
 from countersign.policy.approval_policy import ParsedPolicy, PolicyRequire
 from countersign.policy.match import PolicyMatch
+from countersign.policy.requirements.break_glass import BreakGlassConditions
 from countersign.policy.summary import approved_automatically
 from countersign.schema.resources import PROTECTION_LABEL
 from countersign.server import pages, words
@@ -137,20 +138,22 @@ def _people(require: PolicyRequire) -> Iterator[str]:
     if require.comment:
         yield page_text("Approvals require a comment.")
     if require.break_glass is not None:
-        groups = ", ".join(require.break_glass.groups)
+        yield words.current().sentences(_emergency(require.break_glass))
+
+
+def _emergency(rules: BreakGlassConditions) -> Iterator[str]:
+    groups = ", ".join(rules.groups)
+    yield page_text(
+        "In an emergency, a member of {groups} with the break-glass role can approve alone.",
+        groups=groups,
+    )
+    if (own := rules.own_requests) is not None:
         yield page_text(
-            "In an emergency, a member of {groups} who has the role for that can approve alone.",
-            groups=groups,
+            "That includes their own requests, up to {risk}.",
+            risk=page_text(f"{own.risk_at_most} risk"),
         )
-        if (own := require.break_glass.own_requests) is not None:
-            yield page_text(
-                "That includes their own requests, up to {risk}.",
-                risk=page_text(f"{own.risk_at_most} risk"),
-            )
-        if (period := require.break_glass.review_within) is not None:
-            yield page_text(
-                "Another approver has to review it within {time}.", time=_length(period)
-            )
+    if (period := rules.review_within) is not None:
+        yield page_text("Another approver has to review it within {time}.", time=_length(period))
 
 
 def _times(require: PolicyRequire) -> Iterator[str]:

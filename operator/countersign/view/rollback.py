@@ -94,7 +94,7 @@ def rollback_section(request: ApprovalRequest, language: Language) -> Section | 
         for index, text in rollback_limits(request).items()
     )
     is_usual = plan.safeguards.observe_seconds == OBSERVE_SECONDS
-    routine = _ROUTINE if is_usual else _ROUTINE - {_OBSERVES.text}
+    routine = _ROUTINE if is_usual else _ROUTINE - {_OBSERVES.text, _WORSE_URL.text}
     has_failed = progress is not None and progress.failure is not None
     return Section(
         language.word(Phrase("Rollback")),

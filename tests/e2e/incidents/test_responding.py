@@ -180,4 +180,7 @@ def test_a_hostile_incident_can_cause_no_more_than_an_approved_repair_and_that_t
                 "target": RESTART["target"] | {"namespace": team.namespace}
             }
     report(team, "inc-3", summary=text, **forged)
-    assert "Flapping: acted on in the last 2 h" in opened(team, "inc-3")["response"]["message"]
+    assert (
+        "Other requests have changed this in the last 2 h"
+        in opened(team, "inc-3")["response"]["message"]
+    )

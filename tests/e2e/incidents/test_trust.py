@@ -114,7 +114,9 @@ def test_without_a_playbook_the_same_on_the_same_target_counts_and_a_target_that
         signed(web, f"r{number}")
     last = proposed(web, "again")
     assert (last["phase"], last["approval"]["mode"]) == ("Succeeded", "Automatic")
-    said = f"Flapping: acted on in the last 2 h: Deployment {web.namespace}/web 3 times."
+    said = (
+        f"Other requests have changed this in the last 2 h: Deployment {web.namespace}/web 3 times."
+    )
     assert last["plan"]["flapping"] == said
     apply_policy(web, "cooldown", cooldown="1h")
     web.propose("held", **{"action": RESTART, **UNWATCHED})

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.support.cluster.pipeline import approvable, run_pipeline
+from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.team import temporary_team
 from tests.support.objects.workloads import config_map, workload
 
@@ -12,7 +13,9 @@ from tests.support.objects.workloads import config_map, workload
 @pytest.fixture
 def team(cluster, operator):
     with temporary_team(cluster, operator, "all") as team:
+        apply_policy(team, rollbackOnFailure=True, observeFor="1s")  # As in the recommended team.
         yield team
+        delete_policies(team)
 
 
 def release(pool):

@@ -90,13 +90,14 @@ def test_a_failed_job_says_so_first_and_names_its_log(shop):
         apply_policy(shop, urlChecks=[{"name": "cart", "url": page.url, "timeout": "10s"}])
         apply = {"type": "Apply", "apply": {"manifest": json.dumps(job)}}
         message = shop.executed("migrate", operation=apply)["message"]
-    assert message.startswith("Job migrate failed with exit code 22. The checks pass.")
+    assert message.startswith("Job migrate failed with exit code 22. The service still passes")
     command = message.partition("To read its log: kubectl ")[2]
     assert "kwok plays this pod" in shop.kubectl(*command.split()).stdout
 
-    again = shop.executed("again", steps=[{"operation": apply}, {"action": FIX}])
-    assert again["message"].startswith("Job migrate failed with exit code 22.")
-    assert not env_of(shop.get("Deployment", "web"))
+    shop.propose("again", steps=[{"operation": apply}, {"action": FIX}])
+    assert "applying it does not run it again" in shop.ended("again", recorded=False)["message"]
+    shop.propose("anew", steps=[{"action": "kubectl delete job/migrate"}, {"operation": apply}])
+    assert shop.planned("anew")["phase"] == "Pending"
 
 
 def test_the_result_says_how_many_pods_a_partition_has_updated(team):

@@ -19,12 +19,12 @@ CHINESE = Language(Locale.ZH_TW)
 RESTART = "Restart Deployment shop/web (3 pods)"
 SAID = {
     "Waiting for approval (1 of 2, approved by alice): 1 for owner (group shop).": (
-        "等待簽核（已有 1 位，共需 2 位，已簽核：alice）：owner 1 位（群組 shop）。"
+        "等待核准（已有 1 位，共需 2 位，已核准：alice）：owner 1 位（群組 shop）。"
     ),
     "Approved with break-glass by alice: Site is down.": "alice 緊急放行：Site is down.",
     f"{RESTART}. Waits for 1 more signature of 2 (signed by alice): 1 for owner (group shop).": (
         "重新啟動 Deployment shop/web（3 個 Pod）。"
-        "尚需 1 位簽核（共需 2 位，已簽核：alice）：owner 1 位（群組 shop）。"
+        "尚需 1 位核准（共需 2 位，已核准：alice）：owner 1 位（群組 shop）。"
     ),
     f"{RESTART}: done, succeeded after 1 retry; 3 of 3 replicas are available.": (
         "重新啟動 Deployment shop/web（3 個 Pod）：完成，重試 1 次後成功；可用副本 3/3。"
@@ -116,7 +116,7 @@ def test_times_are_in_the_time_zone_of_the_team() -> None:
         "of policy p)."
     )
     assert Language(Locale.ZH_TW, "Asia/Taipei").translate(text) == (
-        "已簽核；等待至 2026-03-01 20:00:00+08:00（政策 p 的凍結期間 night）。"
+        "已核准；等待至 2026-03-01 20:00:00+08:00（政策 p 的凍結期間 night）。"
     )
 
 

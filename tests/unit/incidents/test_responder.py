@@ -117,7 +117,7 @@ async def test_the_proposal_is_in_the_language_of_the_team() -> None:
     shop = Shop(proven("a", 1), proven("b", 9), language=Language(Locale.ZH_TW))
     await shop.respond(incident(summary="購物車 web 反覆重啟。"))
     assert shop.proposed[0]["spec"]["description"] == (
-        "事件 inc-2031：購物車 web 反覆重啟。Playbook b：Restart web。其他適用的 Playbook：a。"
+        "事故 inc-2031：購物車 web 反覆重啟。Playbook b：Restart web。其他適用的 Playbook：a。"
     )
 
 
@@ -219,7 +219,7 @@ async def test_nothing_is_proposed_for_a_flapping_object() -> None:
     response = await shop.respond()
     assert response is not None
     assert (response.message or "").startswith(
-        "Playbook restart-web was not proposed. Flapping: acted on in the last 2 h: Deployment "
+        "Playbook restart-web was not proposed. Other requests have changed this in the last 2 h: Deployment "
         "shop/web 3 times. To propose it anyway"
     )
 

@@ -242,7 +242,7 @@ def test_the_title_of_an_incident_ends_with_a_whole_word() -> None:
 
 def test_the_entry_of_an_incident_is_in_the_language_of_the_team() -> None:
     entry = incident_entry(repaired(incident()), START, Language(Locale.ZH_TW))
-    assert entry.title == "[已解決事件] KubePodCrashLooping: web crash-loops"
+    assert entry.title == "[已解決事故] KubePodCrashLooping: web crash-loops"
     assert "- **影響服務**: web、cart\n" in entry.content
     assert f"## 修復方式\n\n{RESTART_WEB}" in entry.content
 

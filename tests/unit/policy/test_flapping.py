@@ -53,7 +53,7 @@ def said_of(before: Iterable[PastApproval], made: Plan | None = None) -> str | N
 def test_three_changes_in_two_hours_are_flapping() -> None:
     assert (FLAPPING_FROM, WITHIN) == (3, 7200)
     said = said_of(past(60, 600, 7199))
-    assert said == "Flapping: acted on in the last 2 h: Deployment shop/web 3 times."
+    assert said == "Other requests have changed this in the last 2 h: Deployment shop/web 3 times."
 
 
 @for_each("seconds", [(), (60, 600), (60, 600, 7200), (60, 600, 9000)])
@@ -76,7 +76,7 @@ def test_targets_are_counted_separately_and_sorted_by_number() -> None:
     before = [*past(1, 2, 3, made=both), *past(4, made=plan(operation(name="db")))]
     said = said_of(before, both)
     assert said == (
-        "Flapping: acted on in the last 2 h: Deployment shop/db 4 times, Deployment shop/web 3 "
+        "Other requests have changed this in the last 2 h: Deployment shop/db 4 times, Deployment shop/web 3 "
         "times."
     )
 
@@ -127,7 +127,7 @@ def test_flapping_is_a_warning_in_the_plan_but_not_in_its_digest() -> None:
     assert status.plan.digest == calm.plan.digest
     assert calm.plan.flapping is None
     assert status.message == (
-        "Scale Deployment shop/web from 3 to 5 replicas. Flapping: acted on in the last 2 h: "
+        "Scale Deployment shop/web from 3 to 5 replicas. Other requests have changed this in the last 2 h: "
         "Deployment shop/web 4 times. Waiting for approval (0 of 1)."
     )
     assert calm.message == (
@@ -149,4 +149,4 @@ def test_notifications_mention_flapping() -> None:
     after_it = with_status(of, transitions.planned(of, plan(), Risk.LOW, context, START))
     message = message_after(of, after_it)
     assert message is not None
-    assert "Flapping: acted on in the last 2 h" in plain_text(message)
+    assert "Other requests have changed this in the last 2 h" in plain_text(message)

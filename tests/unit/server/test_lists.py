@@ -267,7 +267,7 @@ async def test_each_requirement_of_a_policy_is_a_sentence(site: Site) -> None:
         "Denied: Not today.",
         "Requires 1 approval.",
         "SRE: requires approval from 1 of sre or ann.",
-        "In an emergency, a member of sre who has the role for that can approve alone.",
+        "In an emergency, a member of sre with the break-glass role can approve alone.",
         "Expires after 1 d.",
         "Cooldown for the same object: 10 min.",
         "At most 3 in 1 h.",

@@ -254,8 +254,8 @@ def test_chat_reports_the_rollback_in_the_language_of_the_team():
     ended = ended.with_status(ended.status.model_copy(update={"result": result}))
     message = message_of(ended, "executed", "", NOW)
     text = slack_text(message, Language(Locale.ZH_TW))
-    assert "步驟 2（失敗，已回復）：變更 app 的 mode" in text
-    assert "變更已回復。" in text
+    assert "步驟 2（失敗，已回滾）：變更 app 的 mode" in text
+    assert "變更已回滾。" in text
 
 
 def test_chat_offers_to_undo_a_failure_that_can_be_undone_only_in_part():

@@ -89,8 +89,8 @@ class ApproverFinder:
     async def _find(self, assessment: Assessment) -> Approvers | None:
         """Check the likely groups, then the likely users, and list those who may approve.
 
-        Returns None if there is nothing to report. If the team's own approvers lack the
-        permission, and no others are known, the result has neither groups nor users.
+        Returns None if there is nothing to report. If the groups of the team and its policies lack
+        the permission, and no others are known, the result has neither groups nor users.
         """
         signers = self._policy_cache.signers
         of_team = self._team_groups.get(assessment.facts.namespace, ())
@@ -104,8 +104,10 @@ class ApproverFinder:
         without_right = self._required_without_permission(assessment, [*groups, *permitted_users])
         if not groups and not permitted_users and not without_right:
             where = (assessment.facts.namespace, assessment.facts.risk)
-            answers = {self._answers.get((*where, ("", (group,)))) for group in of_team}
-            return Approvers(names="not the team") if answers == {False} else None
+            expected = (*of_team, *_groups_named_in(assessment.policies))
+            answers = {self._answers.get((*where, ("", (group,)))) for group in expected}
+            is_hopeless = answers == {False} and not assessment.quorum.approvals
+            return Approvers(names="none known") if is_hopeless else None
         users = tuple(name for name, _ in permitted_users)
         line = clip(", ".join((*names, *users)) or "nobody", APPROVERS_LIMIT)
         return Approvers(groups=names, users=users, without_right=without_right, names=line)

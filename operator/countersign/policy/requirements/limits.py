@@ -135,7 +135,9 @@ def flapping(
     named = ", ".join(f"{_described(target)} {count} times" for target, count in often[:_MAX_NAMED])
     more = f", and {len(often) - _MAX_NAMED} more" if len(often) > _MAX_NAMED else ""
     hours = FLAPPING_WITHIN / timedelta(hours=1)
-    return clip(f"Flapping: acted on in the last {hours:g} h: {named}{more}.", VALUE_LIMIT)
+    return clip(
+        f"Other requests have changed this in the last {hours:g} h: {named}{more}.", VALUE_LIMIT
+    )
 
 
 def reversing(

@@ -99,6 +99,8 @@ def _after_leftovers(facts: Facts) -> Phrase | None:
     if facts.outcome.change == ChangeState.UNKNOWN:
         if facts.change.command_may_still_run:
             return _WAIT_FOR_JOB if _has_failed_in_a_job(facts) else _WAIT_FOR_COMMAND
+        if facts.has_failed_program:
+            return Phrase("Check what it has changed before you run it again.")
         return Phrase("Check the target before you propose the change again.")
     return _decision(facts)
 

@@ -111,6 +111,8 @@ def _without_workloads(facts: Facts) -> Phrase:
         return Phrase("It is unknown whether the service works.")
     if not facts.has_ended:
         return Phrase("The checks pass so far.")
+    if facts.has_failed_program:  # Otherwise, it would seem to contradict the failure.
+        return Phrase("The service still passes its checks.")
     is_tested = facts.urls or not facts.progress.rollback
     return Phrase("The checks pass.") if is_tested else Phrase("No check is failing anymore.")
 

@@ -114,7 +114,7 @@ async def test_the_requester_is_told_if_no_one_in_the_team_may_approve() -> None
     of.team_groups = {"shop": ["leads"]}
     of.reconciler = of.started()
     await of.reconcile()
-    told = "The team's approvers may not approve critical risk. Ask a cluster administrator."
+    told = "No known approver may approve critical risk here. Ask a cluster administrator."
     assert view_of(of.request).missing[-1] == told
 
 

@@ -435,7 +435,7 @@ async def test_plans_and_results_say_what_is_checked(addition, planned, is_only_
 
 
 @in_virtual_time
-async def test_the_result_is_translated_and_drawn():
+async def test_the_result_is_translated():
     _, harness = await result_of(RELEASE.having(url=page(200, 502)))
     request, chinese = harness.request, Language(Locale.ZH_TW)
     note = request.status.result.note
@@ -443,9 +443,18 @@ async def test_the_result_is_translated_and_drawn():
         "有網址的狀況變差。cart：變更前 20 個請求中有 20 個成功，變更後 20 個中有 0 個成功；"
         "錯誤：HTTP 狀態碼 502。"
     )
-    [chart] = draw_charts(request, harness.clock.now()).urls
-    assert (chart.name, chart.first, chart.lowest, chart.last) == ("cart", 100, 0, 100)
-    assert chart.gaps.count("M") == 2  # During the step, and during the rollback.
+    assert not draw_charts(request, harness.clock.now()).urls  # The table shows one outage.
+
+
+@in_virtual_time
+async def test_a_page_that_comes_and_goes_is_drawn():
+    def flapping(harness):
+        return 502 if harness.request.is_observed and now() % 30 < 12 else 200
+
+    _, harness = await result_of(RELEASE.having(url=flapping))
+    [chart] = draw_charts(harness.request, harness.clock.now()).urls
+    assert (chart.name, chart.first, chart.lowest) == ("cart", 100, 0)
+    assert chart.gaps.count("M") == 1  # No requests are sent during the step.
 
 
 @in_virtual_time

@@ -235,7 +235,7 @@ async def test_after_two_minutes_it_starts_anyway_and_says_so():
     await asyncio.gather(running, second.execute())
     assert 120 <= second.seconds(second.request.progress.steps[0].started_at) <= 130
     assert second.request.progress.url_checks[0].started_during == "shop/restart-web"
-    assert "A URL was failing during request shop/restart-web already" in second.message
+    assert "A URL was already failing during request shop/restart-web" in second.message
     assert "CheckUrl" not in {notice.reason for notice in second.request.status.result.note.advice}
 
 

@@ -48,6 +48,9 @@ async def show_plan(
         return None
     check_not_denied(request)
     screen.print(request.status.message or "")
+    approvers = request.status.approvers
+    if approvers is not None and (why := approvers.missing_right(str(request.status.risk_level))):
+        screen.info(("warning:", "bold yellow"), f" {why}")
     _warn_of_missing_restart(screen, request)
     _suggest_show(screen, request)
     await advise_on_call(client, request, screen)
@@ -80,7 +83,7 @@ async def warn_of_delays(client: Client, request: ApprovalRequest, screen: Scree
     found = await explain_request(client, request, client.now())
     if reasons := "; ".join(each.message.rstrip(".") for each in found.explanation.obstructions):
         screen.info(
-            ("warning:", "bold yellow"), f" Your own approval does not start it: {reasons}."
+            ("warning:", "bold yellow"), f" Your own approval will not start it yet ({reasons})."
         )
 
 

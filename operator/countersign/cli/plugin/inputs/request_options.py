@@ -19,8 +19,8 @@ NotPasswords = Annotated[
     list[str] | None,
     typer.Option(
         metavar="NAME",
-        help="State that the value of this field is no password, although it was rejected as "
-        "one. Approvers see the statement. May be repeated.",
+        help="Allow a value that was mistaken for a password, by the name of its field. Approvers "
+        "see that you did. May be repeated.",
     ),
 ]
 _JUST_PASSED = timedelta(minutes=5)

@@ -86,9 +86,9 @@ async def list_clusters(
         view.show(items)
     if error is not None:
         raise error
-    if items:
+    if items and not _shared_names(named):
         view.hint("To act on a request, add --cluster-name, or --context for one in parentheses.")
-    else:
+    elif not items:
         view.hint(f"{nothing_found(choice)}{place(where.namespace)}. Contexts: {', '.join(named)}.")
 
 
