@@ -17,7 +17,7 @@ UV := .tools/bin/uv
 RUN := .venv/bin
 SYNCED := .venv/.synced
 NPM := .tools/npm/.synced
-# Workers for two cores. The tests wait for the cluster a quarter of the time.
+# One more worker than a small machine has cores, because the tests often wait for the cluster.
 WORKERS ?= 3
 # `make test` tries a twentieth of the generated examples. CI sets "thorough", which tries all.
 EXAMPLES ?= brief

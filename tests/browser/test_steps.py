@@ -96,7 +96,7 @@ def test_an_approver_keeps_an_observed_change_and_its_hold(cluster, operator, op
 
 
 @pytest.mark.extended
-def test_the_page_draws_a_url_that_got_worse_and_came_back(cluster, operator, opened):
+def test_the_table_shows_a_url_that_got_worse_and_came_back(cluster, operator, opened):
     web = Team.new(cluster, account="all")
     web.deploy()
     web.settled()
@@ -114,8 +114,7 @@ def test_the_page_draws_a_url_that_got_worse_and_came_back(cluster, operator, op
     expect_healthy_rollback(page)
     counts = page.get_by_role("row", name="cart").get_by_role("cell")
     expect(counts).to_contain_text(["OK", "0/", "OK"])
-    chart = page.get_by_role("figure").first
-    expect(chart).to_contain_text("First 100%, lowest recorded 0%, last 100%")
+    expect(page.get_by_role("figure")).to_have_count(0)
     check(page, "url-phone")
 
 

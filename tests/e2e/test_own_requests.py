@@ -92,7 +92,9 @@ def test_the_requester_learns_of_a_freeze_before_they_approve(night):
     night.allow(freezeWindows=[{"name": "sale", "absolute": frozen}])
     for command in (("propose", RESTART, "--name=r"), ("approve", "r", "--break-glass", "-m=Down")):
         said = People(night.team).run("admin", *command, "--as=olga", "--as-group=on-call").err
-        assert "sale" in " ".join(said.split()).partition("Your own approval will not start it yet")[2]
+        assert (
+            "sale" in " ".join(said.split()).partition("Your own approval will not start it yet")[2]
+        )
     assert not night.team.request("r")["spec"].get("signatures")
 
 

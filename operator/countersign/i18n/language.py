@@ -13,7 +13,7 @@ but a translation has all values of the original, so nothing can be hidden by th
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import MAXYEAR, datetime
 from enum import StrEnum
 from functools import cached_property
@@ -39,6 +39,7 @@ MOST_PARTS = 3
 _CAPITALIZED = re.compile(r"[A-Z][a-z]*\b")
 """A clause of one message can start a sentence of another."""
 _REASON = re.compile(r"[A-Z][A-Za-z]+")
+_HAN = r"[\u4e00-\u9fff]"
 _DEEPEST = 5
 """No text of the operator has more texts within each other, but a user could write one."""
 
@@ -48,6 +49,16 @@ class Locale(StrEnum):
 
     EN = "en"
     ZH_TW = "zh-TW"
+
+
+def _without_inner_spaces(template: str, values: Mapping[str, object]) -> str:
+    """Remove the spaces that set off a value in Latin letters, if the value is Chinese too."""
+    for name, value in values.items():
+        if re.match(_HAN, str(value)):
+            template = re.sub(rf"(?<={_HAN}) (?=\{{{name}\}})", "", template)
+        if re.match(_HAN, str(value)[-1:]):
+            template = re.sub(rf"(?<=\{{{name}\}}) (?={_HAN})", "", template)
+    return template
 
 
 class Language:
@@ -90,7 +101,9 @@ class Language:
             name: self.word(value) if isinstance(value, Phrase) else value
             for name, value in phrase.values.items()
         }
-        return self._phrases.get(phrase.template, phrase.template).format(**values)
+        if (translation := self._phrases.get(phrase.template)) is None:
+            return phrase.template.format(**values)
+        return _without_inner_spaces(translation, values).format(**values)
 
     def notice(self, notice: Notice) -> Notice:
         """Translate the text of a warning or of a piece of advice."""

@@ -11,6 +11,7 @@ from hypothesis import strategies as st
 
 from countersign.i18n.catalogue import PLACEHOLDER, read_texts
 from countersign.i18n.language import ENGLISH, Language, Locale
+from countersign.i18n.phrase import Phrase
 from tests.support.for_each import for_each
 from tests.support.properties import examples
 from tests.support.virtual_time import START
@@ -124,3 +125,8 @@ def test_the_latest_possible_time_can_be_formatted() -> None:
     taipei = Language(time_zone="Asia/Taipei")
     assert taipei.time(START) == "2026-03-01 20:00:00+08:00"
     assert taipei.time(datetime.max.replace(tzinfo=START.tzinfo)) == "9999-12-31T23:59:59Z"
+
+
+def test_only_latin_values_are_set_off_by_spaces() -> None:
+    title = Phrase("Change {key} of {name}").of(key=Phrase("env {key}").of(key="A"), name="web")
+    assert Language(Locale.ZH_TW).word(title) == "變更 web 的環境變數 A"

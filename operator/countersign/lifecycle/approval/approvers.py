@@ -89,8 +89,8 @@ class ApproverFinder:
     async def _find(self, assessment: Assessment) -> Approvers | None:
         """Check the likely groups, then the likely users, and list those who may approve.
 
-        Returns None if there is nothing to report. If the groups of the team and its policies lack
-        the permission, and no others are known, the result has neither groups nor users.
+        Returns None if there is nothing to report. If the groups that should approve lack the
+        permission, and no others are known, the result has neither groups nor users.
         """
         signers = self._policy_cache.signers
         of_team = self._team_groups.get(assessment.facts.namespace, ())
@@ -104,7 +104,9 @@ class ApproverFinder:
         without_right = self._required_without_permission(assessment, [*groups, *permitted_users])
         if not groups and not permitted_users and not without_right:
             where = (assessment.facts.namespace, assessment.facts.risk)
-            expected = (*of_team, *_groups_named_in(assessment.policies))
+            # Outside of a team, unknown groups can usually approve any risk but critical.
+            is_critical = assessment.facts.risk is Risk.CRITICAL
+            expected = of_team or (_groups_named_in(assessment.policies) if is_critical else ())
             answers = {self._answers.get((*where, ("", (group,)))) for group in expected}
             is_hopeless = answers == {False} and not assessment.quorum.approvals
             return Approvers(names="none known") if is_hopeless else None

@@ -118,6 +118,15 @@ async def test_the_requester_is_told_if_no_one_in_the_team_may_approve() -> None
     assert view_of(of.request).missing[-1] == told
 
 
+@pytest.mark.parametrize(("risk", "is_told"), [("critical", True), ("medium", False)])
+async def test_the_groups_of_a_policy_speak_only_for_critical_risk(
+    risk: str, is_told: bool
+) -> None:
+    of = harness(policy("night", breakGlass={"groups": ["on-call"]}), risk_level=risk)
+    await of.reconcile()
+    assert (of.request.status.approvers is not None) == is_told
+
+
 async def test_on_a_new_cluster_the_groups_of_the_settings_are_asked_about() -> None:
     of = harness(able=("sre-leads",))
     of.approver_groups = ("sre", "sre-leads")
