@@ -47,7 +47,11 @@ def deploys_files(manager: str) -> bool:
 
 def gitops_managers(live: JsonObject) -> list[str]:
     """Return the field managers of the programs that manage an object, the latest writer last."""
-    entries = sorted(entries_of(live), key=lambda entry: str(entry.get("time")))
+    # Times are in whole seconds. In doubt, the manager that no hold can resist is the latest.
+    entries = sorted(
+        entries_of(live),
+        key=lambda entry: (str(entry.get("time")), entry.get("manager") == ARGO_CD_REPLACING),
+    )
     names = [entry["manager"] for entry in entries if entry.get("manager") in GITOPS_MANAGERS]
     # Controllers copy the annotation to other objects, where Argo CD ignores it.
     tracking_id = strings(live, "metadata", "annotations").get(TRACKING_ID, "")

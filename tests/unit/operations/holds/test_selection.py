@@ -241,3 +241,10 @@ def test_a_superseded_hold_counts_no_more_than_after_the_operator_has_removed_it
     selection = selected(live, {"a": 4, "b": 1})
     assert selection.doubts == (("spec", "a"),)
     assert [line.in_git for line in selection.marks.without("old").fields] == ["3"]
+
+
+def test_a_replacement_within_the_second_of_a_sync_counts_as_the_later_write():
+    managers = ("argocd-application-controller", "argocd-controller")  # As Kubernetes sorts them.
+    entries = [{"manager": manager, "time": "2026-03-01T12:00:00Z"} for manager in managers]
+    live = {"kind": "Deployment", "metadata": {"name": "web", "managedFields": entries}}
+    assert gitops_managers(live)[-1] == "argocd-application-controller"
