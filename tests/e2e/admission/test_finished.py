@@ -60,6 +60,9 @@ LEARNED_LATER = {
     "helped": {"answer": "No", "reason": "Undone", "message": "It was undone.", "at": LATER},
     "hold": {"state": "Expired", "message": "The hold has expired.", "until": LATER},
     "workloads": [{"name": "Deployment shop/web", "ready": 0, "desired": 1}],
+    "controllerReports": [
+        {"step": 0, "health": "Unknown", "message": "", "since": THEN, "changedAt": LATER}
+    ],
     "oldValues": {"state": "Deleted", "until": LATER},
     "undoneBy": "undo-fix",
     "undoneSteps": [{"step": 0, "by": "undo-fix"}],
