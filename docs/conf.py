@@ -20,7 +20,7 @@ suppress_warnings = ["misc.highlighting_failure"]  # Commands can have several l
 
 _ROW = re.compile(r"^\| ([^|]+) \| (.+\.md\).*) \|$", re.MULTILINE)
 _DIAGRAM = re.compile(r"^```mermaid\n(.*?)^```$", re.DOTALL | re.MULTILINE)
-_DECISIONS = "docs/contributing/decisions/README"
+_INDEXES = ("docs/contributing/decisions/README", "docs/contributing/rules/README")
 
 
 def _toctree(pages: str, caption: str = "") -> str:
@@ -56,8 +56,8 @@ def setup(app: Any) -> None:
         text[0] = _DIAGRAM.sub(_diagram, text[0])
         if page == root_doc:
             text[0] += _navigation()
-        elif page == _DECISIONS:
-            text[0] += _toctree("0*")
+        elif page in _INDEXES:
+            text[0] += _toctree("*")
 
     def add_scripts(app: Any, _page: str, _template: str, context: Any, _tree: Any) -> None:
         if '<pre class="mermaid">' in context.get("body", ""):

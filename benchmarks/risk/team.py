@@ -1,4 +1,4 @@
-"""Sets up the team that docs/guides/teams.md recommends, with the plugin instead of the chart.
+"""Sets up the team that the installation guide recommends, with the plugin instead of the chart.
 
 tests/chart/test_teams.py holds that both create the same objects.
 """
@@ -10,10 +10,10 @@ from typing import Any, Final
 
 from benchmarks.risk.kinds import CUSTOM, KINDS, stand_in
 from devcluster import Cluster
-from tests.support.cluster.recommended_team import values_in
+from tests.support.cluster.recommended_team import INSTALL, values_in
 
 JsonObject = dict[str, Any]
-TEAM: Final[JsonObject] = values_in("teams.md")["teams"]["shop"]
+TEAM: Final[JsonObject] = values_in(INSTALL)["teams"]["shop"]
 DEPLOYER: Final = "admin"
 """Deploys the old version of an edit, in the place of the team's deployment tool."""
 

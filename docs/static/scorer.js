@@ -3,7 +3,7 @@ var Scorer = {
   score: ([page, , , , score]) => {
     if (page.endsWith("guides/troubleshooting")) return score + 5;
     if (/guides|getting-started/.test(page)) return score + 4;
-    if (/decisions|CHANGELOG|CONTRIBUTING|benchmarks|architecture|zh-TW/.test(page)) return score - 15;
+    if (/contributing|CHANGELOG|CONTRIBUTING|benchmarks|zh-TW/.test(page)) return score - 15;
     return score;
   },
   // The rest are Sphinx's defaults.

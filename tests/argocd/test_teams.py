@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import base64
 import json
-import re
 import shutil
 from collections.abc import Iterator
 from pathlib import Path
@@ -19,13 +18,13 @@ from devcluster.programs.builder import build
 from devcluster.programs.pins import HELM_BUNDLE
 from tests.support.cluster.caller import Caller
 from tests.support.cluster.pod_accounts import run_as_pod
+from tests.support.cluster.recommended_team import GUIDES, INSTALL, yaml_blocks
 from tests.support.cluster.team import EXECUTOR, JsonObject, Team
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import config_map
 from tests.support.services.gitops import Application, Repository
 from tests.support.services.helm import CHART
 
-GUIDE = (CHART.parents[1] / "docs/guides/teams.md").read_text("utf-8")
 RESTART = "kubectl rollout restart deployment/web"
 
 
@@ -61,8 +60,8 @@ def can_approve(team: Team, group: str, risk: str) -> bool:
 
 
 def test_teams_are_rolled_out_changed_and_removed_from_git(bare: Cluster, tmp_path: Path) -> None:
-    blocks = re.findall(r"```yaml\n(.*?)```", GUIDE, re.DOTALL)
-    values, more, _, manifest, policy, _ = map(yaml.safe_load, blocks)
+    blocks = yaml_blocks(INSTALL, GUIDES / "teams.md")
+    values, more, _, manifest, policy = map(yaml.safe_load, blocks)
     values |= policy
     values["teams"] |= more["teams"]
     shop, payments = (Team(bare, name) for name in values["teams"])

@@ -38,7 +38,7 @@ def test_the_chart_can_be_a_dependency_of_a_release_in_another_namespace(
 ) -> None:
     parent = tmp_path / "platform"
     shutil.copytree(CHART, parent / "charts/countersign")
-    guide = (CHART.parents[1] / "docs/guides/teams.md").read_text("utf-8")
+    guide = (CHART.parents[1] / "docs/reference/installation.md").read_text("utf-8")
     dependencies = guide.rpartition("```yaml\n")[2].partition("```")[0]
     about = "apiVersion: v2\nname: platform\nversion: 1.0.0\n"
     (parent / "Chart.yaml").write_text(about + dependencies, "utf-8")

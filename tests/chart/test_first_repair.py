@@ -1,4 +1,4 @@
-"""Follows docs/getting-started/first-repair.md in an empty directory, on an empty cluster.
+"""Follows the guides for the installation, for chat and for agents, on an empty cluster.
 
 Pods are simulated, so the operator and the relay run as processes with the chart's accounts and
 configuration. Telegram is a local server, and an MCP client plays the agent.
@@ -7,6 +7,7 @@ configuration. Telegram is a local server, and an MCP client plays the agent.
 from __future__ import annotations
 
 import asyncio
+import base64
 import os
 import re
 import subprocess
@@ -23,22 +24,26 @@ from devcluster import Cluster, Options, start
 from devcluster.programs.builder import build
 from devcluster.programs.pins import HELM_BUNDLE
 from devcluster.system.ports import free_port
+from tests.support.cluster.caller import Caller
+from tests.support.cluster.recommended_team import GUIDES, INSTALL, values_in
 from tests.support.cluster.team import Team
 from tests.support.eventually import answers, eventually
+from tests.support.objects.workloads import workload
 from tests.support.services.chat_services import GROUP, TELEGRAM_TOKEN, FakeTelegram, buttons
-from tests.support.services.helm import CHART, NAMESPACE
+from tests.support.services.helm import CHART, NAMESPACE, wait_for_release
 from tests.support.services.shop_page import shop_page
 
 pytestmark = pytest.mark.extended
 
 ROOT = CHART.parents[1]
-PAGE = (ROOT / "docs/getting-started/first-repair.md").read_text("utf-8")
+CHAT, AGENTS = GUIDES / "chat.md", GUIDES / "agents.md"
 PHONE = 7
 """The approver's Telegram account."""
 
 
-def blocks(language: str) -> list[str]:
-    return re.findall(rf"```{language}\n(.*?)```", PAGE, re.DOTALL)
+def blocks(page: Path, language: str = "(?:sh|shell)") -> list[str]:
+    text = page.read_text("utf-8").replace("REGISTRY", "example")
+    return re.findall(rf"(?ms)^```{language}\n(.*?)^```", text)
 
 
 @contextmanager
@@ -50,7 +55,12 @@ def running_pods(
     config = yaml.safe_load(
         yaml.safe_load(cluster.kubectl(*get).stdout)["data"]["notifications.yaml"]
     )
-    config["bots"]["sre"] |= {"apiUrl": telegram.url, "token": {"file": str(folder / "token")}}
+    for secret, key in (("notifications", "sre"), ("notifications", "token"), ("relay", "token")):
+        stored = Team(cluster, NAMESPACE[1]).get("Secret", f"countersign-{secret}")["data"][key]
+        (folder / f"mounted-{key}").write_bytes(base64.b64decode(stored))
+    config["channels"]["sre"]["url"] = {"file": str(folder / "mounted-sre")}
+    token = {"file": str(folder / "mounted-token")}
+    config["bots"]["approvers"] |= {"apiUrl": telegram.url, "token": token}
     (file := folder / "notifications.yaml").write_text(yaml.safe_dump(config), "utf-8")
     settings, port = {"COUNTERSIGN_NOTIFICATIONS": str(file)}, free_port()
     account = cluster.service_account_kubeconfig("countersign-system", "countersign-relay")
@@ -89,15 +99,16 @@ def approve(telegram: FakeTelegram, message: dict[str, Any]) -> None:
 
 
 def test_an_agent_repairs_a_deployment_after_an_approval_in_telegram(tmp_path: Path) -> None:
-    _, _, install, verify, policy, link, identity, connect, incident, history = blocks("shell")
-    (tmp_path / "countersign").symlink_to(ROOT)
-    (tmp_path / "token").write_text(f"{TELEGRAM_TOKEN}\n", "utf-8")
-    values = blocks("yaml")[0].replace("-1001234567890", str(GROUP))
-    (tmp_path / "values.yaml").write_text(values.replace("REGISTRY", "example"), "utf-8")
+    _, install, apply_values, status, find_writers = blocks(INSTALL)
+    _, store_token, test_chat, link = blocks(CHAT)
+    identity, connect, *_ = blocks(AGENTS)
+    for folder in ("charts", "agent-plugin"):
+        (tmp_path / folder).symlink_to(ROOT / folder)
     with (
         start(Options(install=False)) as cluster,
         FakeTelegram().running() as telegram,
         shop_page() as page,
+        shop_page() as slack,
     ):
         path = f"{build(HELM_BUNDLE)}{os.pathsep}{cluster.env['PATH']}"
         env, shop = {**cluster.env, "PATH": path, "HOME": str(tmp_path)}, Team(cluster, "shop")
@@ -116,30 +127,47 @@ def test_an_agent_repairs_a_deployment_after_an_approval_in_telegram(tmp_path: P
             assert done.returncode == 0, done.stdout + done.stderr
             return done.stdout
 
+        values = values_in(INSTALL)
+        values["teams"]["shop"]["policy"]["urlChecks"][0]["url"] = page.url  # Pods are simulated.
+        (tmp_path / "values.yaml").write_text(yaml.safe_dump(values), "utf-8")
+        (tmp_path / "slack-url").write_text(f"{slack.url}\n", "utf-8")
         run(install)
+        wait_for_release(cluster)  # A user takes longer to write the values.
+        run(apply_values)
+
+        for_chat = yaml.safe_load(blocks(CHAT, "yaml")[0].replace("-1001234567890", str(GROUP)))
+        values["operator"]["notifications"] |= for_chat["operator"]["notifications"]
+        values["relay"] = for_chat["relay"]
+        (tmp_path / "values.yaml").write_text(yaml.safe_dump(values), "utf-8")
+        (tmp_path / "token").write_text(f"{TELEGRAM_TOKEN}\n", "utf-8")
+        run(store_token + apply_values.partition("\n")[2])
+
         with running_pods(cluster, tmp_path, telegram) as settings:
-            status, test_chat = verify.splitlines()
-            run(status)
-            run(test_chat.partition(" -- ")[2], **settings)
-            run(policy.replace("http://web.shop.svc/", page.url))  # Pods are simulated.
-            code = run(link).strip()
-            assert "linked to admin" in telegram.write(PHONE, code)
-            copy_skill, add_server = connect.splitlines()
+            run(status + find_writers)
+            run(test_chat.splitlines()[0].partition(" -- ")[2], **settings)
+            assert "linked to admin" in telegram.write(PHONE, run(link).strip())
+            copy_skill, add_server, _ = connect.splitlines()
             run(identity + copy_skill)
-            run("\n".join(incident.splitlines()[:2]))
+            web = workload("Deployment")
+            [container] = web["spec"]["template"]["spec"]["containers"]
+            container |= {"name": "nginx", "image": "nginx:no-such-tag"}
+            Caller(cluster).acting_as("system:setup", "system:masters").create(
+                web, "shop"
+            ).accepted()
             shop.settled()
 
-            [action] = re.findall(r"`(kubectl set image [^`]+)`", PAGE)
+            [action] = re.findall(r"`(kubectl set image [^`]+)`", AGENTS.read_text("utf-8"))
             name = asyncio.run(propose(add_server.partition(" -- ")[2], env, action))
             [message] = eventually(lambda: telegram.about(name), what="the message")
-            assert message["text"].startswith(blocks("text")[0].partition("…")[0])
-            assert blocks("text")[0].split("…")[1] in message["text"]
+            beginning, middle, _ = blocks(CHAT, "text")[0].split("…")
+            assert message["text"].startswith(beginning)
+            assert middle in message["text"]
+            eventually(lambda: slack.requests, what="the message to Slack")
             approve(telegram, message)
             shop.when(
                 name.removeprefix("shop/"),
                 lambda status: status.get("progress", {}).get("observedSince"),
             )
-            run(history)
             assert page.requests
             [container] = shop.get("Deployment", "web")["spec"]["template"]["spec"]["containers"]
             assert container["image"] == "nginx:stable"

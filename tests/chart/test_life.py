@@ -21,7 +21,9 @@ from tests.support.services.helm import CHART, NAMESPACE, RELEASE, Helm, JsonObj
 
 DOCS = CHART.parents[1] / "docs"
 INSTALL = (DOCS / "getting-started/install.md").read_text("utf-8")
-DOCUMENTED = INSTALL + (DOCS / "guides/upgrading.md").read_text("utf-8")
+DOCUMENTED = "".join(
+    (DOCS / f"guides/{name}.md").read_text("utf-8") for name in ("uninstall", "upgrading")
+)
 CRD = "approvalrequests.countersign.dev"
 REQUEST = "restart-web"
 

@@ -1,4 +1,4 @@
-"""Follows docs/guides/teams.md with Helm, on a cluster that already has one of the namespaces."""
+"""Sets up the teams of the installation guide and of docs/guides/teams.md with Helm."""
 
 from __future__ import annotations
 
@@ -11,15 +11,15 @@ import yaml
 from devcluster import Options, start
 from tests.support.cluster.caller import Caller
 from tests.support.cluster.plugin import People
+from tests.support.cluster.recommended_team import GUIDES, INSTALL, yaml_blocks
 from tests.support.cluster.team import EXECUTOR, Team
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import workload
 from tests.support.services.helm import CHART, NAMESPACE, Helm, wait_for_release
 from tests.support.services.shop_page import shop_page
 
-GUIDE = (CHART.parents[1] / "docs/guides/teams.md").read_text("utf-8")
-BLOCKS = re.findall(r"```yaml\n(.*?)```", GUIDE, re.DOTALL)
-[_COMMAND] = re.findall(r"^helm (upgrade .*)$", GUIDE.replace("\\\n", ""), re.MULTILINE)
+BLOCKS = yaml_blocks(INSTALL, GUIDES / "teams.md")
+[_COMMAND] = re.findall(r"(?m)^helm (upgrade .*)$", INSTALL.read_text("utf-8").replace("\\\n", ""))
 UPGRADE = _COMMAND.replace(" --values values.yaml", "").split()
 
 
@@ -64,7 +64,7 @@ def test_in_the_recommended_team_one_approver_sees_the_workload_and_undoes_alone
 
 @pytest.mark.extended
 def test_the_guide_works_with_helm_and_with_namespaces_that_exist(tmp_path: Path) -> None:
-    values, more, _, _, policy, _ = map(yaml.safe_load, BLOCKS)
+    values, more, _, _, policy = map(yaml.safe_load, BLOCKS)
     del values["teams"]["shop"]["policy"]
     values["teams"] |= more["teams"]
     with start(Options(install=False, controllers=False)) as cluster:

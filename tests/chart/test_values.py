@@ -105,8 +105,8 @@ def test_the_dashboard_is_that_of_the_sample(helm: Helm) -> None:
 
 
 def test_the_documented_values_are_valid(helm: Helm) -> None:
-    text = (CHART.parents[1] / "docs/getting-started/install.md").read_text("utf-8")
-    [block] = re.findall(r"```yaml\n(.*?)```", text, re.DOTALL)
+    text = (CHART.parents[1] / "docs/reference/installation.md").read_text("utf-8")
+    block, _dependency = re.findall(r"```yaml\n(.*?)```", text, re.DOTALL)
     objects = by_name(helm.template(values=yaml.safe_load(block)))
     settings = environment(objects, "operator")
     assert settings["COUNTERSIGN_TIME_ZONE"] == "Asia/Taipei"

@@ -40,7 +40,7 @@ def home(team, tmp_path):
     """A home directory with the agent's kubeconfig."""
     team.deploy(replicas=1)
     team.settled()
-    guide = (ROOT / "docs/getting-started/first-repair.md").read_text("utf-8")
+    guide = (ROOT / "docs/guides/agents.md").read_text("utf-8")
     setup = run(team, tmp_path, re.search(r"kubectl countersign setup .*--save.*", guide)[0])
     assert setup.returncode == 0, setup.stderr
     return tmp_path

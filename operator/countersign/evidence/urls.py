@@ -2,7 +2,7 @@
 
 A round is judged by how many of its requests failed. One that has a failure has twenty requests,
 unless a rate limit or the operator's own delay has cut it short. The baseline is the round before
-the first step. docs/reference/verdicts.md has the same rules.
+the first step. docs/contributing/rules/judging.md has the same rules.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""The team that docs/guides/teams.md recommends, and its users, who have no other permissions."""
+"""The team that the installation guide recommends, and its users, who have no other permissions."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ import yaml
 from devcluster import Cluster
 
 GUIDES = Path(__file__).parents[3] / "docs/guides"
+INSTALL = GUIDES.parent / "getting-started/install.md"
 USERS = {
     "dana": ["shop-developers"],
     "sam": ["shop-sre"],
@@ -22,10 +23,15 @@ USERS = {
 }
 
 
-def values_in(guide: str) -> dict[str, Any]:
-    """The first YAML block of a guide."""
-    text = (GUIDES / guide).read_text("utf-8")
-    return yaml.safe_load(re.findall(r"```yaml\n(.*?)```", text, re.DOTALL)[0])
+def yaml_blocks(*pages: Path) -> list[str]:
+    """The YAML examples of some pages, with a real name for the placeholder of the registry."""
+    text = "".join(page.read_text("utf-8") for page in pages).replace("REGISTRY", "example")
+    return re.findall(r"```yaml\n(.*?)```", text, re.DOTALL)
+
+
+def values_in(page: Path) -> dict[str, Any]:
+    """The first YAML example of a page."""
+    return yaml.safe_load(yaml_blocks(page)[0])
 
 
 def teams(url: str | None = None) -> dict[str, Any]:
@@ -33,12 +39,12 @@ def teams(url: str | None = None) -> dict[str, Any]:
 
     Without the URL of their page, they have no policy, as in the first installation.
     """
-    billing = values_in("teams.md")["teams"]["shop"]
+    billing = values_in(INSTALL)["teams"]["shop"]
     if url is None:
         del billing["policy"]
     else:
         billing["policy"]["urlChecks"][0]["url"] = url
-    shop, for_helm = deepcopy(billing), values_in("everyday.md")["teams"]["shop"]
+    shop, for_helm = deepcopy(billing), values_in(GUIDES / "everyday.md")["teams"]["shop"]
     shop["approvers"] = for_helm["approvers"]
     shop["protection"] |= for_helm["protection"]
     return {"shop": shop, "billing": billing}

@@ -100,7 +100,9 @@ def create_app(names: Iterable[str] = COMMANDS) -> typer.Typer:
         cls=_ByRole,
         add_completion=False,
         epilog=f"\b\nExit status:\n{_STATUSES}\n\n"
-        "For plain kubectl commands, see docs/getting-started/kubectl.md.",
+        "Paths that start with docs/ are pages in the Git repository of Countersign, from which "
+        "you have installed this plugin. For plain kubectl commands, see "
+        "docs/getting-started/kubectl.md.",
         help="Propose, approve and track changes to a Kubernetes cluster.\n\nResults go to "
         "standard output, and other messages to standard error. Control and "
         "invisible characters in users' text are shown as escape sequences, and "

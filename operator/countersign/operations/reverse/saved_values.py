@@ -1,8 +1,7 @@
 """The copy of a ConfigMap's old values, which must not be stored in a request.
 
 It is an immutable ConfigMap next to the original, and belongs to the request. The executor service
-account writes and reads it. docs/reference/threats.md lists who gains
-what.
+account writes and reads it. docs/contributing/rules/defenses.md lists who gains what.
 """
 
 from __future__ import annotations

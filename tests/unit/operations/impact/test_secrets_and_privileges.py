@@ -1,4 +1,4 @@
-"""Which changes give pods a Secret or a privilege. docs/reference/threats.md has the abuses."""
+"""Which changes give pods a Secret or a privilege. See docs/contributing/rules/defenses.md."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 """Decides which URLs are requested during a rollout, so that a bad release stops at its first pods.
 
-That is only safe if nothing but the new pods can explain a failing page. docs/reference/verdicts.md
-has the same conditions.
+That is only safe if nothing but the new pods can explain a failing page.
+docs/contributing/rules/judging.md has the same conditions.
 """
 
 from __future__ import annotations
