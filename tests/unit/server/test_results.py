@@ -181,8 +181,9 @@ async def test_no_value_stands_out_after_another_writer_has_replaced_it():
 async def test_a_success_with_a_failing_url_is_red_only_in_its_health():
     item = await ended(Workload(2), url=lambda _: 503)
     page, listed = await page_of(item), await history(user_who_sees(item), Filter(older="yes"))
+    assert '<span class="phase">Succeeded</span>' in page
+    assert '<span class="phase implied">Succeeded</span>' in listed
     for shown in (page, listed):
-        assert '<span class="phase">Succeeded</span>' in shown
         assert 'data-health="Failing" data-change="Applied"' in shown
     assert 'class="verdict bad"' in page
     columns = re.findall("<span>(.*?)</span>", between(listed, 'class="columns"', "</p>"))
