@@ -6,14 +6,17 @@ policy observes every change for two minutes.
 
 from __future__ import annotations
 
+import json
 import re
 import shlex
+import subprocess
 import traceback
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
 
 import httpx
 import pytest
+import yaml
 
 from devcluster.system.ports import free_port
 from tests.node.day import COMMANDS, SAMPLES, install, sealed_secret
@@ -327,7 +330,7 @@ def debug_remains_a_limit(day):
 
 
 def test_the_archive_runs_as_a_pod_and_writes_its_report(cluster, tmp_path):
-    """These nodes have no storage class, so it only discards. It adds a pod, so it comes last."""
+    """These nodes have no storage class, so it only discards. It adds a pod, so it comes late."""
     values = {"archive": {"enabled": True, "to": "discard"}}
     Helm(tmp_path, cluster.env).run("upgrade", *RELEASE, "--reuse-values", values=values)
     system = Team(cluster, "countersign-system")
@@ -335,3 +338,42 @@ def test_the_archive_runs_as_a_pod_and_writes_its_report(cluster, tmp_path):
     system.kubectl("wait", "job/now", "--for=condition=Complete", "--timeout=120s")
     assert "listed commands discarded" in system.kubectl("logs", "job/now").stdout
     assert system.get("ConfigMap", "countersign-archive")["data"]
+
+
+def test_the_guide_for_audits_copies_the_file_of_the_archive(cluster, tmp_path):
+    """The chart's claim gets a folder of a node, in which a pod has left the file."""
+    system, node = Team(cluster, "countersign-system"), Team(cluster, "shop").every("Node")[0]
+    on_node = {"key": "kubernetes.io/hostname", "operator": "In"}
+    on_node["values"] = [node["metadata"]["labels"]["kubernetes.io/hostname"]]
+    volume = {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "archive"}}
+    volume["spec"] = {
+        "capacity": {"storage": "10Gi"},
+        "accessModes": ["ReadWriteOnce"],
+        "storageClassName": "by-hand",
+        "hostPath": {"path": "/dev/shm"},  # Every user can write there.
+        "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [on_node]}]}},
+    }
+    cluster.kubectl("create", "-f-", input=json.dumps(volume))
+    archive = {"enabled": True, "to": "volume", "claim": {"storageClassName": "by-hand"}}
+    Helm(tmp_path, cluster.env).run(
+        "upgrade", *RELEASE, "--reuse-values", values={"archive": archive}
+    )
+    sample = (SAMPLES / "archive-reader.yaml").read_text("utf-8")
+    sample = re.sub(r"busybox:\S+", "localhost/web:1", sample)
+    writer = yaml.safe_load(sample.replace("archive-reader", "archive-writer"))
+    writer["spec"]["containers"][0] |= {
+        "command": ["sh", "-c", "echo '{}' > /archive/requests.jsonl"],
+        "volumeMounts": [{"name": "archive", "mountPath": "/archive"}],
+    }
+    system.add(writer)
+    system.kubectl(
+        "wait", "pod/archive-writer", "--for=jsonpath={.status.phase}=Succeeded", "--timeout=120s"
+    )
+    (tmp_path / "manifests/samples").mkdir(parents=True)
+    (tmp_path / "manifests/samples/archive-reader.yaml").write_text(sample, "utf-8")
+    guide = (SAMPLES.parents[1] / "docs/guides/audit.md").read_text("utf-8")
+    [commands] = re.findall(r"```sh\n(kubectl apply -f \S+archive-reader.*?)```", guide, re.DOTALL)
+
+    subprocess.run(["sh", "-ec", commands], cwd=tmp_path, env=cluster.env, check=True)
+
+    assert (tmp_path / "requests.jsonl").read_text("utf-8") == "{}\n"

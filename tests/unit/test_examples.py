@@ -37,6 +37,7 @@ SHOWN_AS_REJECTED = {
     "kubectl label namespace shop countersign.dev/protection=warn --overwrite",
     "kubectl label namespace shop countersign.dev/protection=refuse --overwrite",
     "kubectl label namespace shop countersign.dev/protection-",
+    "kubectl patch secret countersign-notifications -n countersign-system --patch-file /dev/stdin <<EOF",
     """kubectl patch approval web -n shop --type=merge --dry-run=server -p '{"spec":{"signatures":[{"signer":"nobody"}]}}'""",
     "kubectl patch approval more-memory --context=alice --type=merge",  # An approval in the tour.
     "delete web",

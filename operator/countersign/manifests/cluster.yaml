@@ -2554,8 +2554,8 @@ spec:
       because its values would be in the request. Propose a SealedSecret or ExternalSecret
       (docs/guides/secrets.md). For Helm, see docs/guides/everyday.md.'' : "Propose
       your command: kubectl countersign propose ''YOUR COMMAND''" + dyn(variables).inCluster
-      + ''. Instead of kubectl edit, propose kubectl patch. '' + ''For a complete
-      manifest, run: kubectl countersign propose -f FILE'' + dyn(variables).inCluster)'
+      + ''. For a complete manifest, run: kubectl countersign propose -f FILE'' +
+      dyn(variables).inCluster)'
     reason: Forbidden
   variables:
   - expression: 'request.userInfo.username.matches(''^system:serviceaccount:[^:]+:[^:]+$'')

@@ -16,7 +16,7 @@ from tests.support.objects.workloads import autoscaler, config_map, cron_job, wo
 pytestmark = [pytest.mark.core, pytest.mark.oldest]
 _PROPOSE = "Propose it: kubectl countersign propose "
 _FILE = (
-    "kubectl countersign propose 'YOUR COMMAND'. Instead of kubectl edit, propose kubectl patch. "
+    "kubectl countersign propose 'YOUR COMMAND'. "
     "For a complete manifest, run: kubectl countersign propose -f FILE"
 )
 

@@ -371,8 +371,7 @@ spec:
       : request.resource.resource == 'secrets' && request.operation != 'DELETE'
       ? 'A Secret cannot be proposed, because its values would be in the request. Propose a SealedSecret or ExternalSecret (docs/guides/secrets.md). For Helm, see docs/guides/everyday.md.'
       : "Propose your command: kubectl countersign propose 'YOUR COMMAND'" + dyn(variables).inCluster
-      + '. Instead of kubectl edit, propose kubectl patch. '
-      + 'For a complete manifest, run: kubectl countersign propose -f FILE' + dyn(variables).inCluster)
+      + '. For a complete manifest, run: kubectl countersign propose -f FILE' + dyn(variables).inCluster)
   # This is evaluated without the authorizer, so it also marks a rejected attempt, which has a validation_failure too.
   auditAnnotations:
   - key: shell
