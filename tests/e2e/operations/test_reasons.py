@@ -151,8 +151,8 @@ def test_a_job_that_fails_is_a_request_that_failed(team: Team) -> None:
     assert status["phase"] == "Failed"
     verified = condition(status, "Verified")
     assert verified["reason"] == "Degraded"
-    assert "report-now" in verified["message"]
-    assert "BackoffLimitExceeded" in verified["message"]
+    assert verified["message"].startswith("Job report-now failed.")
+    assert "BackoffLimitExceeded" in detailed_result(team, REQUEST)
 
 
 def test_the_end_of_a_job_s_log_is_kept(team: Team) -> None:
