@@ -38,6 +38,7 @@ UNKNOWN_HERE = {
     "metadata": "annotations of Argo CD's",
     "route": "Alertmanager's configuration",
     "volumes": "a part of Alertmanager's pods",
+    "stringData": "a patch of a Secret",
 }
 """Blocks that begin like this are not for the API server."""
 Block = dict[str, Any]
