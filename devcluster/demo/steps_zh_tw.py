@@ -21,7 +21,7 @@ STORY: Final = Story(
     ),
     steps=(
         Step(
-            "告警成為事件",
+            "告警成為事故",
             (
                 Say("在您的叢集中，由 Alertmanager 回報。"),
                 Run(
@@ -41,7 +41,7 @@ EOF""",
                     shows=("inc-2031 created",),
                 ),
             ),
-            "事件已建立，等待處理。",
+            "事故已建立，等待處理。",
         ),
         Step(
             "AI agent 用中文提案",
@@ -106,7 +106,7 @@ EOF""",
                     shows=("condition met",),
                 ),
             ),
-            "三個 Pod 都已換新，事件也已解決。",
+            "三個 Pod 都已換新，事故也已解決。",
         ),
         Step(
             "下次遇到時查得到",
@@ -127,7 +127,7 @@ kubectl --context=alice get approval restart-web -o jsonpath='
                 Say("知識庫記下告警、做法與結果，用中文就能搜尋。"),
                 Run(
                     "kubectl countersign search --context=admin 購物車 成功",
-                    shows=(r"success +shop +\[已解決事件\] KubePodCrashLooping: 09:12 部署新版後",),
+                    shows=(r"success +shop +\[已解決事故\] KubePodCrashLooping: 09:12 部署新版後",),
                 ),
                 Run(
                     """\
