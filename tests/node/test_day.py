@@ -365,7 +365,7 @@ def test_the_guide_for_audits_copies_the_file_of_the_archive(cluster, tmp_path):
         "command": ["sh", "-c", "echo '{}' > /archive/requests.jsonl"],
         "volumeMounts": [{"name": "archive", "mountPath": "/archive"}],
     }
-    system.add(writer)
+    system.create(writer)
     system.kubectl(
         "wait", "pod/archive-writer", "--for=jsonpath={.status.phase}=Succeeded", "--timeout=120s"
     )
