@@ -96,7 +96,7 @@ def _values(response: HttpResponse) -> Series:
         raise QueryError(f"Prometheus returned HTTP status {code}", may_recover=is_busy)
     if answer.get("status") != "success":
         raise QueryError("the response is not from the Prometheus API")
-    if warnings := answer.get("warnings"):  # The data may be incomplete.
+    if warnings := _warnings(answer):
         log.warning("Prometheus returned warnings", warnings=clip(str(warnings)))
         raise QueryError("Prometheus returned warnings (see the operator's log)")
     try:
@@ -108,6 +108,18 @@ def _values(response: HttpResponse) -> Series:
     if len(series) < len(samples):  # Otherwise, one value would hide another.
         raise QueryError("the result has several series with the same labels")
     return series
+
+
+def _warnings(answer: dict[str, Any]) -> list[str]:
+    """Return the signs that the data may be incomplete.
+
+    Thanos lists harmless notes among its warnings, whereas Prometheus and Mimir have ``infos`` for
+    them. A cluster of VictoriaMetrics reports partial data in a field of its own.
+    """
+    listed = answer.get("warnings") or []
+    texts = map(str, listed if isinstance(listed, list) else [listed])
+    warnings = [text for text in texts if not text.startswith("PromQL info:")]
+    return [*warnings, "the response is partial"] if answer.get("isPartial") else warnings
 
 
 def _envelope(body: bytes) -> dict[str, Any]:

@@ -40,10 +40,24 @@ async def test_the_token_is_read_for_each_query(tmp_path: Path) -> None:
     assert sent == ["Bearer old", "Bearer new"]
 
 
+NOTE = 'PromQL info: metric might not be a counter, name does not end in _total: "requests"'
+
+
+@for_each("more", [{"warnings": [NOTE]}, {"infos": [NOTE]}, {"isPartial": False}])
+async def test_an_informational_note_does_not_discard_the_value(more: dict[str, Any]) -> None:
+    async with (
+        Receiver([answer(ONE | more)]) as server,
+        Prometheus(server.url).connected() as query,
+    ):
+        assert await query("1", START) == {frozenset(): 1}
+
+
 async def test_an_unusable_response_is_an_error_that_repeats_nothing() -> None:
     histogram = {"resultType": "vector", "result": [{"histogram": [0, {}]}]}
     cases = [
         (answer(ONE | {"warnings": ["s3cr3t is down"]}), "warnings", False),
+        (answer(ONE | {"warnings": [NOTE, "s3cr3t is down"]}), "warnings", False),
+        (answer(ONE | {"isPartial": True}), "warnings", False),
         (answer(ONE | {"data": histogram}), "not a scalar", False),
         (answer("s3cr3t"), "not from the Prometheus API", False),
         (answer({"errorType": "execution", "error": "s3cr3t"}, 422), "rejected", False),
