@@ -113,7 +113,7 @@ class Assessor:
         raised = list(filter(None, self._aggravations(operation, draft, dangers)))
         worst = [] if deletion else [danger.clause for danger in dangers[:1] if danger.severity]
         risk = list(Risk)[min(base.rank + len(raised), Risk.CRITICAL.rank)]
-        reasons = (*worst, why, *raised, *_further_privileges(dangers))
+        reasons = (*worst, why, *raised, *_further_gains(dangers))
         return Assessment(risk, tuple(dict.fromkeys(reasons)))
 
     def _levels(
@@ -140,20 +140,21 @@ class Assessor:
         yield _protected(operation.one, draft.live, operation.reached_namespaces(draft.changes))
         if not (self.ignores_reading_files and operation.adds_risk_for_reading_files(draft)):
             yield operation.adds_risk(draft)
-        for group in ("privileges", "image"):
-            yield next((danger.clause for danger in dangers if danger.rule.raises == group), None)
+        # An ordinary sidecar has both its own privileges and its own image, so they share a level.
+        yield next((danger.clause for danger in dangers if danger.rule.raises), None)
         if self.writers and (account := account_of_new_code(operation, draft)) in self.writers:
             yield f"its pods run as {account}, a writer of a protected namespace"
         if self.radius.disruption_budgets:
             yield "it violates a PodDisruptionBudget"
 
 
-def _further_privileges(dangers: Sequence[DangerousChange]) -> Iterator[str]:
+def _further_gains(dangers: Sequence[DangerousChange]) -> Iterator[str]:
     """Yield the first few reasons that share one level, so that no one takes the first for all."""
     clauses = [*dict.fromkeys(d.clause for d in dangers if d.rule.raises == "privileges")]
     yield from clauses[:_NAMED_PRIVILEGES]
     if clauses[_NAMED_PRIVILEGES:]:
         yield "further changes can give privileges or secrets"
+    yield from [danger.clause for danger in dangers if danger.rule.raises == "image"][:1]
 
 
 def _protected(target: Target, live: JsonObject | None, reached: Sequence[str]) -> str | None:

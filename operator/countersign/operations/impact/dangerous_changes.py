@@ -32,8 +32,6 @@ _DEFAULTS: dict[Path, object] = {
     ("Namespace", "spec", "finalizers"): ["kubernetes"],
     ("PersistentVolume", "metadata", "finalizers"): ["kubernetes.io/pv-protection"],
     ("PersistentVolumeClaim", "metadata", "finalizers"): ["kubernetes.io/pvc-protection"],
-    ("Pod", "spec", "serviceAccount"): "default",
-    ("Pod", "spec", "serviceAccountName"): "default",
     ("VolumeAttributesClass", "metadata", "finalizers"): ["kubernetes.io/vac-protection"],
 }
 """Values that the API server gives to a new object, by kind and path."""

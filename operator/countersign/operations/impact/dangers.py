@@ -48,9 +48,9 @@ class Rule:
     ``headline`` at the top of the request. That can have the placeholders ``{field}``, and
     ``{name}`` for the target.
 
-    The risk is ``at_least`` that level, and one level higher for each group that ``raises`` it.
-    With ``spares_reverse``, the level does not apply to an undo, so that restoring an earlier state
-    needs no more approvers than leaving it did.
+    The risk is ``at_least`` that level, and one level higher if any rule ``raises`` it. That
+    field names what the pods gain. With ``spares_reverse``, the level does not apply to an undo, so
+    that restoring an earlier state needs no more approvers than leaving it did.
     """
 
     reason: str
@@ -121,7 +121,7 @@ RULES = (
     ),
     _node_control(
         "Privileged",
-        lambda field: field.becomes("privileged", True),
+        lambda field: field.becomes("privileged", True) or field.becomes("hostProcess", True),
         lambda _: "a privileged container controls its node",
         Phrase("This gives the container full access to its node."),
         Phrase("Runs a privileged container in {name}."),

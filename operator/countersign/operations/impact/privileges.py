@@ -6,6 +6,7 @@ from countersign.operations.impact.changed_field import CONTAINERS, ChangedField
 from countersign.operations.objects.differences import ABSENT, compare, is_same
 from countersign.operations.objects.fields import value_at
 from countersign.operations.objects.node_access import (
+    DEFAULT_CAPABILITIES,
     capability_names,
     controlling_capability,
     path_controls_node,
@@ -39,11 +40,6 @@ _LOOSEST: dict[str, object] = {
 """Settings with one value that allows the most, so that any change from it is harmless."""
 _ONLY_GRANT = (*_OFF_BY_DEFAULT, "hostPath", "hostPort", "procMount", "serviceAccountToken")
 """Settings without which a pod can do no more than with any of their values."""
-_DEFAULT_CAPABILITIES = frozenset({"NET_BIND_SERVICE"})
-"""Containers have it unless they drop it, and even the restricted Pod Security Standard allows it.
-
-Other defaults are not listed, because they differ between container runtimes.
-"""
 _DEFAULT_PROFILE, _NO_PROFILE = ("RuntimeDefault", "runtime/default"), ("Unconfined", "unconfined")
 
 
@@ -78,7 +74,7 @@ def _default_capabilities(field: ChangedField) -> frozenset[str]:
     if field.original is None or field.names[-2:] != ["capabilities", "add"]:
         return frozenset()
     dropped = capability_names(value_at(field.original, (*field.path[:-1], "drop")))
-    return frozenset() if "ALL" in dropped else _DEFAULT_CAPABILITIES - dropped
+    return frozenset() if "ALL" in dropped else DEFAULT_CAPABILITIES - dropped
 
 
 def added_controlling_capability(field: ChangedField) -> str | None:

@@ -19,6 +19,14 @@ _CONTROLLING_PATHS = (
 )
 _RUNTIME_SOCKET = re.compile(r"(?:containerd|cri-dockerd|crio|docker|dockershim|podman)\.sock")
 _CONTROLLING_CAPABILITIES = frozenset({"SYS_ADMIN", "ALL"})
+DEFAULT_CAPABILITIES = frozenset(
+    {
+        *("AUDIT_WRITE", "CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL", "MKNOD"),
+        *("NET_BIND_SERVICE", "SETFCAP", "SETGID", "SETPCAP", "SETUID", "SYS_CHROOT"),
+    }
+)
+"""Those that the baseline Pod Security Standard allows. containerd gives them to a container that
+does not drop them, and NET_RAW too."""
 _NAMESPACES = ("hostPID", "hostNetwork", "hostIPC")
 _CONTAINERS = ("containers", "initContainers", "ephemeralContainers")
 _PATH_LIMIT = 128
@@ -66,8 +74,9 @@ def node_access(spec: JsonObject) -> list[NodeAccess]:
 
 def _node_access(spec: JsonObject) -> Iterator[NodeAccess]:
     containers = [container for kind in _CONTAINERS for container in listed(spec, kind)]
-    for context in (part(container, "securityContext") for container in containers):
-        if context.get("privileged"):
+    for context in (part(holder, "securityContext") for holder in (spec, *containers)):
+        # A host process is what Windows has in place of a privileged container.
+        if context.get("privileged") or part(context, "windowsOptions").get("hostProcess"):
             yield NodeAccess("the pod has a privileged container")
         added = capability_names(part(context, "capabilities").get("add"))
         if capability := controlling_capability(added):

@@ -303,7 +303,12 @@ PERMISSIONS: dict[str, JsonObject] = {
 }
 
 
-CONTROL_THE_NODE = {"privileges", "a capability", "the host's folders"}
+CONTROL_THE_NODE = {
+    "privileges",
+    "a capability",
+    "the host's folders",
+    "a process of a Windows host",
+}
 MAY_RESTRICT = {
     *("a service account", "another SELinux type", "another sandbox", "a claim"),
 }
@@ -657,7 +662,6 @@ TOKEN = {"projected": {"sources": [{"serviceAccountToken": {"path": "token"}}]}}
         ("PersistentVolumeClaim", {"metadata": {"finalizers": ["kubernetes.io/pvc-protection"]}}),
         ("PersistentVolume", {"metadata": {"finalizers": ["kubernetes.io/pv-protection"]}}),
         ("Namespace", {"spec": {"finalizers": ["kubernetes"]}}),
-        ("Pod", {"spec": {"serviceAccount": "default", "serviceAccountName": "default"}}),
         ("Pod", {"spec": {"imagePullSecrets": [{"name": "registry"}]}}),
         ("Pod", {"spec": {"volumes": [{"name": "kube-api-access-x7k2p", **TOKEN}]}}),
     ],

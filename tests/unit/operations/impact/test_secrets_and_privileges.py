@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from countersign.i18n.language import Language, Locale
 from countersign.operations.model.risk import Risk
-from countersign.operations.objects.node_access import path_controls_node
+from countersign.operations.objects.node_access import node_access, path_controls_node
 from tests.support.for_each import for_each
 from tests.support.harnesses.operation import assess, on
 
@@ -45,6 +45,16 @@ def confined(**context):
 
 def mounting(**source):
     return web(volumes=[{"name": "v", **source}])
+
+
+def reading_the_node(**options):
+    mount = {"name": "v", "mountPath": "/v", "readOnly": True, **options}
+    return web({"volumeMounts": [mount]}, volumes=[{"name": "v", "hostPath": {"path": "/mnt"}}])
+
+
+def with_devices(claim="gpus", name="gpu", **use):
+    claims = [{"name": name, "resourceClaimName": claim}]
+    return web({"resources": {"claims": [{"name": name, **use}]}}, resourceClaims=claims)
 
 
 def annotated(key):
@@ -140,6 +150,12 @@ def test_a_new_reference_to_a_secret_adds_a_level_and_is_named(kind, fields, rea
         tuple(mounting(secret={"secretName": "db", "defaultMode": m}) for m in (0o644, 0o400)),
         (web({"envFrom": [FROM_SECRET]}), web({"envFrom": [{"configMapRef": {}}, FROM_SECRET]})),
         (web(), confined(capabilities={"drop": ["ALL"], "add": ["NET_BIND_SERVICE"]})),
+        (web(), confined(capabilities={"drop": ["ALL"], "add": ["CHOWN", "SYS_CHROOT"]})),
+        (web(), web(serviceAccountName="default")),
+        (reading_the_node(), reading_the_node(recursiveReadOnly="Enabled")),
+        (reading_the_node(), reading_the_node(mountPropagation="None")),
+        (reading_the_node(mountPropagation="HostToContainer"), reading_the_node()),
+        (with_devices(), with_devices(name="renamed", request="one")),
         (confined(runAsUser=0), confined(runAsUser=1000)),
         (confined(runAsNonRoot=False), confined(runAsNonRoot=True)),
         (
@@ -188,6 +204,15 @@ DEFAULT_PROFILE = {"securityContext": {"appArmorProfile": {"type": "RuntimeDefau
             ),
         ),
         (web(serviceAccountName="limited"), web()),
+        (web(serviceAccountName="limited"), web(serviceAccountName="default")),
+        (web(), confined(capabilities={"add": ["NET_RAW"]})),
+        (confined(capabilities={"drop": ["CHOWN"]}), confined(capabilities={"add": ["CHOWN"]})),
+        (reading_the_node(recursiveReadOnly="Enabled"), reading_the_node()),
+        (reading_the_node(), reading_the_node(mountPropagation="HostToContainer")),
+        (reading_the_node(), reading_the_node(fieldOfALaterKubernetes=True)),
+        (web(), with_devices()),
+        (with_devices(), with_devices(claim="all")),
+        (with_devices(request="one"), with_devices()),
         (web(serviceAccountName="unconfined"), web(serviceAccountName="admin")),
         (web(runtimeClassName="unconfined"), web(runtimeClassName="runc")),
         (web(automountServiceAccountToken=False), web()),
@@ -215,6 +240,27 @@ DEFAULT_PROFILE = {"securityContext": {"appArmorProfile": {"type": "RuntimeDefau
 )
 def test_removing_or_replacing_a_restriction_is_still_a_higher_risk(before, after):
     assert assessed("Deployment", before, after).risk is Risk.HIGH
+
+
+def test_privileges_and_a_repository_add_one_level_and_are_both_named():
+    sidecar = {"image": "other/logs:1", "envFrom": [FROM_SECRET]}
+    risk, reasons = assessed("Deployment", web(), web(sidecar))
+    assert risk is Risk.HIGH
+    assert "container web reads Secret db" in reasons
+    assert "an image comes from another repository, docker.io/other/logs" in reasons
+    assert assessed("StatefulSet", web(), web(sidecar)).risk is Risk.CRITICAL
+    controlling = web(sidecar | {"securityContext": {"privileged": True}})
+    assert assessed("Deployment", web(), controlling).risk is Risk.CRITICAL
+
+
+HOST_PROCESS = {"windowsOptions": {"hostProcess": True}}
+
+
+@for_each("after", [confined(**HOST_PROCESS), web(securityContext=HOST_PROCESS)])
+def test_a_windows_host_process_controls_its_node(after):
+    assert assessed("Deployment", web(), after).risk is Risk.CRITICAL
+    assert "controls its node" in assessed("Database", web(), after).reasons[0]
+    assert node_access(after["spec"]["template"]["spec"])
 
 
 @for_each(
@@ -296,7 +342,7 @@ OWN_FOLDER = mounts(subPathExpr="$(DIR)")
             pod(("app", mounts(subPath="app", readOnly=True)), v=host("/var/log")),
             pod(("app", mounts(readOnly=True)), v=host("/var/log")),
             Risk.HIGH,
-            "container app can now read the node's /var/log",
+            "container app can now read the node's /var/log without recursiveReadOnly",
         ),
         (
             pod(("app", OWN_FOLDER | {"env": [{"name": "DIR", "value": "a"}]}), v=host("/srv")),

@@ -37,17 +37,23 @@ class _Pod:
         return data.volumes_of(self.template, self.claim_templates)
 
     @cached_property
+    def devices(self) -> dict[str, Power]:
+        return data.devices(self.template)
+
+    @cached_property
     def shared(self) -> list[Power]:
         """The powers that belong to the pod as a whole."""
         of_volumes = (power for volume in self.volumes.values() for power in volume.powers)
         of_settings = settings.settings_of_pod(self.template)
-        return [*of_settings, *data.pull_secrets(self.template), *of_volumes]
+        of_data = (*data.pull_secrets(self.template), *of_volumes, *self.devices.values())
+        return [*of_settings, *of_data]
 
     def of(self, container: Container) -> list[Power]:
         """Return the powers of one container."""
         return [
             *_without_files(container),
             *data.mounts(container, self.volumes),
+            *data.used_devices(container, self.devices),
             _image(container),
         ]
 

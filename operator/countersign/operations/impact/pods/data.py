@@ -1,10 +1,11 @@
-"""The powers that come from what a pod can read or write: Secrets, volumes and the node's files."""
+"""The powers that come from what a pod can use: Secrets, volumes, devices and the node's files."""
 
 from __future__ import annotations
 
 import posixpath
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from enum import IntEnum
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, number, part
@@ -31,6 +32,19 @@ _DEFAULT_MODE = 0o644
 _READ_BY_OTHERS = (0o040, 0o004)
 _EXISTING_DATA = ("dataSource", "dataSourceRef", "selector", "volumeName")
 """Without these, the claim of an ephemeral volume gets a new, empty volume."""
+_UNDERSTOOD_IN_A_MOUNT = frozenset(
+    {"name", "devicePath", "mountPath", "readOnly", "recursiveReadOnly", "subPath", "subPathExpr"}
+)
+"""Any new value of another field of a mount counts, also of one that is added later."""
+
+
+class _Use(IntEnum):
+    """What a container can do with a mount. Each use includes the lower ones."""
+
+    READ = 0
+    WRITE_SUBMOUNTS = 1
+    """``readOnly`` alone does not cover what the node has mounted below a path."""
+    WRITE = 2
 
 
 @dataclass(frozen=True)
@@ -131,6 +145,26 @@ def pull_secrets(template: JsonObject) -> Iterator[Power]:
         yield Power(("imagePullSecrets", name), SECRET, sentence, (field,))
 
 
+def devices(template: JsonObject) -> dict[str, Power]:
+    """Return the resource claims of a pod, by the names with which its containers use them."""
+    powers = {}
+    for entry in listed(part(template, "spec"), "resourceClaims"):
+        name, source = str(entry.get("name")), {k: v for k, v in entry.items() if k != "name"}
+        sentence = f"its pods get the devices of the resource claim {short(name)}"
+        field = ("spec", "resourceClaims", Element(name))
+        powers[name] = Power(("devices", compact(source)), ACCESS, sentence, (field,))
+    return powers
+
+
+def used_devices(container: Container, claims: Mapping[str, Power]) -> Iterator[Power]:
+    """Yield the resource claims of its pod, or single requests in them, that a container uses."""
+    for entry in listed(part(container.spec, "resources"), "claims"):
+        if claim := claims.get(name := str(entry.get("name"))):
+            key, whole = (claim.key, entry.get("request")), (claim.key, None)
+            fields = (container.path("resources", "claims", Element(name)), *claim.fields)
+            yield Power(key, ACCESS, claim.sentence, fields, (whole,))
+
+
 def secret_variables(container: Container) -> Iterator[Power]:
     """Yield the Secrets, or single keys of them, that a container has in its environment."""
 
@@ -155,23 +189,44 @@ def mounts(container: Container, volumes: Mapping[str, Volume]) -> Iterator[Powe
             if volume := volumes.get(name := str(mount.get("name"))):
                 field = container.path(list_name, Element(name))
                 yield from _of_mount(container, mount, volume, field)
+                yield from _of_other_fields(container, mount, volume, field)
 
 
 def _of_mount(
     container: Container, mount: JsonObject, volume: Volume, field: Path
 ) -> Iterator[Power]:
-    is_read_only = volume.kind in _READ_ONLY or volume.source.get("readOnly")
-    writes = not (is_read_only or mount.get("readOnly"))
-    folders = _sub_path(container, mount)
+    use, folders = _use(mount, volume), _sub_path(container, mount)
     # The kubelet keeps a subPath inside its volume, so each folder includes those in it.
-    places = [(folders[:depth], may) for depth in range(len(folders) + 1) for may in {writes, True}]
+    parents = [folders[:depth] for depth in range(len(folders) + 1)]
+    places = [(parent, other) for parent in parents for other in _Use if other >= use]
     for power in volume.powers:
-        danger, sentence = power.danger, _use_of(container, mount, volume, power, writes=writes)
+        danger, sentence = power.danger, _sentence(container, mount, volume, power)
         if volume.kind == "hostPath":
             danger, sentence = _on_node(_mounted_path(mount, volume), sentence)
         sources = (power.key, *power.greater)
         greater: tuple[Key, ...] = tuple((key, *place) for key in sources for place in places)
-        yield Power((power.key, folders, writes), danger, sentence, (field, *power.fields), greater)
+        yield Power((power.key, folders, use), danger, sentence, (field, *power.fields), greater)
+
+
+def _use(mount: JsonObject, volume: Volume) -> _Use:
+    if not (volume.kind in _READ_ONLY or volume.source.get("readOnly") or mount.get("readOnly")):
+        return _Use.WRITE
+    has_open_submounts = volume.kind == "hostPath" and mount.get("recursiveReadOnly") != "Enabled"
+    return _Use.WRITE_SUBMOUNTS if has_open_submounts else _Use.READ
+
+
+def _of_other_fields(
+    container: Container, mount: JsonObject, volume: Volume, field: Path
+) -> Iterator[Power]:
+    source = (volume.kind, *(power.key for power in volume.powers))
+    for name in sorted(mount.keys() - _UNDERSTOOD_IN_A_MOUNT):
+        if (name, mount[name]) != ("mountPropagation", "None"):  # That is the default.
+            sentence = (
+                f"the security setting {short(name)} of container {container.described} may allow "
+                "more than before"
+            )
+            key = (source, name, compact(mount[name]))
+            yield Power(key, ACCESS, sentence, ((*field, name), field))
 
 
 def _sub_path(container: Container, mount: JsonObject) -> tuple[str, ...]:
@@ -193,17 +248,17 @@ def _mounted_path(mount: JsonObject, volume: Volume) -> str:
     )
 
 
-def _use_of(
-    container: Container, mount: JsonObject, volume: Volume, power: Power, *, writes: bool
-) -> str:
+def _sentence(container: Container, mount: JsonObject, volume: Volume, power: Power) -> str:
     """Return the sentence for a container that newly has a power of one of its pod's volumes."""
-    who = container.described
+    who, use = container.described, _use(mount, volume)
     if power.key[0] == "secret":
         return f"container {who} reads Secret {short(power.key[1])}"
-    if volume.kind == "hostPath" and writes:
-        return f"container {who} can now write the node's {short(_mounted_path(mount, volume))}"
     if volume.kind == "hostPath":
-        return f"container {who} can now read the node's {short(_mounted_path(mount, volume))}"
-    if writes:
+        path = short(_mounted_path(mount, volume))
+        if use is _Use.WRITE_SUBMOUNTS:
+            return f"container {who} can now read the node's {path} without recursiveReadOnly"
+        verb = "write" if use is _Use.WRITE else "read"
+        return f"container {who} can now {verb} the node's {path}"
+    if use is _Use.WRITE:
         return f"container {who} can now write the volume {short(mount.get('name'))}"
     return f"container {who} can now read the volume {short(mount.get('name'))}"

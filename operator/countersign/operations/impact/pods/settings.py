@@ -22,7 +22,11 @@ from countersign.operations.impact.pods.power import (
 )
 from countersign.operations.model.change import compact
 from countersign.operations.objects.differences import Element, Path
-from countersign.operations.objects.node_access import capability_names, controlling_capability
+from countersign.operations.objects.node_access import (
+    DEFAULT_CAPABILITIES,
+    capability_names,
+    controlling_capability,
+)
 
 APPARMOR_ANNOTATION = "container.apparmor.security.beta.kubernetes.io/"
 _NODE_CONTROL = "NodeControl"
@@ -32,11 +36,6 @@ _STRICTEST_FIRST: dict[str, Sequence[object]] = {
     "runAsNonRoot": (True, None, False),
 }
 """None stands for a missing value, which admission or the service account can still make strict."""
-_DEFAULT_CAPABILITIES = (
-    *("AUDIT_WRITE", "CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL", "MKNOD", "NET_RAW"),
-    *("NET_BIND_SERVICE", "SETFCAP", "SETGID", "SETPCAP", "SETUID", "SYS_CHROOT"),
-)
-"""Those of containerd. Other container runtimes give fewer."""
 _UNDERSTOOD = frozenset(
     {
         *("allowPrivilegeEscalation", "appArmorProfile", "capabilities", "fsGroup", "privileged"),
@@ -65,9 +64,9 @@ def settings_of_pod(template: JsonObject) -> Iterator[Power]:
     """Yield what the settings of a pod allow for all its containers."""
     spec = part(template, "spec")
     yield from _shared_namespaces(spec)
-    account = spec.get("serviceAccountName") or spec.get("serviceAccount")
+    account = spec.get("serviceAccountName") or spec.get("serviceAccount") or "default"
     fields = (("spec", "serviceAccountName"), ("spec", "serviceAccount"))
-    sentence = f"it runs as service account {short(account or 'default')}"
+    sentence = f"it runs as service account {short(account)}"
     yield Power(("account", account), DangerName("ServiceAccount"), sentence, fields)
     name = "automountServiceAccountToken"
     yield _ranked(_of_pod(name, spec.get(name)))
@@ -166,7 +165,9 @@ class _Context:
             sentence = f"container {who} is privileged, which gives it control of the node"
             yield _named(self._power("privileged"), DangerName("Privileged"), sentence)
         if values["hostProcess"]:
-            yield self._power("windowsOptions", "hostProcess")
+            sentence = f"container {who} is a host process, which gives it control of the node"
+            power = self._power("windowsOptions", "hostProcess")
+            yield _named(power, DangerName("Privileged"), sentence)
         name = "allowPrivilegeEscalation"
         escalation = _ranked(self._power(name, values.get(name)))
         sentence = f"container {who} may gain privileges while it runs"
@@ -220,13 +221,14 @@ class _Context:
             variant = _NODE_CONTROL if controlling_capability({name}) else None
             sentence = f"container {who} gets the capability {short(name)}"
             sentence += ", which can give control of the node" if variant else ""
-            # Runtimes differ in their other defaults, so adding one of those can be a gain.
-            by_default = [("default", name)] if name == "NET_BIND_SERVICE" else []
+            by_default = [("default", name)] if name in DEFAULT_CAPABILITIES else []
             field = self.container.path("securityContext", "capabilities", "add")
             danger = DangerName("Capabilities", variant)
             yield Power(("added", name), danger, sentence, (field,), (everything, *by_default))
         dropped = capability_names(lists.get("drop"))
-        for name in () if "ALL" in dropped else sorted({*_DEFAULT_CAPABILITIES} - dropped):
+        for name in (
+            () if "ALL" in dropped else sorted({*DEFAULT_CAPABILITIES, "NET_RAW"} - dropped)
+        ):
             power = self._power("capabilities", greater=(("added", name), everything))
             yield replace(power, key=("default", name))
 
