@@ -43,6 +43,13 @@ def _matches(pattern: str, change: Change) -> bool:
     return is_plain and re.fullmatch(pattern, "".join(f"{key}\n" for key in keys)) is not None
 
 
+def _is_about_a_config_map(change: Change) -> bool:
+    """SetEnv shows a removed ``valueFrom`` as one value, which has to be from a ConfigMap."""
+    if not _matches(_SOURCE_OF_VARIABLE, change):
+        return True
+    return change.after is None and (change.before or "").startswith('{"configMapKeyRef":')
+
+
 def _is_turned_on(change: Change) -> bool:
     return change.after == "true"
 
@@ -68,13 +75,13 @@ class Covered:
 _RESTART = ("spec", "template", "metadata", "annotations", r"kubectl\.kubernetes\.io/restartedAt")
 _RESOURCES = (*_CONTAINER, "resources", "limits|requests", "cpu|memory|ephemeral-storage")
 _IMAGE = _field(*_CONTAINER, "image")
+_SOURCE_OF_VARIABLE = _field(*_CONTAINER, "env", _ANY, "valueFrom")
 COVERED = (
     Covered(_WORKLOADS, "a restart", (_field(*_RESTART),), near_node=True),
     Covered(_WORKLOADS, "replicas", (_field("spec", "replicas"),), near_node=True),
     Covered(
         _WORKLOADS, "CPU, memory and ephemeral storage", (_field(*_RESOURCES),), near_node=True
     ),
-    Covered(_WORKLOADS, "pausing", (_field("spec", "paused"),), _is_turned_on),
     Covered(_WORKLOADS, "the tag or digest of an image", (_IMAGE,)),
     Covered(
         _WORKLOADS,
@@ -85,11 +92,13 @@ COVERED = (
         _WORKLOADS,
         "references to ConfigMaps",
         (
+            _SOURCE_OF_VARIABLE,
             _field(*_CONTAINER, "env", _ANY, "valueFrom", "configMapKeyRef", _ANY),
             _field(*_CONTAINER, "envFrom", _ANY, "configMapRef", _ANY),
             _field(*_POD, "volumes", _ANY, "configMap", with_subfields=True),
             _field(*_POD, "volumes", _ANY, "projected", "sources", _ANY, "configMap", _ANY),
         ),
+        _is_about_a_config_map,
     ),
     Covered(_WORKLOADS, "command and arguments", (_field(*_CONTAINER, "command|args"),)),
     Covered(
@@ -170,6 +179,9 @@ def _against_fields(step: PlanStep) -> Iterator[str]:
     # While a workload has no pods, a change to its ConfigMap is not known to reach their node.
     if step.reaches_node and step.replicas and step.replicas.before == 0:
         yield "it starts pods that have access to their node"
+    # Its requester could cancel it, and its rollback would then start them with such a change.
+    if step.reaches_node and step.scales_to_zero:
+        yield "it stops pods that have access to their node"
 
 
 def _against_new_code(step: PlanStep) -> Iterator[str]:

@@ -38,17 +38,21 @@ def gap_in_rollback(plan: Plan, safeguards: Safeguards, verify: Verify) -> str |
 
 def _gap_in_time(plan: Plan, safeguards: Safeguards, verify: Verify) -> str | None:
     """Return why a required rollback could come too late, if so."""
-    by_timeout = _postponement_by_timeout(plan, safeguards, verify)
-    if (time := by_timeout + _postponement(plan, safeguards)) > _LONGEST_POSTPONEMENT:
-        delay, limit = format_duration(time), format_duration(_LONGEST_POSTPONEMENT)
-        if by_timeout:
-            return (
-                f"A policy requires a rollback, but a long timeout could postpone it by {delay}, "
-                f"which is more than {limit}."
-            )
+    by_waits = _postponement(plan, safeguards)
+    total = by_waits + _postponement_by_timeout(plan, safeguards, verify)
+    limit = format_duration(_LONGEST_POSTPONEMENT)
+    if by_waits > _LONGEST_POSTPONEMENT:
         return (
-            f"A policy requires a rollback, but waits could postpone it by {delay}, which is more "
-            f"than {limit}."
+            f"A policy requires a rollback, but waits could postpone it by "
+            f"{format_duration(by_waits)}, which is more than {limit}. Shorten each sleep and "
+            f"--timeout, so that they add up to at most {limit}."
+        )
+    if total > _LONGEST_POSTPONEMENT:
+        longest = format_duration(DEFAULT_TIMEOUT + _LONGEST_POSTPONEMENT - by_waits)
+        return (
+            f"A policy requires a rollback, but a long timeout could postpone it by "
+            f"{format_duration(total)}, which is more than {limit}. A --timeout and a "
+            f"spec.verify.timeout of at most {longest} are short enough."
         )
     return None
 

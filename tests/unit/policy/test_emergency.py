@@ -136,7 +136,6 @@ def applying(item):
         [TO_ZERO],
         [QUEUE],
         [NEW_DATA, RESTART],
-        ["kubectl rollout pause deployment/web"],
         ["kubectl set image deployment/web main=example/web@sha256:" + "0" * 64],
         ["kubectl set resources deployment/web --limits=memory=1Gi"],
         ["kubectl delete pod web-abc-1"],
@@ -171,6 +170,7 @@ NOT_LISTED = "which is not on the list for own requests"
             "renames container more",
         ),
         (of_main(image="other/web:2"), "containers[main].image names another image repository"),
+        ("kubectl rollout pause deployment/web", f"spec.paused, {NOT_LISTED}"),
         (patch("deployment/web", minReadySeconds=3000), "spec.minReadySeconds"),
         ("kubectl annotate deployment/web note=stopped", "metadata.annotations[note]"),
         (patch("service/db", type="LoadBalancer"), f"spec.type, {NOT_LISTED}"),
@@ -324,6 +324,34 @@ def test_the_manual_has_the_same_list():
     in_code["ConfigMap",].insert(0, "creating it")
     in_code["Pod",] = ["deleting or evicting one that a controller recreates"]
     assert listed == in_code
+
+
+@for_each("edit", ["POOL=20", "POOL-"])
+async def test_a_variable_can_be_replaced_or_removed_alone_if_it_is_from_a_config_map(edit):
+    async def for_source(**source):
+        live = web(template({"env": [{"name": "POOL", "valueFrom": source}]}))
+        return await why_not(f"kubectl set env deployment/web {edit}", objects=[live])
+
+    assert await for_source(configMapKeyRef={"name": "conf", "key": "pool"}) is None
+    assert NOT_LISTED in await for_source(secretKeyRef={"name": "configMapKeyRef", "key": "pool"})
+
+
+async def test_stopping_pods_that_have_access_to_their_node_needs_an_approver():
+    """Canceling the stop would start them again, with a ConfigMap that was changed meanwhile."""
+    objects = [web(template(**ON_THE_NODE), replicas=3)]
+    assert "it stops pods that have access" in await why_not(TO_ZERO, objects=objects)
+    assert await why_not("kubectl scale deployment/web --replicas=1", objects=objects) is None
+
+
+@for_each(("pause", "longest"), [("", "7m"), (" && sleep 1m", "6m")])
+async def test_the_timeout_that_a_refusal_names_is_short_enough(pause, longest):
+    async def with_timeout(duration):
+        check = f"kubectl rollout status deployment/web --timeout={duration}"
+        return await why_not(NEW_DATA + pause, f"{RESTART} && {check}")
+
+    assert f"A --timeout and a spec.verify.timeout of at most {longest}" in await with_timeout("1h")
+    assert await with_timeout(longest) is None
+    assert await with_timeout(f"{longest}1s") is not None
 
 
 LONG = "a long timeout could postpone it by 55m"

@@ -72,7 +72,8 @@ async def test_waits_that_could_postpone_a_required_rollback_need_an_approver(
 ):
     required = {"rollbackOnFailure": True, "autoApprove": {"riskAtMost": "high"}} | require
     harness = await planned(Workload(2), policy(**required), then="\n".join(lines))
-    gap = f"waits could postpone it by {postponement}, which is more than 2m."
+    gap = f"waits could postpone it by {postponement}, which is more than 2m. Shorten each sleep"
+    gap += " and --timeout, so that they add up to at most 2m."
     expected = [f"A policy requires a rollback, but {gap}"] if postponement else []
     assert objections(harness) == expected
 
