@@ -5594,6 +5594,10 @@ spec:
                             Only one workload of a namespace has this field, and none if they could not
                             be listed.
                           maxLength: 8192
+                        hasCanaries:
+                          type: boolean
+                          description: True if it wanted no pods because Flagger or an Argo Rollout releases
+                            its template.
                       required:
                       - at
                       - ready
@@ -5705,8 +5709,8 @@ spec:
                 maxItems: 32
                 items:
                   type: object
-                  description: The latest state of an autoscaler's target, or of an object of Argo or
-                    Flux.
+                  description: The latest state of an autoscaler, or of a custom resource such as one
+                    of Argo or Flux.
                   properties:
                     step:
                       type: integer

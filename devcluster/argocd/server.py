@@ -6,7 +6,8 @@ import contextlib
 import importlib.util
 import os
 import shutil
-from collections.abc import Mapping
+import signal
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 from types import TracebackType
 from typing import Final, Self
@@ -82,6 +83,16 @@ class ArgoCD:
         """Raise StartError if a process has ended."""
         for process in self._processes:
             process.check()
+
+    @contextlib.contextmanager
+    def paused(self) -> Iterator[None]:
+        """Pause the application controller during the block, as if a comparison took long."""
+        controller = self._processes[-1]
+        controller.signal(signal.SIGSTOP)
+        try:
+            yield
+        finally:
+            controller.signal(signal.SIGCONT)
 
     def _redis(self) -> Process:
         address = ["--bind", "127.0.0.1", "--port", str(self._ports["redis"])]

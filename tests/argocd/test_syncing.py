@@ -90,6 +90,41 @@ def test_the_health_of_a_sync_is_that_of_its_application_afterward(manual: Manua
     assert condition(status, "Verified") == {}
 
 
+def test_a_new_image_override_is_not_judged_by_the_health_of_the_old_one(
+    manual: ManualSync, argocd: ArgoCD
+) -> None:
+    team, name = manual.team, manual.team.namespace
+    web = workload("Deployment", replicas=1, progressDeadlineSeconds=5)
+    web["spec"]["template"]["spec"]["nodeSelector"] = "PLACE"
+    text = json.dumps(web).replace('"example/web:1"', 'std.extVar("image")')
+    # Pods are simulated, so one with a bad image would start. This one cannot be scheduled.
+    place = 'if std.extVar("image") == "example/web:bad" then {pool: "missing"} else {}'
+    (manual.repository.folder / "web.jsonnet").write_text(text.replace('"PLACE"', place))
+    commit = manual.repository.commit()
+
+    def override(tag: str) -> dict[str, object]:
+        variables = [{"name": "image", "value": f"example/web:{tag}", "code": False}]
+        return {"source": {"directory": {"recurse": False, "jsonnet": {"extVars": variables}}}}
+
+    manual.create()
+    manual.allow()
+    manual.patch({"spec": override("1") | {"syncPolicy": {"automated": {}}}})
+    manual.application.synced(commit)
+    manual.application.when(lambda status: status["health"]["status"] == "Healthy", "to be Healthy")
+    for tag, health in (("2", "Healthy"), ("bad", "Failing")):
+        patch = json.dumps({"spec": override(tag)})
+        action = (
+            f"kubectl patch applications.argoproj.io {name} -n argocd --type=merge -p '{patch}'"
+        )
+        team.propose(f"to-{tag}", action=action)
+        team.planned(f"to-{tag}")
+        with argocd.paused():
+            team.approve(f"to-{tag}")
+            team.when(f"to-{tag}", lambda status: "has not compared it" in status["message"])
+        status = team.ended(f"to-{tag}")
+        assert (status["phase"], status["outcome"]["health"]) == ("Succeeded", health)
+
+
 def test_a_file_from_git_with_a_new_tag_changes_only_the_image(
     manual: ManualSync, tmp_path: Path
 ) -> None:

@@ -3862,8 +3862,8 @@ spec:
                 description: 'For steps on autoscalers, Argo Rollouts, Argo CD Applications
                   and Flux objects: their state when the operator last looked.'
                 items:
-                  description: The latest state of an autoscaler's target, or of an
-                    object of Argo or Flux.
+                  description: The latest state of an autoscaler, or of a custom resource
+                    such as one of Argo or Flux.
                   properties:
                     afterRollback:
                       description: True if it was read after the rollback of the step.
@@ -8218,6 +8218,10 @@ spec:
                           description: The most common reason why pods were failing.
                           maxLength: 128
                           type: string
+                        hasCanaries:
+                          description: True if it wanted no pods because Flagger or
+                            an Argo Rollout releases its template.
+                          type: boolean
                         idleNeighbors:
                           description: A digest of each workload in its namespace
                             that had no ready pod. Only one workload of a namespace

@@ -65,6 +65,11 @@ class Baseline(Model):
         "workload of a namespace has this field, and none if they could not be listed.",
         max_length=IDLE_NEIGHBORS_LIMIT,
     )
+    has_canaries: bool | None = Field(
+        default=None,
+        description="True if it wanted no pods because Flagger or an Argo Rollout releases its "
+        "template.",
+    )
 
     @property
     def ready_pods(self) -> int:
@@ -234,6 +239,11 @@ class WorkloadRecord(PodCounts):
     def lacked_pods(self) -> bool:
         """Whether the workload had too few ready or starting pods before the request."""
         return self.baseline is not None and self.baseline.lacks_pods
+
+    @property
+    def has_canaries(self) -> bool:
+        """Whether another controller releases its template, and decides whether that stays."""
+        return self.baseline is not None and bool(self.baseline.has_canaries)
 
     def short_for(self, now: datetime) -> timedelta:
         """Return how long the workload has lacked pods in total; zero if it lacks none now."""

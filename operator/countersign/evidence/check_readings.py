@@ -41,7 +41,7 @@ class CheckReading:
 
 @dataclass(frozen=True)
 class ControllerReading:
-    """An autoscaler, or an object of Argo or Flux. Without a ``report``, none is current."""
+    """An autoscaler or a custom resource. Without a ``report``, none is current."""
 
     step: int
     health: Health

@@ -1,11 +1,13 @@
 """Reads the evidence for steps whose effect another controller brings about.
 
-These are steps on an autoscaler, an Argo Rollout, an Argo CD Application or a Flux object. A URL
-can pass while such a step has failed, for example because the old pods of a canary serve it.
+These are steps on an autoscaler, an Argo Rollout, an Argo CD Application, a Flux object or another
+custom resource. A URL can pass while such a step has failed, for example because the old pods of a
+canary serve it.
 """
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
@@ -19,17 +21,19 @@ from countersign.cluster.pods import selected_pods
 from countersign.errors import ApiError, CountersignError
 from countersign.evidence.baseline import Snapshot
 from countersign.operations.bases.stamp import path_of
-from countersign.operations.flux import flux_health
+from countersign.operations.flux import FLUX_KINDS, flux_health
 from countersign.operations.impact.controlled_objects import (
     APPLICATION,
     AUTOSCALER,
     ROLLOUT,
     needs_report,
 )
+from countersign.operations.model.change import compact
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.objects import application
 from countersign.operations.objects.argo_rollout import ArgoRollout
+from countersign.operations.objects.conventions import lack_of_readiness
 from countersign.operations.reverse.dependencies import is_created
 
 
@@ -37,28 +41,33 @@ class MissingPermissionError(CountersignError):
     """The executor may not read an object. The text is the permission, like ``get jobs.batch``."""
 
 
-def controlled_steps(plan: Plan, progress: ExecutionProgress) -> list[int]:
-    """Return the steps that have run and need a report: the last one on each object."""
+def controlled_steps(
+    plan: Plan, progress: ExecutionProgress, is_wanted: Callable[[PlanStep], bool] = needs_report
+) -> list[int]:
+    """Return the wanted steps that have run: the last one on each object."""
     removed = [at for at in progress.rolled_back if is_created(plan.steps[at])]
     ran = [e.step for e in progress.steps if e.may_have_changed or e.state == "Succeeded"]
-    needing = [at for at in ran if needs_report(plan.steps[at]) and at not in removed]
-    return sorted({plan.steps[at].described: at for at in needing}.values())
+    wanted = [at for at in ran if is_wanted(plan.steps[at]) and at not in removed]
+    return sorted({plan.steps[at].described: at for at in wanted}.values())
 
 
-async def read_report(api: Api, step: PlanStep, now: datetime) -> Progress:
+async def read_report(api: Api, plan: Plan, step: PlanStep, now: datetime) -> Progress | None:
     """Return whether a step's object is healthy (``done``), ``degraded`` or still ``underway``.
 
-    ``unverified`` means that waiting would not tell. Raises ``ApiError``, ``RejectedError`` and
-    ``MissingPermissionError``.
+    ``unverified`` means that waiting would not tell, and None that the object has nothing to
+    report. Raises ``ApiError``, ``RejectedError`` and ``MissingPermissionError``.
     """
-    kind, live = step.operation.one.group_kind, await _read(api, await path_of(api, step.target))
-    if kind == AUTOSCALER:
-        return await _of_autoscaler(api, live)
+    kind, path = step.operation.one.group_kind, await path_of(api, step.target)
+    if kind == AUTOSCALER:  # The first version has no conditions.
+        live = await _read(api, replace(path, api_version="autoscaling/v2"))
+        steps = (each for each in plan.steps if each.described == step.described)
+        return await _of_autoscaler(api, live, has_new_metrics=any(map(_sets_metrics, steps)))
+    live = await _read(api, path)
     if kind == ROLLOUT:
         return await _with_fault_of_pods(api, _of_rollout(ArgoRollout(live)), live, now)
     if kind == APPLICATION:
         return _of_application(live, is_sync=step.operation.starts_sync)
-    return flux_health(live)
+    return flux_health(live) if kind in FLUX_KINDS else lack_of_readiness(live)
 
 
 async def _read(api: Api, path: ObjectPath) -> JsonObject:
@@ -71,7 +80,7 @@ async def _read(api: Api, path: ObjectPath) -> JsonObject:
         raise MissingPermissionError(f"get {path.plural}.{group}".rstrip(".")) from error
 
 
-async def _of_autoscaler(api: Api, live: JsonObject) -> Progress:
+async def _of_autoscaler(api: Api, live: JsonObject, *, has_new_metrics: bool) -> Progress:
     named, namespace = part(live, "spec", "scaleTargetRef"), live["metadata"]["namespace"]
     resource = await api.resource(named["kind"], named.get("apiVersion"))
     path = ObjectPath(resource.api_version, resource.plural, namespace, named["name"])
@@ -79,12 +88,42 @@ async def _of_autoscaler(api: Api, live: JsonObject) -> Progress:
     ready, name = number(part(target, "status"), "readyReplicas"), f"{named['kind']} {path.name}"
     counts = f"{name} has {ready} of at least {least} pods ready"
     if ready >= least:
-        return Progress("done", counts)
+        # Without a metrics API, an autoscaler never scales, but still keeps its bounds.
+        obstacle = _why_it_cannot_scale(live) if has_new_metrics else None
+        return Progress("underway", obstacle) if obstacle else Progress("done", counts)
     if number(part(target, "spec"), "replicas", 1) == 0:
         return Progress("unverified", f"{name} is scaled to zero, which turns its autoscaler off")
     conditions = listed(part(target, "status"), "conditions")
     errors = (each.get("message") for each in conditions if each.get("type") == "ReplicaFailure")
     return Progress("underway", ": ".join((counts, *map(str, errors))))
+
+
+def _sets_metrics(step: PlanStep) -> bool:
+    fields = ("spec.metrics", "spec.targetCPUUtilizationPercentage")
+    return is_created(step) or any(change.field.startswith(fields) for change in step.in_full)
+
+
+def _why_it_cannot_scale(live: JsonObject) -> str | None:
+    """Return what an autoscaler reports, unless it has read all the metrics that it has now.
+
+    Its status may have no generation, so only the names of the metrics show that it is current.
+    """
+    status = part(live, "status")
+    for condition in listed(status, "conditions"):
+        is_about_scaling = condition.get("type") in ("AbleToScale", "ScalingActive")
+        if is_about_scaling and condition.get("status") == "False":
+            return f"it cannot scale: {condition.get('message')}"
+    wanted = set(map(_name_of_metric, listed(part(live, "spec"), "metrics")))
+    if wanted <= set(map(_name_of_metric, listed(status, "currentMetrics"))):
+        return None
+    return "it has not read all its metrics yet"
+
+
+def _name_of_metric(metric: JsonObject) -> str:
+    """Return what identifies a metric, both in the spec and in the status."""
+    kind = str(metric.get("type"))
+    source = part(metric, kind[:1].lower() + kind[1:])
+    return compact([kind, *map(source.get, ("name", "container", "metric"))])
 
 
 async def _with_fault_of_pods(
@@ -140,7 +179,7 @@ def _of_application(live: JsonObject, *, is_sync: bool) -> Progress:
 
 def _undeployed_spec(live: JsonObject) -> Progress | None:
     """Return the progress while the health of an Application is still that of its old spec."""
-    if application.tracked(live) is None:
+    if not application.is_compared(live):
         return Progress("underway", "Argo CD has not compared it with its source yet")
     if part(live, "status", "sync").get("status") == "Synced":
         return None

@@ -16,6 +16,7 @@ from countersign.cluster.objects import part
 from countersign.cluster.pods import Pod, list_pods, selected_pods
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.baseline import Snapshot, baseline_of
+from countersign.evidence.canaries import is_template
 from countersign.evidence.changed_workloads import (
     ChangedWorkload,
     is_followed_drain,
@@ -113,12 +114,15 @@ class Evidence:
         for workload, entries in list(existing_workloads(plan).items())[:MAX_NAMES]:
             try:
                 snapshot = await self.snapshot(workload, entries, now)
+                has_canaries = limit and snapshot and await is_template(self.api, snapshot)
             except ApiError as error:
                 self.errors.append(error)
                 continue
             if snapshot is None:
                 continue
             baseline = baseline_of(snapshot, limit or DEFAULT_TIMEOUT, is_required=is_required)
+            if has_canaries:
+                baseline = baseline.model_copy(update={"has_canaries": True})
             is_drained = all(entry.how == "Eviction" for entry in entries)
             if limit and not is_drained and workload.namespace not in listed:
                 listed.add(workload.namespace)

@@ -41,7 +41,7 @@ class WorkloadReading:
     needs_restart: bool = False
     """Whether its pods read a changed configuration only when they start."""
     is_idle: bool = False
-    """Whether it wants no pods before and after, so that others show whether the change works."""
+    """Whether it has had no pods all along, so that others show whether the change works."""
 
     @property
     def time_to_fail(self) -> timedelta:
@@ -85,7 +85,10 @@ class _Workloads:
 
     def _reading(self, name: str) -> WorkloadReading:
         record, change = self._records.get(name), self._changes.get(name)
-        reading = WorkloadReading(name, self._health(name), is_idle=self._is_idle(name))
+        health = self._health(name)
+        if health is Health.HEALTHY and record and record.has_canaries:
+            health = Health.UNKNOWN  # Ready pods do not show whether the canary is promoted.
+        reading = WorkloadReading(name, health, is_idle=self._is_idle(name))
         if record is not None:
             is_shown = not self._has_ended or self._is_current(record)
             reading = replace(
@@ -141,13 +144,12 @@ class _Workloads:
         return all(entry and entry.verified for entry in entries)
 
     def _is_idle(self, name: str) -> bool:
-        """Whether a workload wants no pods before and after, while another changed one has some."""
+        """Whether a workload has had no pods all along, while another changed one has some."""
         record = self._records.get(name)
-        if (
-            record is None
-            or record.desired
-            or not (record.baseline and record.baseline.was_stopped)
-        ):
+        if record is None or record.baseline is None or record.has_canaries:
+            return False
+        has_had_pods = not record.baseline.was_stopped or bool(record.ready_changes)
+        if record.desired or has_had_pods:
             return False
         return any(self._records[other].ready for other in self._changes if other in self._records)
 

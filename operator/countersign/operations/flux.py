@@ -7,6 +7,7 @@ reconciles the object immediately, and then copies the value to ``status.lastHan
 
 from __future__ import annotations
 
+import re
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from datetime import datetime
@@ -58,6 +59,7 @@ _SOURCE_KINDS = {
 """The kinds that have a source, and the sources that ``--with-source`` can reconcile."""
 _WAITS = ("DependencyNotReady", "SourceNotReady", "HealthCheckCanceled")
 """Reasons why an object is not ready, and Flux tries again within seconds."""
+_MISSING_CHART = re.compile("no '([^']*)' chart with version matching '([^']*)' found")
 _ALIASES = {"ks": "kustomization", "hr": "helmrelease"}
 
 
@@ -103,11 +105,15 @@ class _FluxOperation(PatchOperation):
         return _reconciliation(live)
 
 
-def flux_health(live: JsonObject) -> Progress:
-    """Return what Flux reports about an object; ``unverified`` if Flux does not reconcile it."""
-    if part(live, "spec").get("suspend") or _is_static(live):
+def flux_health(live: JsonObject) -> Progress | None:
+    """Return what Flux reports about an object; None if such an object never has a status."""
+    if _is_static(live):
+        return None
+    if part(live, "spec").get("suspend"):
         return Progress("unverified", "Flux does not reconcile it")
-    return _reconciliation(live)
+    progress = _reconciliation(live)
+    is_stalled = _lacks_its_chart(live, progress.message)
+    return Progress("degraded", progress.message) if is_stalled else progress
 
 
 def _reconciliation(live: JsonObject) -> Progress:
@@ -125,6 +131,17 @@ def _reconciliation(live: JsonObject) -> Progress:
         return Progress("done", message)
     has_failed = ready.get("status") == "False" and ready.get("reason") not in _WAITS
     return Progress("degraded" if has_failed else "underway", message)
+
+
+def _lacks_its_chart(live: JsonObject, message: str) -> bool:
+    """Whether a HelmRelease reports that its repository lacks the chart version that it has now.
+
+    Its reason is SourceNotReady, as during a download, so only the message of source-controller
+    tells. Until a corrected version is downloaded, that message is still about the earlier one.
+    """
+    chart = part(live, "spec", "chart", "spec")
+    missing = _MISSING_CHART.search(message)
+    return missing is not None and missing.groups() == (chart.get("chart"), chart.get("version"))
 
 
 def _is_static(live: JsonObject) -> bool:

@@ -19,7 +19,15 @@ from countersign.view.state import state_of
 from tests.support.cluster.steps import smoke
 from tests.support.fakes.commands import TOOLBOX
 from tests.support.fakes.pages import served_by_pods
-from tests.support.harnesses.timelines import NEW_IMAGE, OK, Timeline, Workload, proposed, result_of
+from tests.support.harnesses.timelines import (
+    NEW_IMAGE,
+    OK,
+    Timeline,
+    Workload,
+    manifest_of,
+    proposed,
+    result_of,
+)
 from tests.support.virtual_time import in_virtual_time
 from tests.unit.compat.test_stored import STORED, names
 from tests.unit.evidence.timelines import CRASHING, NO_IMAGE
@@ -61,6 +69,8 @@ ENDINGS = [
     case("a planned stop leaves the page up", "Succeeded Healthy Applied", STOP, url=page(200, 200)),
     case("a planned stop without a URL", "Succeeded None Applied", STOP),
     case("a release includes an idle worker", "Succeeded Healthy Applied", RELEASE, Workload(0)),
+    case("a worker has had pods in between", "Succeeded Unknown Applied", RELEASE,
+         Workload(0, autoscaled={30: 2, 70: 0})),
     case("only an idle worker is released", "Succeeded Unknown Applied", Workload(0)),
     case("a Job fails while the page works", "Failed Healthy Unknown", url=page(200, 200),
          then="kubectl create job migrate --from=cronjob/smoke", rollback=None),
@@ -254,3 +264,14 @@ def test_a_request_of_an_earlier_release_has_a_true_outcome_or_an_unknown_one(na
     is_unmeasured = name.endswith("steps/back of 0.3.0")
     if expected := "Unknown RolledBack" if is_unmeasured else RECORDED.get(request.key):
         assert f"{outcome.health} {outcome.change}" == expected
+
+
+@pytest.mark.parametrize("scaled", [{}, {30: 2}], ids=["not started", "not promoted"])
+@in_virtual_time
+async def test_a_canary_of_flagger_is_not_taken_for_an_idle_worker(scaled):
+    harness = await proposed(Timeline("canary", (), RELEASE, Workload(0, autoscaled=scaled)))
+    harness.cluster.put(manifest_of("worker-primary", Workload(2)))
+    await harness.approve()
+    await harness.execute()
+    assert (harness.phase, outcome_of(harness.request).health) == ("Succeeded", "Unknown")
+    assert "Another controller releases worker." in harness.message

@@ -61,8 +61,8 @@ async def _finding(api: Api, plan: Plan, step: PlanStep, live: JsonObject) -> _F
         health = _HEALTH[job_progress(live).state]
         is_complete = health is Health.HEALTHY
         return health, f"{name} is complete." if is_complete else f"{name} is not complete."
-    if needs_report(step):
-        health = _HEALTH.get((await read_report(api, step, plan.planned_at)).state, Health.UNKNOWN)
+    if needs_report(step) and (report := await read_report(api, plan, step, plan.planned_at)):
+        health = _HEALTH.get(report.state, Health.UNKNOWN)
         if health is Health.HEALTHY:
             return health, f"The controller of {name} reports that it is healthy."
         return health, f"The controller of {name} does not report that it is healthy."

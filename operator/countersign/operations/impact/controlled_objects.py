@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from countersign.cluster.kinds import built_in
 from countersign.operations.flux import FLUX_KINDS
 from countersign.operations.model.plan import PlanStep
 
@@ -17,8 +18,17 @@ def needs_report(step: PlanStep) -> bool:
         return False
     if not step.changes:  # A pipeline that applies a failed release again must not pass.
         return step.operation.is_free_form and kind != AUTOSCALER
-    if step.operation.starts_sync:
-        return True
+    return step.operation.starts_sync or _gives_work(step)
+
+
+def can_have_report(step: PlanStep) -> bool:
+    """Whether a step needs a report, or changes a custom resource, which may not be ready then."""
+    is_custom = built_in(step.target.kind, step.target.api_version) is None
+    return needs_report(step) or (is_custom and not step.is_deletion and _gives_work(step))
+
+
+def _gives_work(step: PlanStep) -> bool:
+    """Whether a step changes something that the controller of its target has to bring about."""
     changes = [change for change in step.in_full if change.before != change.after]
     content = [change for change in changes if not change.field.startswith("metadata.")]
     # An abort or a suspension is meant to stop the controller.

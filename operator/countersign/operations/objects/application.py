@@ -74,6 +74,28 @@ def _locations(release: Release) -> list[list[str]]:
     return [[each.get(field) or "" for field in _LOCATION] for each in release.sources]
 
 
+def is_compared(live: JsonObject) -> bool:
+    """Whether Argo CD has compared the present sources, with their overrides, and destination."""
+    spec, compared = part(live, "spec"), part(live, "status", "sync", "comparedTo")
+    fields = ("sources" if listed(spec, "sources") else "source", "destination")
+    is_same = all(_as_written(spec.get(name)) == _as_written(compared.get(name)) for name in fields)
+    return is_same and tracked(live) is not None
+
+
+def _as_written(value: object, *, keeps_empty: bool = False) -> object:
+    """Leave out the empty values, which Argo CD does not write, except among those for Helm."""
+    if isinstance(value, list):
+        return [_as_written(each, keeps_empty=keeps_empty) for each in value]
+    if not isinstance(value, dict):
+        return value
+    fields = {
+        name: _as_written(each, keeps_empty=keeps_empty or name == "valuesObject")
+        for name, each in value.items()
+        if each is not None
+    }
+    return {name: each for name, each in fields.items() if each or keeps_empty}
+
+
 def history(live: JsonObject) -> dict[int, Release]:
     """The successful full syncs by their ID, oldest first."""
     entries = listed(part(live, "status"), "history")

@@ -167,13 +167,31 @@ def _readiness(live: JsonObject, ready: JsonObject, *, is_new: bool) -> Progress
     if ready.get("status") != "True":
         is_error = any(words.search(str(ready.get("reason"))) for words in (_ERROR, _REJECTED))
         may_be_meant = ready.get("status") == "False" and not (is_new or is_error or unfinished)
-        return Progress("underway", f"it is not ready ({_why(ready)})", inconclusive=may_be_meant)
+        return Progress("underway", _not_ready(ready), inconclusive=may_be_meant)
     if unfinished:
         return Progress("underway", f"it reports {unfinished[0]['type']} ({_why(unfinished[0])})")
     for error in filter(_reports_error, _current_conditions(live)):
         # It can be older than the change, so only ``has_new_error`` makes it a failure.
         return Progress("underway", _reported(error), inconclusive=not is_new)
     return Progress("done", "it is ready")
+
+
+def lack_of_readiness(live: JsonObject) -> Progress | None:
+    """Return the progress of an object whose ``Ready`` condition is not true; otherwise None.
+
+    That can be meant, as for a stopped virtual machine, so it is no failure. The verification has
+    already waited for an object that reports its generation.
+    """
+    ready = _condition(live, "Ready")
+    if not ready or ready.get("status") == "True":
+        return None
+    has_generation = any(number(at, "observedGeneration") for at in (part(live, "status"), ready))
+    return Progress("unverified" if has_generation else "underway", _not_ready(ready))
+
+
+def _not_ready(ready: JsonObject) -> str:
+    why = _why(ready) or f"Ready={ready.get('status')}"
+    return f"it is not ready ({why})"
 
 
 def _reported(error: JsonObject) -> str:

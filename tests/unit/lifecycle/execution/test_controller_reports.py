@@ -1,4 +1,4 @@
-"""A step on an autoscaler or on an object of Argo or Flux needs evidence of its own.
+"""A step on an autoscaler or on a custom resource needs evidence of its own.
 
 `tests/delivery` and `tests/argocd` have the real controllers.
 """
@@ -21,6 +21,7 @@ from tests.support.objects.builders import policy, request, under
 from tests.support.virtual_time import LoopClock, in_virtual_time
 
 ARGO, FLUX = "argoproj.io/v1alpha1", "kustomize.toolkit.fluxcd.io/v1"
+HELM, SOURCE = "helm.toolkit.fluxcd.io/v2", "source.toolkit.fluxcd.io/v1"
 COMMIT = "5f2c7a1d9e8b4c3a6f0d2e1b7c9a8d4e3f6b5a01"
 PLACE = {"source": {"repoURL": "https://git.example.com/shop.git", "path": "."}}
 STEPS = [{"setWeight": 50}, {"pause": {"duration": "1m"}}, {"pause": {}}]
@@ -38,6 +39,9 @@ OBJECTS = {
         "status": {"health": {"status": "Healthy"}},
     },
     "kustomization": {"apiVersion": FLUX, "kind": "Kustomization", "spec": {"release": 1}},
+    "helmrelease": {"apiVersion": HELM, "kind": "HelmRelease", "spec": {"release": 1}},
+    "helmrepository": {"apiVersion": SOURCE, "kind": "HelmRepository", "spec": {"type": "oci"}},
+    "database": {"apiVersion": "example.com/v1", "kind": "Database", "spec": {"release": 1}},
     "hpa": {
         "apiVersion": "autoscaling/v2",
         "kind": "HorizontalPodAutoscaler",
@@ -63,6 +67,9 @@ async def approved(kind, change=None, *, url=False, **spec):
         Resource("Rollout", ARGO, "rollouts"),
         Resource("Application", ARGO, "applications"),
         Resource("Kustomization", FLUX, "kustomizations"),
+        Resource("HelmRelease", HELM, "helmreleases"),
+        Resource("HelmRepository", SOURCE, "helmrepositories"),
+        Resource("Database", "example.com/v1", "databases"),
     )
     live = json.loads(json.dumps(OBJECTS[kind]))
     harness.target = harness.cluster.put({**live, "metadata": {"name": "web", "generation": 1}})
@@ -211,6 +218,93 @@ async def test_an_application_is_healthy_only_with_its_new_spec(status, health):
     harness = await approved("application")
     reports(harness, 20, **status)
     assert (await ended(harness))[0] == health
+
+
+def overridden(**fields):
+    return {"source": PLACE["source"] | fields}
+
+
+@pytest.mark.parametrize(
+    ("change", "compared", "health"),
+    [
+        (overridden(kustomize={"images": ["web:2"]}), PLACE, "Unknown"),
+        (overridden(kustomize={"images": ["web:2"]}), None, "Healthy"),
+        (overridden(helm={"valuesObject": {"enabled": False}}), PLACE, "Unknown"),
+        (overridden(directory={"recurse": False}, helm={"parameters": []}), PLACE, "Healthy"),
+        ({"destination": {"namespace": "other"}}, PLACE, "Unknown"),
+    ],
+    ids=["old image", "new image", "a value that is false", "empty fields", "old destination"],
+)
+@in_virtual_time
+async def test_an_application_counts_once_all_of_it_is_compared(change, compared, health):
+    harness = await approved("application", change)
+    reports(harness, 1, sync=SYNCED["sync"] | {"comparedTo": compared or change})
+    assert (await ended(harness))[0] == health
+
+
+@pytest.mark.parametrize(("missing", "health"), [("2.0.1", "Failing"), ("2.0.11", "Unknown")])
+@in_virtual_time
+async def test_a_helm_release_is_failing_if_its_present_chart_is_missing(missing, health):
+    harness = await approved(
+        "helmrelease", {"chart": {"spec": {"chart": "web", "version": "2.0.1"}}}
+    )
+    message = (
+        "HelmChart 'flux-system/shop-web' is not ready: invalid chart reference: failed to get "
+        f"chart version for remote reference: no 'web' chart with version matching '{missing}' found"
+    )
+    ready = {"type": "Ready", "status": "False", "reason": "SourceNotReady", "message": message}
+    reports(harness, 1, conditions=[ready])
+    await harness.reconcile()
+    assert outcome_of(harness.request).health == health
+
+
+@pytest.mark.parametrize("kind", ["helmrepository", "database"])
+@in_virtual_time
+async def test_an_object_without_a_status_needs_no_report(kind):
+    harness = await approved(kind, url=True)
+    assert (await ended(harness))[0] == "Healthy"
+    assert not harness.request.status.controller_reports
+
+
+@pytest.mark.parametrize("generation", [{}, {"observedGeneration": 0}], ids=["known", "unknown"])
+@pytest.mark.parametrize(("second", "health"), [(100, "Healthy"), (9999, "Unknown")])
+@in_virtual_time
+async def test_a_url_does_not_speak_for_a_resource_that_is_not_ready(generation, second, health):
+    harness = await approved("database", url=True)
+    harness.cluster.change(
+        harness.target, lambda live: live.update(status={"observedGeneration": 1})
+    )
+    unready = {"type": "Ready", "status": "False", "reason": "Pending", "message": "no volume"}
+    reports(harness, 1, conditions=[unready], **generation)
+    reports(harness, second, conditions=[{"type": "Ready", "status": "True"}], **generation)
+    assert (await ended(harness))[0] == health
+    assert ("it is not ready (Pending: no volume)" in harness.message) == (health == "Unknown")
+
+
+def metric(name):
+    return {"type": "External", "external": {"metric": {"name": name}}}
+
+
+BLIND = {"type": "ScalingActive", "status": "False", "message": "there is no metric queue"}
+NEW_METRIC = {"metrics": [metric("queue")]}
+
+
+@pytest.mark.parametrize(
+    ("change", "status", "health", "message"),
+    [
+        (NEW_METRIC, {"currentMetrics": [metric("queue")]}, "Healthy", "is healthy"),
+        (NEW_METRIC, {"conditions": [BLIND]}, "Unknown", "cannot scale: there is no metric queue"),
+        (NEW_METRIC, {"currentMetrics": [metric("old")]}, "Unknown", "not read all its metrics"),
+        ({"maxReplicas": 9}, {"conditions": [BLIND]}, "Healthy", "is healthy"),
+    ],
+    ids=["read", "missing", "outdated status", "only new bounds"],
+)
+@in_virtual_time
+async def test_an_autoscaler_has_to_read_its_new_metrics(change, status, health, message):
+    harness = await approved("hpa", change)
+    harness.later(15, lambda live: live.update(status=status), harness.target)
+    assert (await ended(harness))[0] == health
+    assert message in harness.message
 
 
 @in_virtual_time

@@ -18,6 +18,7 @@ from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal, TakenOverError
 from countersign.lifecycle.execution.observation.health_watch import INTERVAL
 from countersign.lifecycle.execution.observation.poll_targets import poll_once_more
+from countersign.operations.impact.controlled_objects import can_have_report, needs_report
 from countersign.operations.objects.secrets import without_secrets
 from countersign.text.untrusted import clip
 from countersign.timing.stopping import Stop, StoppedError, unless_stopped
@@ -80,20 +81,24 @@ def _unsettled(journal: Journal, now: datetime) -> list[ControllerReport]:
 
 
 async def _read_reports(execution: Execution) -> bool:
-    """Read each object that needs a report once, and return whether any was read."""
-    journal = execution.journal
-    indexes = controlled_steps(journal.plan, journal.progress)
-    journal.controller_reports = tuple([await _read_report(execution, at) for at in indexes])
-    return bool(indexes) and journal.request.verification.enabled
+    """Read each object that can have a report once, and return whether any was read."""
+    journal, is_verified = execution.journal, execution.journal.request.verification.enabled
+    is_wanted = can_have_report if is_verified else needs_report
+    indexes = controlled_steps(journal.plan, journal.progress, is_wanted)
+    reports = [await _read_report(execution, index) for index in indexes]
+    journal.controller_reports = tuple(filter(None, reports))
+    return bool(indexes) and is_verified
 
 
-async def _read_report(execution: Execution, index: int) -> ControllerReport:
+async def _read_report(execution: Execution, index: int) -> ControllerReport | None:
     journal, permission = execution.journal, None
     health, message = Health.UNKNOWN, "it was not verified"
     try:
         if journal.request.verification.enabled:
             api = execution.cluster.acting_as(journal.account(StepRef(index)))
-            seen = await read_report(api, journal.plan.steps[index], execution.clock.now())
+            step, now = journal.plan.steps[index], execution.clock.now()
+            if (seen := await read_report(api, journal.plan, step, now)) is None:
+                return None
             health, message = _HEALTH.get(seen.state, Health.UNKNOWN), seen.message
     except MissingPermissionError as error:
         permission, message = clip(str(error), REPORT_LIMIT), "it could not be read"
