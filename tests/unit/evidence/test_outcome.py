@@ -274,4 +274,4 @@ async def test_a_canary_of_flagger_is_not_taken_for_an_idle_worker(scaled):
     await harness.approve()
     await harness.execute()
     assert (harness.phase, outcome_of(harness.request).health) == ("Succeeded", "Unknown")
-    assert "Another controller releases worker." in harness.message
+    assert "Another controller decides whether worker is promoted." in harness.message

@@ -202,7 +202,7 @@ def _widest_gap(facts: Facts) -> Phrase | None:
     if names := [short_name(e.name) for _, e in all_affected(facts.plan) if e.unobserved]:
         return facts.about(Phrase("{names} was not observed.", "{names} were not observed."), names)
     if names := [short_name(w.name) for w in facts.request.status.workloads if w.has_canaries]:
-        text = Phrase("Another controller releases {names}. Check whether it was promoted.")
+        text = Phrase("Another controller decides whether {names} is promoted.")
         return facts.about(text, names)
     untried = [short_name(pods.name) for pods in facts.pods if pods.untried]
     idle = [short_name(reading.name) for reading in facts.readings.workloads if reading.is_idle]
