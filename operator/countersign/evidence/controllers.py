@@ -67,7 +67,9 @@ async def read_report(api: Api, plan: Plan, step: PlanStep, now: datetime) -> Pr
         return await _with_fault_of_pods(api, _of_rollout(ArgoRollout(live)), live, now)
     if kind == APPLICATION:
         return _of_application(live, is_sync=step.operation.starts_sync)
-    return flux_health(live) if kind in FLUX_KINDS else lack_of_readiness(live)
+    if kind in FLUX_KINDS:
+        return flux_health(live)
+    return lack_of_readiness(live, is_new=is_created(step))
 
 
 async def _read(api: Api, path: ObjectPath) -> JsonObject:

@@ -161,6 +161,8 @@ def _objections(step: PlanStep) -> Iterator[str]:
 
 
 def _against_fields(step: PlanStep) -> Iterator[str]:
+    if any(change.field == "spec.paused" and _is_turned_on(change) for change in step.in_full):
+        yield "it pauses a rollout. To stop one alone, propose rollout undo"
     # All fields of a whole container can be on the list. It is recognized by its image.
     for change in step.in_full:
         if None in (change.before, change.after) and _matches(_IMAGE, change):

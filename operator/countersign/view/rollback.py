@@ -12,7 +12,7 @@ from countersign.api.progress import ExecutionProgress, RollbackOutcome
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.affected_workloads import all_affected, workloads_of
-from countersign.operations.impact.controlled_objects import needs_report
+from countersign.operations.impact.controlled_objects import only_reports_failure
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.safeguards import OBSERVE_SECONDS
 from countersign.operations.reverse.outlook import undo_outlook
@@ -62,7 +62,7 @@ def rollback_summary(plan: Plan) -> Phrase:
     if not plan.has_rollback:
         return Phrase("No automatic rollback.")
     limited = (plan.steps[index] for index, _ in _limits(plan, set(range(len(plan.steps)))))
-    if any(map(needs_report, plan.steps)) and not workloads_of(plan):
+    if any(map(only_reports_failure, plan.steps)) and not workloads_of(plan):
         return Phrase("Rolls back only if a step or a check fails.")
     if any(step.operation.leaves_a_change for step in limited):  # A restart leaves none.
         return Phrase("Rolls back on failure, but only in part.")
@@ -211,7 +211,9 @@ def _beyond_reverse(plan: Plan, language: Language) -> Iterator[Phrase]:
 
 def _beyond_checks(plan: Plan, language: Language) -> Iterator[Phrase]:
     """Yield that a canary or a sync can fail without a rollback, and can outlast the checks."""
-    if names := dict.fromkeys(step.target.name for step in plan.steps if needs_report(step)):
+    if names := dict.fromkeys(
+        step.target.name for step in plan.steps if only_reports_failure(step)
+    ):
         text = Phrase(
             "If only the controller of {names} reports a failure, nothing is rolled back."
         )

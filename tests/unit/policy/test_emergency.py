@@ -170,7 +170,7 @@ NOT_LISTED = "which is not on the list for own requests"
             "renames container more",
         ),
         (of_main(image="other/web:2"), "containers[main].image names another image repository"),
-        ("kubectl rollout pause deployment/web", f"spec.paused, {NOT_LISTED}"),
+        ("kubectl rollout pause deployment/web", "To stop one alone, propose rollout undo"),
         (patch("deployment/web", minReadySeconds=3000), "spec.minReadySeconds"),
         ("kubectl annotate deployment/web note=stopped", "metadata.annotations[note]"),
         (patch("service/db", type="LoadBalancer"), f"spec.type, {NOT_LISTED}"),

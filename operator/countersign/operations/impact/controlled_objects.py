@@ -21,6 +21,14 @@ def needs_report(step: PlanStep) -> bool:
     return step.operation.starts_sync or _gives_work(step)
 
 
+def only_reports_failure(step: PlanStep) -> bool:
+    """Whether a step needs a report, and succeeds even if its controller fails.
+
+    A step on a Flux object fails with it, because its verification waits for the condition Ready.
+    """
+    return needs_report(step) and step.operation.one.group_kind not in FLUX_KINDS
+
+
 def can_have_report(step: PlanStep) -> bool:
     """Whether a step needs a report, or changes a custom resource, which may not be ready then."""
     is_custom = built_in(step.target.kind, step.target.api_version) is None

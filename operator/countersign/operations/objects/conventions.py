@@ -176,17 +176,20 @@ def _readiness(live: JsonObject, ready: JsonObject, *, is_new: bool) -> Progress
     return Progress("done", "it is ready")
 
 
-def lack_of_readiness(live: JsonObject) -> Progress | None:
-    """Return the progress of an object whose ``Ready`` condition is not true; otherwise None.
+def lack_of_readiness(live: JsonObject, *, is_new: bool) -> Progress | None:
+    """Return the progress of an object that is not ready, or reports an error; otherwise None.
 
     That can be meant, as for a stopped virtual machine, so it is no failure. The verification has
-    already waited for an object that reports its generation.
+    already waited for an object that reports its generation, unless that had no status yet.
     """
     ready = _condition(live, "Ready")
-    if not ready or ready.get("status") == "True":
+    messages = [_not_ready(ready)] if ready and ready.get("status") != "True" else []
+    messages += map(_reported, filter(_reports_error, _current_conditions(live)))
+    if not messages:
         return None
-    has_generation = any(number(at, "observedGeneration") for at in (part(live, "status"), ready))
-    return Progress("unverified" if has_generation else "underway", _not_ready(ready))
+    places = (part(live, "status"), *_conditions(live))
+    was_awaited = not is_new and any(number(place, "observedGeneration") for place in places)
+    return Progress("unverified" if was_awaited else "underway", messages[0])
 
 
 def _not_ready(ready: JsonObject) -> str:

@@ -10,7 +10,7 @@ import json
 
 import pytest
 
-from countersign.cluster.interface import Resource
+from countersign.cluster.interface import ObjectPath, Resource
 from countersign.evidence.outcome import outcome_of
 from countersign.timing.stopping import Stop
 from countersign.view.request import view_of
@@ -279,6 +279,41 @@ async def test_a_url_does_not_speak_for_a_resource_that_is_not_ready(generation,
     reports(harness, second, conditions=[{"type": "Ready", "status": "True"}], **generation)
     assert (await ended(harness))[0] == health
     assert ("it is not ready (Pending: no volume)" in harness.message) == (health == "Unknown")
+
+
+ISSUING = {"type": "Ready", "status": "False", "reason": "DoesNotExist", "observedGeneration": 1}
+UNSEALED = {"type": "Synced", "status": "False", "message": "no key could decrypt it"}
+
+
+@pytest.mark.parametrize(
+    ("first", "later", "health"),
+    [(ISSUING, {"type": "Ready", "status": "True"}, "Healthy"), (UNSEALED, UNSEALED, "Unknown")],
+    ids=["issued after the observation", "an error in another condition"],
+)
+@in_virtual_time
+async def test_a_new_resource_is_awaited_although_it_had_no_status(first, later, health):
+    manifest = json.dumps(OBJECTS["database"] | {"metadata": {"name": "new"}})
+    operation = {"type": "Apply", "apply": {"manifest": manifest}}
+    harness = ReconcilerHarness(request(action=None, operation=operation), clock=LoopClock())
+    harness.cluster.custom.append(Resource("Database", "example.com/v1", "databases"))
+    harness.policies.circumstances = under(policy(urlChecks=[CART], observeFor="60s"))
+    await harness.approve()
+    harness.target = ObjectPath("example.com/v1", "databases", "shop", "new")
+    for second, condition in ((3, first), (150, later)):
+        status = {"observedGeneration": 1, "conditions": [condition]}
+        harness.later(second, lambda live, new=status: live.update(status=new), harness.target)
+    assert (await ended(harness))[0] == health
+
+
+@in_virtual_time
+async def test_the_plan_of_a_flux_object_does_not_deny_its_rollback():
+    harness = await approved("helmrelease", url=True, rollbackOnFailure=True)
+    view = view_of(harness.request)
+    assert "nothing is rolled back" not in str([part.own_lines for part in view.sections])
+    harness.cluster.change(harness.target, lambda hr: hr.update(status={"observedGeneration": 1}))
+    reports(harness, 5, conditions=[{"type": "Stalled", "status": "True"}])
+    await harness.reconcile()
+    assert outcome_of(harness.request).change == "RolledBack"
 
 
 def metric(name):
