@@ -37,7 +37,7 @@ from countersign.server.settings import ServerSettings
 from countersign.settings import Settings
 from devcluster.argocd import customization
 from devcluster.system.tools import find_tool
-from hack.reference import api, chart_values, commands, labels, operations
+from hack.reference import api, chart_values, commands, labels, operations, stages
 
 ROOT = Path(__file__).parents[1]
 _NAME_THE_VERSION = (
@@ -52,6 +52,7 @@ _NAME_THE_VERSION = (
     "manifests/server/kustomization.yaml",
 )
 _HOLD_POLICY = "manifests/cluster/admission/mutating/hold.yaml"
+_WITH_STAGES = {"docs/reference/verdicts.md": False, "docs/contributing/architecture.md": True}
 _MONITORING = ("prometheus.yaml", "grafana-dashboard.json")
 
 
@@ -78,6 +79,8 @@ def generated() -> Iterator[tuple[str, str]]:
     yield "docs/reference/commands.md", commands.page()
     yield "docs/reference/labels.md", labels.page()
     yield "docs/reference/operations.md", operations.page()
+    for name, has_names in _WITH_STAGES.items():
+        yield name, stages.with_table((ROOT / name).read_text("utf-8"), has_names=has_names)
 
 
 def versioned(text: str) -> str:

@@ -1,1 +1,1 @@
-"""The generated pages in docs/reference/. Each module has a function ``page`` for one of them."""
+"""The generated pages in docs/reference/. Most modules have a function ``page`` for one."""

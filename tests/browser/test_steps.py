@@ -7,7 +7,7 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from countersign.lifecycle.execution.observation.early_finish import EARLY_FINISH_POLICY
+from countersign.lifecycle.execution.early_finish import EARLY_FINISH_POLICY
 from devcluster import Cluster, OperatorProcess
 from tests.browser.test_accessibility import check
 from tests.browser.test_approving import Open, show

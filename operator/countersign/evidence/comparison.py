@@ -122,7 +122,8 @@ def compare(
     # A gain is remembered when the pods fail again. Under a required rollback, only an earned gain
     # spares steps, so an unearned one must not replace it.
     is_earned_before = period.is_required and record.gain is not None and record.gain.earned
-    gain = present if present and (present.earned or not is_earned_before) else record.gain
+    replaces_gain = present is not None and (present.earned or not is_earned_before)
+    gain = present if replaces_gain else record.gain
     _, new_fault = count.failing_new_pod or (None, None)
     record = record.model_copy(
         update={"gain": gain, "trouble": count.trouble, "fault_of_new_pods": new_fault}

@@ -87,7 +87,8 @@ class CheckedUrl:
         untrusted certificate as before.
         """
         progress = self.progress
-        if not (self.is_down and self.was_down and progress.may_be_wrong) or self.is_worse:
+        is_still_down = self.is_down and self.was_down and not self.is_worse
+        if not (is_still_down and progress.may_be_wrong):
             return False
         return progress.status is not None or progress.error == progress.baseline_error
 

@@ -27,8 +27,8 @@ CHANGED_LATER = "ChangedLater"
 """The reason if another change makes it impossible to judge this one."""
 UNHEALTHY = "Unhealthy"
 """The reason if a workload is worse than before, or if none has a serving pod."""
-Stage = Literal["verification", "watch", "observation"]
-"""Until a step is verified, while a controller may revert it, and until the request ends."""
+When = Literal["verification", "watch", "observation"]
+"""When another writer acts: before a step is verified, while a revert is expected, or later."""
 _NAME_LIMIT = 200
 
 
@@ -53,7 +53,7 @@ _Ending = Literal["reverted", "deleted", "superseded", "overtaken", "unverified"
 
 
 class _Row(NamedTuple):
-    """How a step ends at each ``Stage`` after another writer's change, and whether it helped."""
+    """How a step ends after another writer's change, for each ``When``, and whether it helped."""
 
     verification: _Ending
     watch: _Ending
@@ -130,14 +130,14 @@ def nothing_serves(comparisons: Comparisons) -> Comparisons:
     return judged if all(comparison.result == "down" for comparison in judged.values()) else {}
 
 
-def progress_of(effect: Effect, stage: Stage) -> Progress | None:
+def progress_of(effect: Effect, when: When) -> Progress | None:
     """Decide how a step ends if another writer has changed its target; None if none has.
 
-    ``effect`` is what that writer did, and ``stage`` how far the request had come.
+    ``effect`` is what that writer did, and ``when`` how far the request had come.
     """
     if (row := _EFFECTS.get(effect.state)) is None:
         return None
-    ending: _Ending = getattr(row, stage)
+    ending: _Ending = getattr(row, when)
     return Progress(ending, _clause(effect), overwritten=ending != "unverified")
 
 

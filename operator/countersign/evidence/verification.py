@@ -37,7 +37,6 @@ from countersign.operations.objects.rollout_status import has_only_updated_pods
 from countersign.schema.notices import Notice, sentence, with_period
 from countersign.text.untrusted import clip, clip_words
 from countersign.timing.clock import Clock
-from countersign.timing.stopping import Stop, StoppedError, unless_stopped
 
 log = structlog.get_logger()
 _POLL_SECONDS = 1.0
@@ -79,19 +78,23 @@ class Verifier:
     """The latest version of the target."""
     _is_target_done: bool = False
 
-    async def verify(self, outcome: Outcome, seconds: float, stop: Stop) -> Progress:
-        """Wait up to ``seconds`` for the step to take effect, and return how that has ended.
-
-        After a timeout, the state is still ``underway``. If the step has not succeeded, the message
-        gives the state of the target, and then the cause that pods and Events report.
-        """
+    async def wait(self, outcome: Outcome, seconds: float) -> Progress:
+        """Wait for the step to take effect. After ``seconds``, its state is still ``underway``."""
         own = min(seconds, self.step.timeout_seconds or seconds)
         left = max(own - self.elapsed, min(own, _MAX_POLL_SECONDS))  # Look at least once.
         self._timeout, self._deadline = own, asyncio.get_running_loop().time() + left
-        try:
-            progress = await unless_stopped(self._wait(outcome, seconds), stop)
-        except StoppedError:
-            return await self.stop(stop.reason, await self._advice(outcome, continues=True))
+        return await self._wait(outcome, seconds)
+
+    async def interrupted(self, outcome: Outcome, reason: str) -> Progress:
+        """Return the step's result after a cancellation has ended the wait."""
+        return await self.stop(reason, await self._advice(outcome, continues=True))
+
+    async def concluded(self, progress: Progress, outcome: Outcome) -> Progress:
+        """Return the step's result, given that of the wait.
+
+        If the step has not succeeded, the message gives the state of the target, and then the cause
+        that pods and Events report.
+        """
         if progress.state in ("underway", "degraded") and not progress.overwritten:
             progress = await self._compared(progress)
         if progress.state in ("done", "unverified", "test-failed"):

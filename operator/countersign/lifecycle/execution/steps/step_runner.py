@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncIterator, Coroutine
-from contextlib import asynccontextmanager, suppress
+from collections.abc import Coroutine
+from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
 import structlog
 
+from countersign.api.causes import Problem
 from countersign.api.command_output import CommandOutput
 from countersign.api.conditions import STOPPED
 from countersign.api.progress import Reversal
@@ -31,16 +32,14 @@ from countersign.lifecycle.execution import messages
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import GoneError
-from countersign.lifecycle.execution.observation.other_writers import (
-    note_other_writers,
-    record_failed_verification,
-)
-from countersign.lifecycle.execution.observation.url_watch import WorseUrlError
 from countersign.lifecycle.execution.steps.crash_recovery import CrashRecovery
 from countersign.lifecycle.execution.steps.running_step import RunningStep
 from countersign.lifecycle.execution.steps.step_failures import StepFailures
-from countersign.lifecycle.execution.steps.stuck_pods import replace_stuck_pods
 from countersign.lifecycle.execution.steps.verification_progress import verify_and_report
+from countersign.lifecycle.execution.watch.other_writers import (
+    note_other_writers,
+    record_failed_verification,
+)
 from countersign.lifecycle.planning.reversal import OverwrittenError, plan_restart, plan_rollback
 from countersign.operations.bases import pod_test
 from countersign.operations.bases.stamp import path_of
@@ -136,14 +135,13 @@ class StepRunner:
                         updated_pods=count, verifying_since=journal.clock.now()
                     ),
                 )
-                try:
-                    async with self._replacing_stuck_pods():
-                        progress = await verify_and_report(
-                            verifier, outcome, self._execution, self._ref, self._stop
-                        )
-                except WorseUrlError as worse:
-                    self._failures_of_blamed_step().record_harm_of_rollout(worse.problem)
+                ending = await verify_and_report(
+                    verifier, outcome, self._execution, self._ref, self._stop
+                )
+                if isinstance(ending, Problem):
+                    self._failures_of_blamed_step().record_harm_of_rollout(ending)
                     return
+                progress = ending
                 await self._note_findings(verifier, progress)
                 if self._is_replaced and not self._stop.is_set():
                     return  # It is verified again when the later request has ended.
@@ -178,22 +176,6 @@ class StepRunner:
         await note_other_writers(
             self._journal, execution.later_requests, {index: effect}, {index: live}
         )
-
-    @asynccontextmanager
-    async def _replacing_stuck_pods(self) -> AsyncIterator[None]:
-        """While the ``with`` block runs, keep deleting pods that block a StatefulSet's rollout."""
-        execution, journal, stop = self._execution, self._journal, self._stop
-
-        async def may_write() -> bool:
-            suspension = await execution.approval.suspension(journal.request, stop)
-            return suspension is None and not stop.is_set()
-
-        work = replace_stuck_pods(execution.cluster, journal, self._ref, may_write)
-        task = asyncio.create_task(work)
-        try:
-            yield
-        finally:
-            task.cancel()
 
     async def abort(self) -> None:
         """End the step of a canceled request: stop its Job, if any, and record what was done."""

@@ -6,7 +6,6 @@ See decision 27 for what a requester can gain by it.
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from dataclasses import replace
 
@@ -18,8 +17,9 @@ from countersign.errors import ApiError, RejectedError
 from countersign.evidence.blocking_pods import blocking_pods
 from countersign.evidence.pod_state import is_starting
 from countersign.lifecycle.execution.actions import StepRef
+from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal
-from countersign.lifecycle.execution.observation.health_watch import new_evidence
+from countersign.lifecycle.execution.watch.polls import new_evidence
 
 _INTERVAL_SECONDS = 2.0
 
@@ -41,23 +41,29 @@ async def delete_stuck_pod(cluster: Cluster, journal: Journal, pod: Pod) -> bool
     return True
 
 
-async def replace_stuck_pods(
-    cluster: Cluster, journal: Journal, ref: StepRef, may_write: Callable[[], Awaitable[bool]]
-) -> None:
+async def replace_stuck_pods(execution: Execution, ref: StepRef) -> None:
     """Keep deleting the stuck pods of the steps that are verified with this one, until canceled.
 
     If that fails, the verification times out and names the pods.
     """
+    cluster, journal = execution.cluster, execution.journal
     plan, index = journal.plan, ref.index
     indexes = [at for at in (index, *plan.awaiting(index)) if plan.steps[at].replaces_stuck_pods]
     while indexes and not ref.is_rollback:
         for at in indexes:
             with suppress(ApiError, RejectedError):
                 for pod in await _stuck_pods(cluster, journal, at):
-                    if await may_write() and await delete_stuck_pod(cluster, journal, pod):
+                    if await _may_write(execution) and await delete_stuck_pod(
+                        cluster, journal, pod
+                    ):
                         deleted = (*_deleted(journal, at), pod.name)
                         journal.note(StepRef(at), deleted_pods=deleted)
         await asyncio.sleep(_INTERVAL_SECONDS)
+
+
+async def _may_write(execution: Execution) -> bool:
+    suspension = await execution.approval.suspension(execution.journal.request, execution.stop)
+    return suspension is None and not execution.stop.is_set()
 
 
 async def _stuck_pods(cluster: Cluster, journal: Journal, index: int) -> list[Pod]:

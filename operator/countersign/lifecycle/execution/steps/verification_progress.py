@@ -1,4 +1,4 @@
-"""Reports the progress of a verification that takes a while."""
+"""Runs the verification of a step under the watch, and reports its progress if it takes a while."""
 
 from __future__ import annotations
 
@@ -7,13 +7,18 @@ from datetime import timedelta
 
 import structlog
 
+from countersign.api.causes import Cause, Problem
+from countersign.cluster.metadata import Workload
 from countersign.evidence.verification import Verifier
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal, TakenOverError
 from countersign.lifecycle.execution.messages import verifying_message
-from countersign.lifecycle.execution.observation.early_rounds import EarlyRounds, StuckRolloutError
-from countersign.lifecycle.execution.observation.health_watch import HarmError, unless_harmed
+from countersign.lifecycle.execution.steps.stuck_pods import replace_stuck_pods
+from countersign.lifecycle.execution.watch.decision import Done, Failed
+from countersign.lifecycle.execution.watch.loop import watch
+from countersign.lifecycle.execution.watch.stages import LastRollout, Rollback, Stage, Verification
+from countersign.operations.impact.early_rounds import steps_with_early_rounds
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress
 from countersign.timing.stopping import Stop
@@ -29,29 +34,29 @@ _EXPLAIN_AFTER = timedelta(seconds=30)
 
 async def verify_and_report(
     verifier: Verifier, outcome: Outcome, execution: Execution, ref: StepRef, stop: Stop
-) -> Progress:
-    """Verify a step, and write its progress into the status in the meantime.
-
-    The verification of a change ends early if the request harms a workload. If it harms a URL, this
-    raises ``WorseUrlError``.
-    """
-    journal, early = execution.journal, EarlyRounds(execution, ref)
-    reporting = asyncio.create_task(_report(verifier, outcome, journal, ref, stop))
+) -> Progress | Problem:
+    """Verify a step, and return how that has ended, or the problem of a URL that got worse."""
+    journal = execution.journal
+    stage: Stage = Verification(ref)
+    if ref.is_rollback:
+        stage = Rollback()
+    elif ref.index in steps_with_early_rounds(journal.plan.steps):
+        stage = LastRollout(ref)
     timeout = journal.request.verification.timeout_of(verifier.step)
-    verification = verifier.verify(outcome, timeout.total_seconds(), stop)
-    try:
-        if ref.is_rollback:
-            return await verification
-        urls = early.watches()
-        return await unless_harmed(verification, execution.cluster, journal, ref.index, *urls)
-    except StuckRolloutError as stuck:
-        timed_out = Progress("underway", f"{stuck}: {verifier.seen}")
-        return await verifier.explained(timed_out, outcome, continues=True)
-    except HarmError as harm:
-        return await verifier.harmed(outcome, harm.workload, str(harm))
-    finally:
-        reporting.cancel()
-        stop.only_watching.clear()
+    work = verifier.wait(outcome, timeout.total_seconds())
+    helpers = _report(verifier, outcome, journal, ref, stop), replace_stuck_pods(execution, ref)
+    match await watch(execution, stage, work, stop=stop, helpers=helpers):
+        case Done(progress):
+            return await verifier.concluded(progress, outcome)
+        case Failed(problem, Workload() as workload):
+            return await verifier.harmed(outcome, workload, problem.message)
+        case Failed(Problem(cause=Cause.TIMEOUT) as stuck):
+            timed_out = Progress("underway", f"{stuck.message}: {verifier.seen}")
+            return await verifier.explained(timed_out, outcome, continues=True)
+        case Failed(problem):
+            return problem
+        case _:
+            return await verifier.interrupted(outcome, stop.reason)
 
 
 async def _report(

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import asyncio
 from datetime import datetime, timedelta
-from functools import partial
 
 from countersign.api.causes import Cause, Problem
 from countersign.api.duration import format_duration
@@ -16,16 +15,15 @@ from countersign.evidence.waits import why_waiting
 from countersign.lifecycle.execution import messages
 from countersign.lifecycle.execution.actions import Check, Pause, StepRef
 from countersign.lifecycle.execution.context import Execution
-from countersign.lifecycle.execution.observation.health_watch import HarmError, unless_harmed
-from countersign.lifecycle.execution.observation.metric_checks import PATIENCE
-from countersign.lifecycle.execution.observation.other_writers import ReplacedError
-from countersign.lifecycle.execution.observation.url_checks import url_watches_during_wait
-from countersign.lifecycle.execution.observation.url_watch import WorseUrlError
+from countersign.lifecycle.execution.watch.decision import Done, Failed, Interruption
+from countersign.lifecycle.execution.watch.loop import watch
+from countersign.lifecycle.execution.watch.polls import PATIENCE
+from countersign.lifecycle.execution.watch.stages import FinalWait, Preparation, Waiting
+from countersign.lifecycle.execution.watch.url_check import may_be_down_on_purpose
 from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.operations.model.wait import Wait
 from countersign.schema.models import format_seconds
 from countersign.text.untrusted import clip
-from countersign.timing.stopping import StoppedError, unless_stopped
 
 _INTERVAL = timedelta(seconds=2)
 
@@ -44,20 +42,16 @@ async def run_wait(execution: Execution, action: Pause) -> None:
     since = entry.waiting_since or execution.clock.now()
     end = since + timedelta(seconds=wait.seconds)
     message = messages.verifying_message(journal.plan, ref, _what(wait, end))
-    try:
-        if stop.is_set():
-            raise StoppedError  # noqa: TRY301 - as if it had been set during the wait
+    interruption: Interruption | None = Interruption.STOPPED
+    if not stop.is_set():
         journal.note(ref, waiting_since=since)
-        await journal.report(message)
-        stop.only_watching.set()
-        await unless_stopped(_wait_after_step(execution, action, since, message), stop)
-    except ReplacedError:
+        await execution.report(message)
+        interruption = await _wait_after_step(execution, action, since, message)
+    if interruption is Interruption.REPLACED:
         return  # The wait goes on when the later request has ended.
-    except StoppedError:
+    if interruption is Interruption.STOPPED:
         following = ref.index + 1 if ref.index + 1 < len(journal.plan.steps) else None
         journal.fail(Problem(Cause.STOPPED, f"it was {stop.reason}", following))
-    finally:
-        stop.only_watching.clear()
     journal.note(ref, waiting_since=None)
     if journal.progress.failure is None:
         journal.note(ref, waited=action.position + 1)
@@ -77,42 +71,44 @@ async def run_check(execution: Execution, action: Check) -> None:
         if wait.seconds:
             await journal.announce(message)
         stop.only_watching.set()
-        try:
-            if index:
-                position = (journal.plan.steps[index - 1].waits or ()).index(wait)
-                again = Pause(StepRef(index - 1), position)
-                await unless_stopped(_wait_after_step(execution, again, since, message), stop)
-            elif failed := await unless_stopped(_complete(execution, wait, end), stop):
-                journal.fail(Problem(Cause.PRECONDITION_FAILED, failed[1], step=0))
-        except (ReplacedError, StoppedError):
-            return  # The next action waits for the later request, or aborts the step.
-        finally:
-            stop.only_watching.clear()
-        if journal.progress.failure is not None:
+        if index:
+            position = (journal.plan.steps[index - 1].waits or ()).index(wait)
+            again = Pause(StepRef(index - 1), position)
+            interruption = await _wait_after_step(execution, again, since, message)
+        else:
+            interruption = await _wait_before_first_step(execution, wait, end)
+        # The next action waits for the later request, aborts the step, or handles the failure.
+        if interruption or journal.progress.failure is not None:
             return
+
+
+async def _wait_before_first_step(
+    execution: Execution, wait: Wait, end: datetime
+) -> Interruption | None:
+    ending = await watch(execution, Preparation(), _complete(execution, wait, end))
+    if isinstance(ending, Done) and ending.result:
+        execution.journal.fail(Problem(Cause.PRECONDITION_FAILED, ending.result[1], step=0))
+    return ending if isinstance(ending, Interruption) else None
 
 
 async def _wait_after_step(
     execution: Execution, pause: Pause, since: datetime, message: str
-) -> None:
-    """Run a wait that has started at ``since``, and record its failure or any harm meanwhile.
-
-    ``message`` is the status message with which new rounds of URL checks are written. Raises
-    ``ReplacedError``.
-    """
+) -> Interruption | None:
+    """Run a wait that has started at ``since``, and record its failure or any harm meanwhile."""
     journal, ref = execution.journal, pause.step
     wait = (journal.plan.steps[ref.index].waits or ())[pause.position]
+    # A later step may be what brings a page back, as after a migration.
+    has_later_change = any(step.stays_applied for step in journal.plan.steps[ref.index + 1 :])
+    stage = Waiting if has_later_change or may_be_down_on_purpose(journal) else FinalWait
     work = _complete(execution, wait, since + timedelta(seconds=wait.seconds))
-    urls = url_watches_during_wait(execution, ref.index, since, partial(journal.report, message))
-    try:
-        failed = await unless_harmed(work, execution.cluster, journal, ref.index, *urls)
-    except HarmError as harm:
-        _fail_step(execution, ref, None, Cause.UNHEALTHY, str(harm))
-    except WorseUrlError as worse:
-        journal.fail(worse.problem)
-    else:
-        if failed is not None:
-            _fail_step(execution, ref, pause.position, *failed)
+    ending = await watch(execution, stage(ref, since, message), work)
+    if isinstance(ending, Done) and ending.result:
+        _fail_step(execution, ref, pause.position, *ending.result)
+    elif isinstance(ending, Failed) and ending.workload:
+        _fail_step(execution, ref, None, ending.problem.cause, ending.problem.message)
+    elif isinstance(ending, Failed):  # A worse URL is not the failure of one step.
+        journal.fail(ending.problem)
+    return ending if isinstance(ending, Interruption) else None
 
 
 def _fail_step(

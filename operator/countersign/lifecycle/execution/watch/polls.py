@@ -2,24 +2,23 @@
 
 from __future__ import annotations
 
-import asyncio
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from countersign.api.causes import Cause, Problem
-from countersign.errors import ApiError
-from countersign.evidence.baseline import with_snapshot, with_starting_pods, without_trouble
+from countersign.cluster.interface import Cluster
+from countersign.evidence.baseline import (
+    stay_up_time,
+)
 from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads
-from countersign.evidence.neighbors import lost_neighbors
+from countersign.evidence.comparison import Period
 from countersign.evidence.net_change import watched_steps
-from countersign.evidence.pod_state import STEADY
 from countersign.evidence.reader import Evidence, QuietWorkloads
 from countersign.evidence.verdicts import (
     Finding,
-    Stage,
+    When,
     changed_later,
-    conclusion,
     findings_of,
     progress_of,
     verifies,
@@ -28,37 +27,30 @@ from countersign.evidence.verdicts import (
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal
-from countersign.lifecycle.execution.observation.health_watch import (
-    INTERVAL,
-    new_evidence,
-    period_of,
-    poll,
-    stay_up_of,
-)
-from countersign.lifecycle.execution.observation.metric_checks import PATIENCE
-from countersign.lifecycle.execution.observation.other_writers import (
+from countersign.lifecycle.execution.watch.other_writers import (
     note_other_writers,
     record_failed_verification,
 )
 from countersign.operations.model.outcome import Progress
-from countersign.operations.model.plan import MAX_NAMES, VALUE_LIMIT
+from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.text.untrusted import clip
-from countersign.timing.stopping import StoppedError, unless_stopped
 
-_NAME_LIMIT = 253
+INTERVAL = timedelta(seconds=5)
+PATIENCE = timedelta(minutes=1)
+"""How long transient errors are still retried after the end, or after a later takeover."""
 
 
 @dataclass(frozen=True)
 class TargetPoll:
     """What one poll has shown of a request's targets and pods, and what follows from it.
 
-    ``stage`` is how far the request has come, on which it depends whether another writer's change
+    ``when`` is how far the request has come, on which it depends whether another writer's change
     fails the request.
     """
 
     journal: Journal
     evidence: Evidence
-    stage: Stage
+    when: When
 
     @property
     def may_recover(self) -> bool:
@@ -72,7 +64,7 @@ class TargetPoll:
         That is still open for a step that waits for a later request.
         """
         awaited, effects = self.journal.progress.awaited_steps, self.evidence.effects.items()
-        judged = {i: progress_of(effect, self.stage) for i, effect in effects if i not in awaited}
+        judged = {i: progress_of(effect, self.when) for i, effect in effects if i not in awaited}
         return {index: progress for index, progress in judged.items() if progress is not None}
 
     def failure(self) -> Problem | None:
@@ -148,9 +140,55 @@ def _gravity(failure: Problem) -> tuple[bool, bool]:
     return failure.is_harm, failure.cause is not Cause.LATER_REQUEST
 
 
+def new_evidence(
+    cluster: Cluster, journal: Journal, quiet: QuietWorkloads | None = None
+) -> Evidence:
+    """Return an empty ``Evidence`` that reads as the executor and has the journal's records."""
+    api = cluster.acting_as(journal.request.service_account)
+    return Evidence.after(journal.workloads, api, quiet)
+
+
+def period_of(journal: Journal, since: datetime) -> Period:
+    """Return the times of the request that a comparison of pods needs. See ``Period``."""
+    plan, verification = journal.plan, journal.request.verification
+    return Period(
+        journal.approved_at,
+        since,
+        journal.clock.now(),
+        max(map(verification.timeout_of, plan.steps)),
+        {entry.step: entry.started_at for entry in journal.progress.steps},
+        has_rollback=plan.has_rollback,
+        is_required=plan.has_rollback and bool(plan.safeguards.rollback_required),
+    )
+
+
+async def poll(
+    evidence: Evidence, journal: Journal, workloads: Sequence[ChangedWorkload], period: Period
+) -> None:
+    """Read some workloads, compare them with their baselines, and update the journal's records."""
+    await evidence.add_comparisons(workloads, period, journal.progress.pod_specs)
+    journal.note_workloads(evidence.records.values())
+
+
+def observed_workloads(journal: Journal) -> list[ChangedWorkload]:
+    """Return the workloads that the steps in effect have changed, if their pods can be read."""
+    changes = changed_workloads(journal.plan, journal.progress.in_effect)
+    return [change for change in changes if change.is_observed]
+
+
+def stay_up_of(journal: Journal) -> timedelta:
+    """Return how long the changed workloads must run to show that their earlier faults are gone."""
+    limit = journal.request.verification.timeout
+    times = {record.name: stay_up_time(record.baseline, limit) for record in journal.workloads}
+    if not any(times.values()):
+        return timedelta()
+    running = (c.workload.described for c in observed_workloads(journal) if not c.is_stopped)
+    return max((times.get(name, timedelta()) for name in running), default=timedelta())
+
+
 async def poll_targets(
     execution: Execution,
-    stage: Stage,
+    when: When,
     workloads: Sequence[ChangedWorkload],
     since: datetime,
     *,
@@ -177,7 +215,7 @@ async def poll_targets(
     )
     await poll(evidence, journal, workloads, period_of(journal, since))
     journal.update(pod_specs=evidence.pod_specs | journal.progress.pod_specs)
-    return TargetPoll(journal, evidence, stage)
+    return TargetPoll(journal, evidence, when)
 
 
 async def poll_once_more(
@@ -191,55 +229,11 @@ async def poll_once_more(
 
     What this finds rolls nothing back, because the approved observation is over.
     """
-    changes = changed_workloads(execution.journal.plan, execution.journal.progress.in_effect)
-    workloads = [change for change in changes if change.is_observed]
+    workloads = observed_workloads(execution.journal)
     await poll_targets(execution, "observation", workloads, since, quiet=quiet, may_wait=may_wait)
 
 
-async def recheck(execution: Execution, *, is_final: bool) -> None:
-    """Check that the earlier steps are still in effect, and record a failure if one is not.
-
-    ``is_final`` means that the last step has ended. Otherwise, the request resumes after a
-    suspension.
-    """
-    try:
-        if is_final:
-            await unless_stopped(_after_last_step(execution), execution.stop)
-        else:
-            await _after_suspension(execution)
-    except StoppedError:
-        return
-
-
-async def _after_last_step(execution: Execution) -> None:
-    """Judge the earlier steps once the last one has ended, and record a failure or the evidence.
-
-    The pods are judged as in a verification, because no observation period was approved.
-    """
-    journal, since = execution.journal, execution.clock.now()
-    changes = changed_workloads(journal.plan, journal.progress.in_effect)
-    earlier = [c for c in changes if c.writes and c.indexes[0] < len(journal.plan.steps) - 1]
-    earlier = [] if stay_up_of(journal) else earlier  # They are about to be observed.
-    while True:
-        seen = await poll_targets(execution, "observation", earlier, since, without_last=True)
-        if journal.progress.awaited_steps:
-            return
-        failure = seen.failure()
-        if failure or not seen.may_recover or execution.clock.now() > since + PATIENCE:
-            break
-        await asyncio.sleep(INTERVAL.total_seconds())
-    if failure := failure or (seen.unreadable() if seen.evidence.has_unread_steps else None):
-        journal.fail(failure)
-        return
-    verified = [entry.step for entry in journal.progress.steps if entry.verified]
-    findings = seen.record_evidence()
-    for entry in journal.progress.steps:
-        if entry.step in verified and not entry.verified:
-            why = conclusion(findings).message
-            journal.note(StepRef(entry.step), message=clip(why, VALUE_LIMIT))
-
-
-async def _after_suspension(execution: Execution) -> None:
+async def recheck_after_suspension(execution: Execution) -> None:
     """Judge the applied steps after a suspension, and record those that were overwritten.
 
     A target that cannot be read is skipped: without the suspension, it would not be read.
@@ -254,40 +248,3 @@ async def _after_suspension(execution: Execution) -> None:
     failures = [replace(failure, step=index) for index, failure in seen.record_overwritten()]
     if failures:
         journal.fail(max(failures, key=_gravity))
-
-
-async def record_lost_neighbors(execution: Execution) -> None:
-    """Record the other workloads that have lost all ready pods during a successful request."""
-    journal = execution.journal
-    if journal.progress.failure or not journal.progress.in_effect or execution.stop.is_set():
-        return
-    api = execution.cluster.acting_as(journal.request.service_account)
-    try:
-        lost = await lost_neighbors(api, journal.workloads)
-    except ApiError:
-        return  # The later check looks again.
-    journal.update(outages=tuple(clip(name, _NAME_LIMIT) for name in lost[:MAX_NAMES]) or None)
-
-
-def note_verified_workloads(execution: Execution) -> None:
-    """Record the pods that the verifications have last seen, unless a later poll has counted them.
-
-    A request that is not observed would otherwise end with counts from before its rollout ended.
-    """
-    journal = execution.journal
-    if journal.progress.rollback or journal.progress.recovery:
-        return
-    records = {record.name: record for record in journal.workloads}
-    changes = changed_workloads(journal.plan, journal.progress.in_effect)
-    overwritten = set(journal.progress.overwritten)  # Those have changed since their verification.
-    for workload in (c.workload for c in changes if overwritten.isdisjoint(c.indexes)):
-        snapshot, record = (
-            execution.verified_workloads.get(workload),
-            records.get(workload.described),
-        )
-        is_recent = snapshot is not None and execution.clock.now() - snapshot.now < STEADY
-        was_counted_since = record is not None and record.starting is not None
-        if snapshot and is_recent and not was_counted_since:
-            seen = without_trouble(with_snapshot(record, snapshot))
-            records[workload.described] = with_starting_pods(seen)
-    journal.note_workloads(records.values())

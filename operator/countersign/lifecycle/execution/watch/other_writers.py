@@ -10,7 +10,6 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.causes import Cause, Problem
 from countersign.api.progress import LaterRequestWait
 from countersign.cluster.interface import JsonObject
-from countersign.errors import CountersignError
 from countersign.evidence.changed_workloads import pod_spec_digest
 from countersign.evidence.effect import Effect
 from countersign.evidence.failure_cause import problem_of
@@ -24,10 +23,6 @@ from countersign.operations.model.plan import MAX_NAMES
 
 LONGEST_WAIT = timedelta(hours=1)
 """For how long a request waits for later ones, from the start of its first wait."""
-
-
-class ReplacedError(CountersignError):
-    """A later request that is still running has replaced values, so the present action pauses."""
 
 
 async def note_other_writers(
@@ -86,7 +81,8 @@ def _wait_for(journal: Journal, later: ApprovalRequest, index: int) -> bool:
     wait = journal.progress.later_requests or LaterRequestWait(since=now)
     running = tuple(dict.fromkeys((*wait.running, name)))
     is_used_up = now >= wait.since + LONGEST_WAIT or len(running) + len(wait.ended) > MAX_NAMES
-    if not journal.is_stored or later.phase.terminal or name in wait.ended or is_used_up:
+    has_ended = later.phase.terminal or name in wait.ended
+    if not journal.is_stored or has_ended or is_used_up:
         return False
     steps = tuple(sorted({*wait.steps, index}))
     journal.update(later_requests=wait.model_copy(update={"running": running, "steps": steps}))

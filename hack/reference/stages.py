@@ -1,0 +1,27 @@
+"""The table of stages, which the manual and the architecture page both show."""
+
+from __future__ import annotations
+
+import re
+from inspect import getdoc
+
+from countersign.lifecycle.execution.watch.stages import ROLES, Roles
+
+_START = "<!-- This table is generated from the stages of the watch by `make generate`. -->"
+_END = "<!-- End of the generated table. -->"
+
+
+def with_table(page: str, *, has_names: bool) -> str:
+    """Return a page with the present table between its markers. ``has_names`` adds the classes."""
+    sources = [name.replace("_", " ").capitalize().replace("Url", "URL") for name in Roles._fields]
+    rows = [["Stage", *sources], ["---"] * (1 + len(sources))]
+    for stage, roles in ROLES.items():
+        description = (getdoc(stage) or "").partition("\n")[0]
+        name = f"`{stage.__name__}`: " if has_names else ""
+        rows.append([name + description, *(role.value for role in roles)])
+    table = "\n".join(f"| {' | '.join(row)} |" for row in rows)
+    block = f"{_START}\n\n{table}\n\n{_END}"
+    text, count = re.subn(f"(?s){re.escape(_START)}.*{re.escape(_END)}", lambda _: block, page)
+    if not count:
+        raise ValueError("the page has no markers for the table of stages")
+    return text
