@@ -10,18 +10,13 @@ from countersign.cli.plugin.output.details import brief
 from countersign.i18n.language import ENGLISH
 from countersign.notifications.bots.cards import card_of, present
 from countersign.notifications.bots.telegram import TelegramBot
-from countersign.notifications.config import NotificationConfig
 from countersign.policy.approval_policy import ParsedPolicy
 from countersign.server import request_page
 from tests.support.for_each import for_each
 from tests.support.harnesses.pages import user_who_sees
 from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.objects.bot_config import CONFIG
 from tests.support.objects.builders import START, absolute, policy, under
-
-BOT = {"service": "telegram", "chat": -1, "token": {"env": "T"}}
-CONFIG = NotificationConfig.model_validate(
-    {"bots": {"sre": BOT}, "routes": [{"channels": ["sre"]}]}
-)
 
 
 @for_each(

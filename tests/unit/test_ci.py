@@ -15,7 +15,7 @@ import pytest
 import yaml
 
 from tests.support.eventually import eventually
-from tests.unit.test_make import PROJECT, WITH_A_TARGET
+from tests.support.make_targets import PROJECT, WITH_A_TARGET
 
 ALWAYS = {
     *("lint", "lint-workflows", "site", "release-files", "test", "test-unit-slow", "test-rest"),

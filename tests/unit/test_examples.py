@@ -20,7 +20,13 @@ from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.parsing import Rejection, parse
 from countersign.parsing.verbs import COMMANDS
 from tests.support.for_each import for_each
-from tests.unit.parsing import test_chinese, test_commands, test_flags, test_texts, test_verbs
+from tests.support.objects import (
+    chinese_texts,
+    english_texts,
+    refused_commands,
+    refused_flags,
+    refused_verbs,
+)
 
 pytestmark = pytest.mark.slow
 
@@ -126,8 +132,9 @@ def test_there_are_examples_of_all_kinds() -> None:
 # --- Error messages -------------------------------------------------------------------------------
 
 TEXTS = sorted({
-    *test_texts.REFUSED, *test_texts.MISSING, *test_chinese.REFUSED, *(row[0] for row in test_commands.REFUSED),
-    *(f"kubectl {row[0]}" for row in (*test_verbs.REFUSED, *test_flags.REFUSED)),
+    *english_texts.REFUSED, *english_texts.MISSING, *chinese_texts.REFUSED,
+    *(row[0] for row in refused_commands.REFUSED),
+    *(f"kubectl {row[0]}" for row in (*refused_verbs.REFUSED, *refused_flags.REFUSED)),
 })  # fmt: skip
 
 

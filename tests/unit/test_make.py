@@ -3,24 +3,11 @@
 from __future__ import annotations
 
 import tomllib
-from pathlib import Path
 
 import pytest
 
 from devcluster.programs.pins import CONTROL_PLANES
-
-PROJECT = Path(__file__).parents[2]
-WITH_A_TARGET = {
-    "tests/chaos": ["test-chaos"],
-    "tests/twin": ["test-twin"],
-    "tests/compat": ["test-stored", "test-releases"],
-    "tests/argocd": ["test-argocd"],
-    "tests/alertmanager": ["test-alerts"],
-    "tests/chart": ["test-chart"],
-    "tests/browser": ["test-browser"],
-    "tests/image": ["test-image"],
-    "tests/delivery": ["test-delivery"],
-}
+from tests.support.make_targets import PROJECT, WITH_A_TARGET
 
 
 def test_no_folder_of_tests_is_forgotten() -> None:

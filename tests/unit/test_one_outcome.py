@@ -27,9 +27,8 @@ from tests.support.harnesses.interfaces import in_text, shown_outcomes
 from tests.support.harnesses.timelines import NEW_IMAGE, Timeline, Workload, proposed, timed_verdict
 from tests.support.objects.builders import incident
 from tests.support.properties import sampled
-from tests.support.virtual_time import START, in_virtual_time
+from tests.support.virtual_time import START, in_virtual_time, now
 from tests.unit.evidence.timelines import TIMELINES, WRONG
-from tests.unit.lifecycle.execution.test_url_checks import now
 
 pytestmark = pytest.mark.slow
 

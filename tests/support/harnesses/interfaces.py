@@ -21,8 +21,8 @@ from countersign.server.entries import outcome as web_row
 from tests.support.fakes.api_server.clients import body_of
 from tests.support.harnesses.pages import user_who_sees
 from tests.support.harnesses.terminals import plain
+from tests.support.objects.bot_config import CONFIG
 from tests.support.objects.messages import slack_text
-from tests.unit.test_blocks_shown import CONFIG
 
 BOT = TelegramBot(CONFIG.bots["sre"], ENGLISH)
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import html
+import re
 from http import HTTPStatus
 from typing import Any
 
@@ -38,3 +40,7 @@ def user_who_sees(item: JsonObject, forbidden: tuple[str, ...] = ()) -> User:
     """Alice, who may approve this request: ``await request_page.request(user, name)``."""
     connection: Any = _OneRequest(item, forbidden)
     return User(Client(connection, item["metadata"]["namespace"]), Person("alice", ("sre",)))
+
+
+def text_of(page: str) -> str:
+    return " ".join(html.unescape(re.sub("<[^>]*>", "", page)).split())

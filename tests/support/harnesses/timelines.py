@@ -306,3 +306,10 @@ def _add_jobs(cluster):
             cluster.change(path, lambda live: live.update(status={"conditions": [failed]}))
 
     asyncio.get_running_loop().call_later(45, fail)
+
+
+async def executed(timeline):
+    harness = await proposed(timeline)
+    await harness.approve()
+    await harness.execute(down=timeline.operator_down, canceled_at=timeline.canceled_at)
+    return harness

@@ -1,6 +1,9 @@
 """Requests with a plan of given steps."""
 
+import json
+
 from countersign.operations.model.plan import PlanStep
+from countersign.operations.objects.differences import differences
 from tests.support.objects.builders import item, pending, plan_step
 
 
@@ -22,3 +25,19 @@ def with_steps(*steps, plan=None, **radius):
     read = [PlanStep.model_validate(each).to_json() for each in steps]
     made = {"steps": read, "blastRadius": {"pods": 3, **radius}, **(plan or {})}
     return pending(status={"plan": item()["status"]["plan"] | made})
+
+
+def creation(name, kind="Deployment", pod=None, **spec):
+    fields = {"spec": {**spec, **({"template": {"spec": pod}} if pod else {})}}
+    manifest = {"apiVersion": "apps/v1", "kind": kind, "metadata": {"name": name}, **fields}
+    changes = [change.to_json() for change in differences({}, fields)]
+    made = step("Apply", name, kind=kind, with_={"manifest": json.dumps(manifest)}, changes=changes)
+    del made["target"]["uid"]
+    return made
+
+
+PRIVILEGED = {"containers": [{"name": "main", "securityContext": {"privileged": True}}]}
+
+
+def executing(*words):
+    return step("Exec", "db", kind="Pod", with_={"command": words})

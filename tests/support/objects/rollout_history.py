@@ -8,7 +8,7 @@ from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import PlanStep
 from tests.support.fakes.api_server.patches import copied
-from tests.support.harnesses.operation import OperationHarness
+from tests.support.harnesses.operation import OperationHarness, pod
 from tests.support.harnesses.patch_operations import asked
 from tests.support.objects.builders import TARGET_UID, workload
 
@@ -78,3 +78,11 @@ class RolloutHistory(OperationHarness):
 
 
 THREE = (template("web:1"), template("web:2"), template("web:3"))
+
+
+def replica(ordinal: int, revision: str, *, ready: bool = False, owner: str = "db") -> JsonObject:
+    by = {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": owner, "uid": "1"}
+    labels = {"app": "db", "controller-revision-hash": revision}
+    made = pod(f"{owner}-{ordinal}", owner={**by, "controller": True}, labels=labels)
+    made["status"]["conditions"] = [{"type": "Ready", "status": str(ready)}]
+    return made

@@ -26,9 +26,9 @@ from tests.support.fakes.api_over_http import StoringApi
 from tests.support.for_each import for_each
 from tests.support.objects.archives import REPORT, reported
 from tests.support.objects.builders import NOW, item, pending, signed_by
+from tests.support.objects.namespace_index import INDEX
 from tests.support.objects.store_records import entry, execution
 from tests.support.services.databases import opened
-from tests.unit.cli.test_cluster_options import INDEX
 
 
 def cells(**parts: Any) -> dict[str, str]:

@@ -10,8 +10,7 @@ from countersign.cli.plugin.exits import Exit
 from tests.support.fakes.api_over_http import StoringApi
 from tests.support.for_each import for_each
 from tests.support.objects.builders import item
-
-INDEX = "/api/v1/namespaces/countersign-system/configmaps/countersign-namespaces"
+from tests.support.objects.namespace_index import INDEX
 
 
 def test_every_command_that_connects_accepts_the_name_of_a_cluster() -> None:

@@ -14,8 +14,8 @@ from countersign.cli.plugin.exits import Exit
 from tests.support.fakes.api_over_http import GROUP, StoringApi
 from tests.support.fakes.installed_admission import admission_lists
 from tests.support.objects.archives import REPORT, reported
+from tests.support.objects.namespace_index import INDEX
 
-INDEX = "/api/v1/namespaces/countersign-system/configmaps/countersign-namespaces"
 ADMISSION = "/apis/admissionregistration.k8s.io/v1"
 LEASE = "/apis/coordination.k8s.io/v1/namespaces/countersign-system/leases/countersign-operator"
 

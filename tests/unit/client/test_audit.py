@@ -10,9 +10,9 @@ from countersign.client.records import audit
 from tests.support.for_each import for_each
 from tests.support.objects.aftermath import afterward, answered_no
 from tests.support.objects.builders import item, pending, signed_by
+from tests.support.objects.patch_steps import env, patch, pod
 from tests.support.objects.plans import with_steps
-from tests.unit.view.test_net_change import env, patch, pod
-from tests.unit.view.test_steps import entry, failed, scale, sequence, setting
+from tests.support.objects.sequences import entry, failed, scale, sequence, setting
 
 KNOWN = pending()
 PLAN = KNOWN.status.plan

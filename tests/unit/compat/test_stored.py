@@ -8,39 +8,18 @@ import pytest
 from pydantic import ValidationError
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.chat_link import ChatLink
 from countersign.api.incident import Incident
 from countersign.api.playbook import Playbook
 from countersign.incidents.anomalies import anomaly_key
 from countersign.incidents.playbooks import playbook_name
-from countersign.policy.approval_policy import ApprovalPolicy
-from countersign.schema.models import Model
 from tests.support.for_each import for_each
 from tests.support.releases.promises import RELEASES as PROMISED
-from tests.support.releases.released import FIRST, RELEASES
-from tests.support.releases.stored import FOLDER, RECORDED, key_of, stored
+from tests.support.releases.released import RELEASES
+from tests.support.releases.stored import FOLDER
+from tests.support.releases.stored_objects import MODELS, STORED, names
 
-MODELS: dict[str, type[Model]] = {
-    model.__name__: model
-    for model in (ApprovalRequest, ApprovalPolicy, ChatLink, Incident, Playbook)
-}
-INVALID = "countersign-no-such-zone"
-FILES = [
-    *((name, FIRST) for name in ("requests", "interrupted", "others")),
-    *(("objects", release) for release in RECORDED),
-]
-STORED = {
-    f"{key_of(each)} of {release}": each
-    for name, release in FILES
-    for each in stored(name, release)
-    if each["kind"] in MODELS and each["metadata"]["name"] != INVALID
-}
 PARAMETERS = {"operation", "undo"}
 """In these, parameters are in a field that is named after the operation, and read on their own."""
-
-
-def names(kind: str) -> list[str]:
-    return [name for name in STORED if name.startswith(f"{kind} ")]
 
 
 def test_every_release_has_its_commit_its_interfaces_and_what_it_stores() -> None:

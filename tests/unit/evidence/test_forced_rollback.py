@@ -11,16 +11,8 @@ from countersign.evidence.blocking_pods import deletion_of_blocking_pods
 from countersign.parsing.render import render
 from tests.support.fakes.api_server import EXECUTOR, FakeApiServer, forbidden
 from tests.support.for_each import for_each
-from tests.support.harnesses.operation import pod
 from tests.support.objects.builders import workload
-
-
-def replica(ordinal: int, revision: str, *, ready: bool = False, owner: str = "db") -> JsonObject:
-    by = {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": owner, "uid": "1"}
-    labels = {"app": "db", "controller-revision-hash": revision}
-    made = pod(f"{owner}-{ordinal}", owner={**by, "controller": True}, labels=labels)
-    made["status"]["conditions"] = [{"type": "Ready", "status": str(ready)}]
-    return made
+from tests.support.objects.rollout_history import replica
 
 
 def database(pods: list[JsonObject], **spec: Any) -> tuple[FakeApiServer, ObjectPath]:

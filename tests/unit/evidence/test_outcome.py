@@ -28,8 +28,8 @@ from tests.support.harnesses.timelines import (
     proposed,
     result_of,
 )
+from tests.support.releases.stored_objects import STORED, names
 from tests.support.virtual_time import in_virtual_time
-from tests.unit.compat.test_stored import STORED, names
 from tests.unit.evidence.timelines import CRASHING, NO_IMAGE
 
 RELEASE, STOP = Workload(2), Workload(2, change="scale", to=0)

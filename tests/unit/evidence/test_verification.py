@@ -20,8 +20,8 @@ from tests.support.for_each import for_each
 from tests.support.harnesses.operation import node, pod
 from tests.support.harnesses.reconciler import SCALE, ReconcilerHarness, approved_harness
 from tests.support.objects.builders import after, roll_out, with_status, workload
+from tests.support.objects.rollout_history import replica
 from tests.support.virtual_time import LoopClock, in_virtual_time, settle
-from tests.unit.evidence.test_forced_rollback import replica
 
 
 def degrade(live: JsonObject) -> None:

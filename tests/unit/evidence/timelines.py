@@ -453,3 +453,7 @@ WRONG = {
         LATE, "It looks like a slow start."),
 }  # fmt: skip
 """The timelines that the judge gets wrong, with the result that it gives instead, and why."""
+
+
+def named(start):
+    return next(timeline for timeline in TIMELINES if timeline.name.startswith(start))

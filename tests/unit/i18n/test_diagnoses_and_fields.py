@@ -11,12 +11,13 @@ from countersign.notifications.message import message_of
 from countersign.view.request import view_of
 from countersign.view.title import reason_of
 from tests.support.for_each import for_each
+from tests.support.harnesses.net_change import lines
 from tests.support.objects.builders import pending
 from tests.support.objects.messages import slack_text
+from tests.support.objects.patch_steps import CUT, env, patch, pod
 from tests.support.objects.plans import with_steps
+from tests.support.objects.sequences import scale
 from tests.support.virtual_time import START
-from tests.unit.view.test_net_change import CUT, env, lines, patch, pod
-from tests.unit.view.test_steps import scale
 
 CHINESE = Language(Locale.ZH_TW)
 CRASH = {

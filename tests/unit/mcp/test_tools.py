@@ -4,40 +4,19 @@ from __future__ import annotations
 
 import asyncio
 import json
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
 from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from mcp import Client
-from mcp.server.mcpserver import Context
 from mcp.shared.exceptions import MCPError
 from mcp_types import ElicitRequestParams, ElicitResult
 
-from countersign.client import api
 from countersign.cluster.connection import Call
 from countersign.mcp.page import Page
-from countersign.mcp.tools import create_server
-from tests.support.cluster.agents import Agent
-from tests.support.fakes.connection import Server
+from tests.support.harnesses.mcp_tools import connected
 from tests.support.objects.builders import item, pending
 
 pytestmark = pytest.mark.slow
-
-
-@asynccontextmanager
-async def connected(
-    *answers: Any, client: dict[str, Any] | None = None, **options: Any
-) -> AsyncIterator[tuple[Agent, Server]]:
-    """An agent, and an API server that gives these answers."""
-    server = Server(*answers)
-
-    async def client_of(_: Context) -> api.Client:
-        return server.client
-
-    async with Client(create_server(client_of, **options), **(client or {})) as connection:
-        yield Agent(connection), server
 
 
 NOTHING_LIKE_IT: tuple[dict[str, Any], ...] = ({"items": []}, {"items": []})

@@ -14,15 +14,15 @@ from countersign.notifications.request_updates import News, NewsKind
 from countersign.notifications.text.payload import headline
 from countersign.operations.model.change import HIDDEN
 from tests.support.for_each import for_each
+from tests.support.harnesses.cards import BOT, text_of
 from tests.support.harnesses.reconciler import SCALE
 from tests.support.objects.aftermath import afterward, answered_no, overwritten, scaled
 from tests.support.objects.builders import pending
 from tests.support.objects.messages import CHATS
+from tests.support.objects.patch_steps import env, patch, pod
 from tests.support.objects.plans import with_steps
+from tests.support.objects.sequences import RESTART, scale, sequence, setting, workload_step
 from tests.support.virtual_time import START, in_virtual_time
-from tests.unit.notifications.bots.test_cards import BOT, text_of
-from tests.unit.view.test_net_change import env, patch, pod
-from tests.unit.view.test_steps import RESTART, scale, sequence, setting, workload_step
 
 OVERWRITTEN = "Another writer has overwritten the change."
 IMAGE = workload_step(

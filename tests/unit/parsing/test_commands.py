@@ -7,6 +7,7 @@ from countersign.parsing import parse
 from countersign.parsing.rejection import Rejection, RejectionClass
 from countersign.parsing.render import render
 from tests.support.for_each import for_each
+from tests.support.objects.refused_commands import REFUSED
 
 RESTART = "kubectl rollout restart deployment/web"
 
@@ -68,74 +69,6 @@ def test_commands_are_parsed_in_all_common_spellings(text, command):
 )
 def test_flags_for_output_and_timeouts_are_ignored(flag):
     assert parse(f"{RESTART} {flag}") == parse(RESTART)
-
-
-REFUSED = [
-    ("", "no-target", "empty"),
-    ("  \n ", "no-target", "empty"),
-    ('""', "no-target", "empty"),
-    ("kubectl", "no-target", "no verb"),
-    ("kubectl rollout restart", "no-target", "deployment/web"),
-    ("kubectl rollout undo deploy", "no-target", "without a name"),
-    ("kubectl rollout restart deploy/", "no-target", "deployment/web"),
-    ("kubectl label web a=b", "ambiguous", "without a kind"),
-    ("kubectl rollout restart deploy,pod web", "unsupported", "Pod"),
-    ("kubectl rollout restart deploy/web-*", "ambiguous", "pattern"),
-    ("kubectl evict pod -l app=web", "ambiguous", "--selector"),
-    ("kubectl scale deploy web --all --replicas=0", "ambiguous", "--all"),
-    ("kubectl rollout restart deploy/web -n a -n b", "ambiguous", "twice"),
-    ("kubectl scale deploy/web --replicas=3 --replicas 4", "ambiguous", "twice"),
-    ("kubectl rollout restart pod/web", "unsupported", "Deployment, StatefulSet or DaemonSet"),
-    ("kubectl rollout restart rs/web", "unsupported", "ReplicaSet"),
-    ("kubectl scale ds/web --replicas=1", "unsupported", "DaemonSet"),
-    (
-        "kubectl rollout restart deployment.extensions/web",
-        "unsupported",
-        "Deployment, StatefulSet or DaemonSet",
-    ),
-    ("kubectl rollout restart deploy/Web", "malformed", "lowercase"),
-    ("kubectl rollout restart deploy/wеb", "malformed", "U+0435 CYRILLIC SMALL LETTER IE"),
-    ("kubectl rollout restart deploy/ｗeb", "malformed", "FULLWIDTH"),
-    ("kubectl rollout restart deploy/web -n shop.a", "malformed", "valid namespace"),
-    ("kubectl rollout restart deploy/web -n ''", "malformed", "empty"),
-    ("kubectl rollout restart deploy/web -n", "malformed", "requires a value"),
-    ("kubectl rollout restart deploy/web -namespace shop", "malformed", "--namespace"),
-    ("kubectl rollout restart deploy/web -as root", "malformed", "Write --as."),
-    ("kubectl rollout restart deploy/" + "a" * 254, "malformed", "253"),
-    ("kubectl scale deploy/web", "malformed", "--replicas=3"),
-    ("kubectl scale deploy/web --replicas=-1", "malformed", "0 to 10000"),
-    ("kubectl scale deploy/web --replicas=10001", "malformed", "0 to 10000"),
-    ("kubectl scale deploy/web --replicas=010", "malformed", "0 to 10000"),
-    ("kubectl scale deploy/web --replicas=three", "malformed", "0 to 10000"),
-    ("kubectl scale deploy/web --replicas=" + "9" * 900, "malformed", "0 to 10000"),
-    ("kubectl run web --image=web --dry-run=client", "read-only", "spec.dryRun"),
-    ("kubectl rollout restart deploy/web --as=root", "unsupported", "another cluster or user"),
-    ("kubectl rollout restart -f web.yaml", "unsupported", "reads a file"),
-    ("kubectl scale deploy/web --replicas=2 --record", "unsupported", "annotation"),
-    ("kubectl rollout restart deploy/web --grace", "unsupported", '"--grace"'),
-    ("KUBECONFIG=/tmp/k kubectl rollout restart deploy/web", "unsupported", "environment"),
-    ("sudo -u bob kubectl rollout restart deploy/web", "ambiguous", "Write only the command"),
-    ("kubectl frobnicate deploy/web", "unsupported", "docs/reference/operations.md"),
-    ("kubectl scale deploy/web --replica=2", "unsupported", "Did you mean --replicas?"),
-    ("kubectl scael deploy/web", "unsupported", "Did you mean kubectl scale?"),
-    ("kubectl restart deploy/web", "unsupported", "Did you mean kubectl rollout restart?"),
-    ("kubectl cordn node-1", "unsupported", "Did you mean kubectl cordon?"),
-    ('kubectl patch svc/web -p {"spec":{}}', "malformed", "Write it in single quotes"),
-    ("kubectl patch svc/web -p {spec:{}}", "malformed", "Write it in single quotes"),
-    ("helm upgrade web .", "unsupported", "helm"),
-    ("docker restart web", "unsupported", "docker"),
-    ("echo kubectl rollout restart deploy/web", "ambiguous", "Write only the command"),
-    ("Run `kubectl cordon a` and `kubectl drain a`", "compound", "more than one command"),
-    ("kubectl get deploy web", "read-only", "changes nothing"),
-    ("kubectl rollout status deploy/web", "read-only", "changes nothing"),
-    ("helm list", "unsupported", "docs/guides/everyday.md"),
-    ("kubectl edit deploy/web", "interactive", "interactive"),
-    ("kubectl exec -it web-0 -- /bin/bash", "interactive", "interactive"),
-    ("kubectl port-forward svc/web 80", "interactive", "interactive"),
-    ("kubectl autoscale deploy web --max=3", "unsupported", "Apply"),
-    ("kubectl cp a web-0:/b", "unsupported", "not supported"),
-    ("ssh root@worker-1", "interactive", "host"),
-]
 
 
 @for_each(("text", "rejected", "hint"), REFUSED)

@@ -18,10 +18,10 @@ from countersign.parsing.rejection import MAX_MESSAGE, Rejection
 from countersign.parsing.render import describe, render
 from countersign.parsing.shell import command_line
 from tests.support.for_each import for_each
+from tests.support.objects.chinese_texts import CHINESE
+from tests.support.objects.english_texts import SENTENCES
 from tests.support.properties import examples
 from tests.unit.parsing.strategies import RENDERED, operations, words_of_commands
-from tests.unit.parsing.test_chinese import CHINESE
-from tests.unit.parsing.test_texts import SENTENCES
 
 pytestmark = pytest.mark.slow
 

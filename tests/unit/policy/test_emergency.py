@@ -8,17 +8,16 @@ from pathlib import Path
 
 from countersign.api.approval_request_spec import Verify
 from countersign.cluster.kinds import Resource
-from countersign.i18n.language import Language, Locale
 from countersign.policy.own_changes import COVERED
 from countersign.policy.safeguard_gaps import gap_in_safeguards
 from tests.support.fakes.pages import CART
 from tests.support.for_each import for_each
+from tests.support.harnesses.break_glass import objection, team
 from tests.support.harnesses.operation import pod
 from tests.support.harnesses.reconciler import ReconcilerHarness
-from tests.support.objects.builders import policy, signature, signed, under, workload
+from tests.support.objects.builders import under, workload
 from tests.support.objects.rollout_history import LABELS, keeper
 
-RULES = {"groups": ["on-call"], "ownRequests": {"riskAtMost": "high"}, "reviewWithin": "72h"}
 HELM = "helm.toolkit.fluxcd.io/v2"
 MAIN = {"name": "main", "image": "example/web:2", "envFrom": [{"configMapRef": {"name": "conf"}}]}
 ON_THE_NODE = {"volumes": [{"name": "logs", "hostPath": {"path": "/var/log"}}]}
@@ -85,16 +84,6 @@ def of_main(**fields):
     return of_pods(containers=[{"name": "main", **fields}])
 
 
-def team(check=CART, **rules):
-    return policy("team", rollbackOnFailure=True, urlChecks=[check], breakGlass=RULES | rules)
-
-
-def break_glass(harness):
-    fields = {"groups": ("on-call",), "break_glass": True, "comment": "It is down."}
-    entry = signature("olga", plan=harness.request.status.plan.digest, **fields)
-    harness.request = signed(harness.request, entry)
-
-
 async def planned(*actions, objects=(), rules=None, check=CART, **spec):
     steps = [{"action": each} if isinstance(each, str) else {"operation": each} for each in actions]
     harness = ReconcilerHarness(action=None, steps=steps, requested_by="olga", **spec)
@@ -105,20 +94,6 @@ async def planned(*actions, objects=(), rules=None, check=CART, **spec):
     await harness.reconcile()
     assert harness.request.status.plan, harness.message
     return harness
-
-
-async def objection(harness):
-    """Break the glass as the requester. Returns why that does not count, or None if it does."""
-    break_glass(harness)
-    await harness.reconcile()
-    if harness.phase == "Approved":
-        assert harness.request.is_approved_by_requester
-        return None
-    why = harness.request.status.own_approval.why_not
-    assert harness.phase == "Pending"
-    assert "needs an approver" not in Language(Locale.ZH_TW).translate(why)
-    assert " it " not in Language(Locale.ZH_TW).translate(why)
-    return why
 
 
 async def why_not(*actions, **setting):

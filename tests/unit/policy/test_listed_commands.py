@@ -14,32 +14,17 @@ from countersign.policy.facts import past_approval
 from countersign.policy.replay import DifferenceKind, Replay, finished_request
 from countersign.policy.summary import approved_automatically
 from countersign.stores.records import ExecutionFilter
+from tests.support.harnesses.listed_commands import DF, LISTS, TEAM, proposed
+from tests.support.harnesses.operation import pod
 from tests.support.harnesses.reconciler import ReconcilerHarness
 from tests.support.objects.builders import RESTART_WEB, absolute, after, policy, under
 from tests.support.virtual_time import LoopClock, in_virtual_time
-from tests.unit.lifecycle.execution.test_observation import pod
 
-DF = "kubectl exec web-abc-1 -- df -h"
-LISTS = {"approvedCommands": [["df", "-h"], ["uptime"]]}
-TEAM = policy("team", rollbackOnFailure=True, urlChecks=[{"name": "a", "url": "http://a"}], **LISTS)
 LIMITS = {
     "freeze": {"freezeWindows": [absolute(-1, 1)]},
     "rate limit": {"rateLimit": {"count": 1, "per": "1h"}},
     "cooldown": {"cooldown": "1h"},
 }
-
-
-async def proposed(*actions, policies=(TEAM,), past=None, live=None, ending=None, **spec):
-    """Reconcile a request until it has ended or waits."""
-    written = {"action": None, "steps": [{"action": action} for action in actions]}
-    written = written if len(actions) > 1 else {"action": actions[0] if actions else DF}
-    harness = ReconcilerHarness(check_helped=True, **written, **spec)
-    harness.cluster.put(live or pod())
-    harness.cluster.endings.extend([ending] if ending else ())
-    harness.policies.circumstances = under(*policies, past=past)
-    while (await harness.reconcile()).status is not None:
-        pass
-    return harness
 
 
 async def earlier_command():

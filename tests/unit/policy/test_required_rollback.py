@@ -14,10 +14,10 @@ from countersign.policy.requirements.limits import cooled_down_at
 from tests.support.cluster.steps import smoke
 from tests.support.fakes.api_server.errors import forbidden
 from tests.support.fakes.commands import TOOLBOX
+from tests.support.fakes.metrics import CHECK
 from tests.support.harnesses.timelines import Timeline, Workload, _create, proposed
 from tests.support.objects.builders import START, playbook, policy, under
 from tests.support.virtual_time import in_virtual_time
-from tests.unit.lifecycle.execution.test_metric_checks import CHECK
 
 TEST = smoke("example/passes")
 AUTOMATIC = {"riskAtMost": "high", "operations": ["SetImage", "Patch", "Apply", "Exec"]}

@@ -16,12 +16,12 @@ from countersign.errors import ApiError
 from countersign.lifecycle.approval.policy_cache import PolicyCache
 from tests.support.fakes.api_server.clients import body_of
 from tests.support.fakes.api_server.selectors import fields_match
+from tests.support.harnesses.listed_commands import DF, LISTS, proposed
+from tests.support.harnesses.operation import pod
+from tests.support.harnesses.policy_watch import Harness, PolicyServer
 from tests.support.harnesses.reconciler import ReconcilerHarness
 from tests.support.objects.builders import START, approved, planned, policy_body
 from tests.support.virtual_time import in_virtual_time
-from tests.unit.lifecycle.execution.test_observation import pod
-from tests.unit.policy.test_listed_commands import DF, LISTS, proposed
-from tests.unit.runtime.test_policy_watch import Harness, PolicyServer
 
 JsonObject = dict[str, Any]
 WEEK = {"rateLimit": {"count": 20, "per": "168h"}}

@@ -6,22 +6,18 @@ import re
 from typing import Any
 
 import pytest
-from aiohttp import web
 from aiohttp.test_utils import TestClient, TestServer
 from structlog.testing import capture_logs
 
-from countersign.client.api import Person
-from countersign.cluster.connection import Call
 from countersign.errors import ApiError
 from countersign.server import request_page
 from countersign.server.app import HEADERS, create_app
-from countersign.server.pages import User
 from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
+from tests.support.harnesses.buttons import LoggedIn, api_with, press
 from tests.support.objects.builders import (
     DIGEST,
     OTHER,
-    UID,
     item,
     plan_step,
     scaled_back,
@@ -30,42 +26,6 @@ from tests.support.objects.builders import (
 
 NOTHING: list[Any] = [{"items": []}] * 20
 """What a page reads, if there is nothing."""
-FORM = {"uid": UID, "plan": DIGEST, "comment": " Go ahead. "}
-
-
-class LoggedIn:
-    """Treats every visitor as Alice."""
-
-    address = "http://page"
-
-    def __init__(self, api: Server) -> None:
-        self.alice = User(api.client, Person("alice", ("sre",)))
-
-    async def user(self, _: web.Request) -> User:
-        return self.alice
-
-
-def api_with(**parts: Any) -> Server:
-    """An API server with one request."""
-
-    def answer(call: Call) -> dict[str, Any]:
-        if "reviews" in call.path:
-            return {"status": {"userInfo": {"username": "alice"}, "allowed": True}}
-        return item(**parts) if call.method != "POST" else item(name="undo-scale-web")
-
-    return Server(*[answer] * 30)
-
-
-async def press(api: Server, button: str, language: str = "en", **form: str) -> tuple[int, str]:
-    """Press a button. Returns the status, and the text or where the browser is sent."""
-    async with TestClient(TestServer(create_app(LoggedIn(api)))) as client:
-        answer = await client.post(
-            f"/requests/shop/scale-web/{button}",
-            data=FORM | form,
-            headers={"Origin": LoggedIn.address, "Accept-Language": language},
-            allow_redirects=False,
-        )
-        return answer.status, answer.headers.get("Location") or await answer.text()
 
 
 @pytest.mark.slow

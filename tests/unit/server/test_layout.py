@@ -18,9 +18,9 @@ from countersign.server.history import Filter, history
 from countersign.server.inbox import inbox
 from countersign.view.request import view_of
 from tests.support.for_each import for_each
-from tests.support.harnesses.pages import user_who_sees
+from tests.support.harnesses.buttons import api_with, press
+from tests.support.harnesses.pages import text_of, user_who_sees
 from tests.support.objects.builders import OTHER, item, pending, plan_step, scaled_back, signed_by
-from tests.unit.server.test_app import api_with, press
 
 AGENT = "system:serviceaccount:shop:claude"
 IMAGE = {"field": "spec.template.spec.containers[web].image", "before": "a:1", "after": "b:1"}
@@ -49,10 +49,6 @@ def chinese() -> Iterator[None]:
     words.choose("zh-TW")
     yield
     words.choose("en")
-
-
-def text_of(page: str) -> str:
-    return " ".join(html.unescape(re.sub("<[^>]*>", "", page)).split())
 
 
 async def page_of(**parts: Any) -> str:

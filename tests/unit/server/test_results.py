@@ -14,13 +14,12 @@ from countersign.server.result_card import rows_of, worst_count
 from countersign.view.result.model import Cell, Measure, ObservationPeriod, ResultView
 from tests.support.fakes.api_server.clients import body_of
 from tests.support.for_each import for_each
-from tests.support.harnesses.pages import user_who_sees
+from tests.support.harnesses.pages import text_of, user_who_sees
 from tests.support.harnesses.timelines import OK, Timeline, Workload, result_of
 from tests.support.objects.builders import signed_by
+from tests.support.objects.observed_requests import observed, workload
 from tests.support.virtual_time import START, in_virtual_time
 from tests.unit.evidence.timelines import CRASHING
-from tests.unit.server.test_charts import observed, workload
-from tests.unit.server.test_layout import text_of
 
 PODS = Measure("Ready pods", Cell(3, 3), None, Cell(2, 3, "OOMKilled", "bad"))
 CART = Measure("URL cart", Cell(20, 20, word="OK"), None, Cell(0, 20, "HTTP 503", "bad"))

@@ -1,12 +1,10 @@
 """The first line about a request is the most important statement that is true."""
 
-import json
 from datetime import UTC, datetime
 
 from countersign.api.tasks import REVERT_CHECK
 from countersign.notifications.message import message_of
 from countersign.operations.model.change import HIDDEN
-from countersign.operations.objects.differences import differences
 from countersign.view.headline import headline
 from countersign.view.request import view_of
 from countersign.view.result.build import result_of
@@ -14,8 +12,8 @@ from countersign.view.result.message import result_text
 from countersign.view.state import state_of
 from tests.support.for_each import for_each
 from tests.support.objects.builders import item, pending, plan_step, scaled_back
-from tests.support.objects.plans import step, with_steps
-from tests.unit.view.test_steps import (
+from tests.support.objects.plans import PRIVILEGED, creation, executing, step, with_steps
+from tests.support.objects.sequences import (
     EXEC,
     REPAIR,
     RESTART,
@@ -34,18 +32,6 @@ DONE = "Done; 5 of 5 replicas are available."
 def first_line(request):
     first = headline(request, view_of(request))
     return first.alarm, f"{first.text} {first.caution}".strip()
-
-
-def creation(name, kind="Deployment", pod=None, **spec):
-    fields = {"spec": {**spec, **({"template": {"spec": pod}} if pod else {})}}
-    manifest = {"apiVersion": "apps/v1", "kind": kind, "metadata": {"name": name}, **fields}
-    changes = [change.to_json() for change in differences({}, fields)]
-    made = step("Apply", name, kind=kind, with_={"manifest": json.dumps(manifest)}, changes=changes)
-    del made["target"]["uid"]
-    return made
-
-
-PRIVILEGED = {"containers": [{"name": "main", "securityContext": {"privileged": True}}]}
 
 
 @for_each(
@@ -117,10 +103,6 @@ def running(*words):
 def patched(kind, field, after):
     changes = [{"field": field, "before": "a", "after": after}]
     return step("Patch", kind=kind, with_={"patch": "{}"}, changes=changes)
-
-
-def executing(*words):
-    return step("Exec", "db", kind="Pod", with_={"command": words})
 
 
 UNSHOWN = "Runs a command in db that is not shown here: read it."

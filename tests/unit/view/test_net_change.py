@@ -6,40 +6,18 @@ from countersign.cli.plugin.output.details import confirmation, details
 from countersign.mcp import answers
 from countersign.notifications.message import message_of
 from countersign.operations.model.change import HIDDEN
-from countersign.operations.objects.differences import differences
 from countersign.view.changes.fields import field_name
 from countersign.view.request import view_of
 from tests.support.for_each import for_each
+from tests.support.harnesses.net_change import lines
 from tests.support.harnesses.terminals import plain
 from tests.support.objects.messages import slack_text
-from tests.support.objects.plans import step, with_steps
-from tests.unit.view.test_headline import PRIVILEGED, creation, executing
-from tests.unit.view.test_steps import NOW, RESTART, scale, sequence, workload_step
+from tests.support.objects.patch_steps import CUT, env, patch, pod
+from tests.support.objects.plans import PRIVILEGED, creation, executing, step, with_steps
+from tests.support.objects.sequences import NOW, RESTART, scale, sequence
 
 PROBE = {"httpGet": {"path": "/up", "port": 80}, "periodSeconds": 10}
 SIDECAR = {"name": "log", "image": "log:1", "imagePullPolicy": "Always"}
-
-
-def patch(before, after, kind="Deployment", name="web"):
-    changes = [change.to_json() for change in differences(before, after, kind, "7")]
-    return workload_step("Patch", name=name, kind=kind, with_={"patch": "{}"}, changes=changes)
-
-
-def pod(*others, **fields):
-    main = {"name": "main", "image": "web:1", **fields}
-    return {"spec": {"template": {"spec": {"containers": [main, *others]}}}}
-
-
-def env(**values):
-    return pod(env=[{"name": name, "value": value} for name, value in values.items()])
-
-
-def lines(request, **options):
-    net = view_of(request, **options).net_change
-    return [line.text for changed in net.objects for line in changed.lines]
-
-
-CUT = patch(*(pod(resources={"limits": {"memory": size}}) for size in ("512Mi", "64Mi")))
 
 
 @for_each(

@@ -11,11 +11,10 @@ from countersign.view.request import view_of
 from countersign.view.state import state_of
 from tests.support.fakes.pod_controller import PodController
 from tests.support.harnesses.reconciler import OperatorHarness, ReconcilerHarness
+from tests.support.harnesses.rollbacks import IMAGE, failed, spec_of
 from tests.support.objects.builders import after
 from tests.support.objects.rollout_history import keeper, template
 from tests.support.virtual_time import LoopClock, in_virtual_time
-from tests.unit.lifecycle.execution.test_rollback import IMAGE, spec_of
-from tests.unit.view.test_result import failed
 
 VIEWER = Permissions("ann", approve=False, cancel=False, propose=False)
 

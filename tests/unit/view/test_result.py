@@ -12,26 +12,19 @@ from countersign.notifications.message import message_about
 from countersign.notifications.request_updates import latest_news
 from countersign.view.result.build import result_of
 from tests.support.harnesses.incidents import IncidentHarness, incident
+from tests.support.harnesses.rollbacks import (
+    ENV,
+    IMAGE,
+    executed,
+    failed,
+    proposed,
+)
 from tests.support.harnesses.terminals import plain
 from tests.support.objects.builders import NOW, after
 from tests.support.objects.messages import slack_text
 from tests.support.virtual_time import in_virtual_time
-from tests.unit.lifecycle.execution.test_rollback import (
-    ENV,
-    IMAGE,
-    crashes_with_the_new_image,
-    executed,
-    proposed,
-)
 
 pytestmark = pytest.mark.slow
-
-
-async def failed(*actions, seconds=0, **spec):
-    harness, pods = proposed(*actions, **spec)
-    pods.fault_of = crashes_with_the_new_image(harness, seconds)
-    await executed(harness)
-    return harness.request
 
 
 def in_chat(request):

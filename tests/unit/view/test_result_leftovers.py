@@ -11,10 +11,9 @@ from countersign.timing.stopping import Stop
 from countersign.view.result.build import result_of
 from tests.support.fakes.incident_pods import Behavior
 from tests.support.harnesses.incidents import IncidentHarness, incident
-from tests.support.harnesses.timelines import Timeline, Workload, proposed
+from tests.support.harnesses.timelines import Timeline, Workload, executed, proposed
 from tests.support.virtual_time import in_virtual_time
-from tests.unit.evidence.timelines import CRASHING
-from tests.unit.view.test_result_table import executed, named
+from tests.unit.evidence.timelines import CRASHING, named
 
 pytestmark = pytest.mark.slow
 

@@ -6,22 +6,11 @@ import pytest
 
 from countersign.api.duration import format_duration
 from countersign.view.result.build import result_of
-from tests.support.harnesses.timelines import Behavior, Timeline, Workload, proposed
+from tests.support.harnesses.timelines import Behavior, Timeline, Workload, executed
 from tests.support.virtual_time import in_virtual_time
-from tests.unit.evidence.timelines import TIMELINES
+from tests.unit.evidence.timelines import named
 
 pytestmark = pytest.mark.slow
-
-
-async def executed(timeline):
-    harness = await proposed(timeline)
-    await harness.approve()
-    await harness.execute(down=timeline.operator_down, canceled_at=timeline.canceled_at)
-    return harness
-
-
-def named(start):
-    return next(timeline for timeline in TIMELINES if timeline.name.startswith(start))
 
 
 def cells(request):

@@ -17,8 +17,8 @@ from countersign.errors import ApiError
 from countersign.operations.bases.manifest import read_manifest
 from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
+from tests.support.harnesses.mcp_tools import connected
 from tests.support.objects.builders import item
-from tests.unit.mcp.test_tools import connected
 
 
 def config(name: str, data: str = "{}") -> str:

@@ -14,9 +14,8 @@ from countersign.view.state import label_of
 from tests.support.fakes.incident_pods import Behavior
 from tests.support.harnesses.incidents import KEPT, ROLLED_BACK
 from tests.support.harnesses.timelines import OK, Timeline, Workload, proposed
-from tests.support.virtual_time import in_virtual_time
+from tests.support.virtual_time import in_virtual_time, now
 from tests.unit.evidence.timelines import CRASHING
-from tests.unit.lifecycle.execution.test_url_checks import now
 
 pytestmark = pytest.mark.slow
 

@@ -18,15 +18,14 @@ from countersign.view.result import build
 from tests.support.fakes.pages import CART, HANGS
 from tests.support.harnesses.incidents import ROLLED_BACK, UNVERIFIED, VERIFIED
 from tests.support.harnesses.timelines import proposed, result_of
-from tests.support.objects.builders import policy, under
-from tests.support.virtual_time import in_virtual_time
-from tests.unit.lifecycle.execution.test_url_checks import (
+from tests.support.harnesses.url_checks import (
     RELEASE,
     helped,
-    now,
     page,
     seconds_from_last_step_to_rollback,
 )
+from tests.support.objects.builders import policy, under
+from tests.support.virtual_time import in_virtual_time, now
 
 pytestmark = pytest.mark.slow
 

@@ -15,8 +15,8 @@ from countersign.view.result.message import result_text
 from tests.support.fakes.pages import HANGS, SLOW, pages
 from tests.support.harnesses.incidents import ROLLED_BACK, UNVERIFIED, VERIFIED
 from tests.support.harnesses.timelines import proposed
-from tests.support.virtual_time import in_virtual_time
-from tests.unit.lifecycle.execution.test_url_checks import RELEASE, now, page
+from tests.support.harnesses.url_checks import RELEASE, page
+from tests.support.virtual_time import in_virtual_time, now
 
 pytestmark = pytest.mark.slow
 

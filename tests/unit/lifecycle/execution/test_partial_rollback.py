@@ -13,11 +13,11 @@ from countersign.timing.stopping import Stop
 from countersign.view.offers import UNDO, offers
 from countersign.view.state import label_of
 from tests.support.fakes.incident_cluster import IncidentCluster
+from tests.support.fakes.metrics import CHECK, StoredMetrics
 from tests.support.harnesses.incidents import IncidentHarness, incident
 from tests.support.objects.builders import policy, under, workload
 from tests.support.objects.messages import message_after
 from tests.support.virtual_time import in_virtual_time
-from tests.unit.lifecycle.execution.test_metric_checks import CHECK, StoredMetrics
 
 pytestmark = pytest.mark.slow
 

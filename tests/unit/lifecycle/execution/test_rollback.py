@@ -10,40 +10,24 @@ import pytest
 from countersign.api.progress import RollbackOutcome
 from tests.support.fakes.api_server import unavailable
 from tests.support.fakes.pod_controller import PodController
-from tests.support.harnesses.reconciler import OperatorHarness, ReconcilerHarness
+from tests.support.harnesses.reconciler import OperatorHarness
+from tests.support.harnesses.rollbacks import (
+    ENV,
+    IMAGE,
+    crashes_with_the_new_image,
+    executed,
+    proposed,
+    spec_of,
+)
 from tests.support.objects.builders import after
 from tests.support.objects.interrupted_requests import config_map
-from tests.support.virtual_time import LoopClock, in_virtual_time
+from tests.support.virtual_time import in_virtual_time
 
-ENV, IMAGE = "set env deployment/web MODE=new", "set image deployment/web main=web:2"
 SCALE = "scale deployment/web --replicas={}".format
-
-
-def spec_of(*actions, **spec):
-    steps = [{"action": f"kubectl {action}"} for action in actions]
-    return {"action": None, "steps": steps, "rollbackOnFailure": True, **spec}
-
-
-def proposed(*actions, **spec):
-    harness = ReconcilerHarness(clock=LoopClock(), **spec_of(*actions, **spec))
-    return harness, PodController(harness, MODE="old")
-
-
-def crashes_with_the_new_image(harness, seconds=40):
-    def fault_of(_name, container):
-        is_new = container["image"] == "web:2" and harness.clock.now() >= after(seconds)
-        return "crashes" if is_new else None
-
-    return fault_of
 
 
 def container_of(live):
     return live["spec"]["template"]["spec"]["containers"][0]
-
-
-async def executed(harness):
-    await harness.approve()
-    await harness.reconcile()
 
 
 @in_virtual_time

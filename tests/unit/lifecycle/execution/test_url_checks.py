@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import itertools
 import random
 from dataclasses import replace
@@ -29,48 +28,28 @@ from countersign.view.state import state_of
 from tests.support.cluster.steps import smoke
 from tests.support.fakes.commands import TOOLBOX
 from tests.support.fakes.pages import CART, HANGS, pages, served_by_pods
+from tests.support.harnesses import break_glass
 from tests.support.harnesses.incidents import KEPT, ROLLED_BACK, UNVERIFIED, VERIFIED
 from tests.support.harnesses.reconciler import ReconcilerHarness
 from tests.support.harnesses.terminals import plain
 from tests.support.harnesses.timelines import NEW_IMAGE, OK, Timeline, Workload, proposed, result_of
+from tests.support.harnesses.url_checks import (
+    RELEASE,
+    helped,
+    page,
+    seconds_from_last_step_to_rollback,
+)
 from tests.support.objects.builders import policy, under
 from tests.support.objects.workloads import config_map
-from tests.support.virtual_time import START, LoopClock, in_virtual_time
+from tests.support.virtual_time import START, LoopClock, in_virtual_time, now
 from tests.unit.evidence.timelines import CRASHING
-from tests.unit.policy import test_emergency
 
 pytestmark = pytest.mark.slow
-
-RELEASE = Timeline("a release with ready pods", (), Workload(2))
-
-
-def now():
-    return asyncio.get_running_loop().time()
-
-
-def page(before, after):
-    """A page whose status, or function for it, depends on the image of `web`."""
-
-    def answer(harness):
-        status = after if harness.container["image"] == NEW_IMAGE else before
-        return status() if callable(status) else status
-
-    return answer
 
 
 def failing(share, seed=1):
     chance = random.Random(seed)
     return lambda: 500 if chance.random() < share else 200
-
-
-def seconds_from_last_step_to_rollback(harness):
-    progress = harness.request.progress
-    return (progress.rollback[0].started_at - progress.observed_since).total_seconds()
-
-
-async def helped(harness):
-    await harness.follow_up()
-    return harness.request.status.helped
 
 
 @pytest.mark.parametrize(
@@ -320,11 +299,11 @@ async def test_a_request_that_only_stops_a_workload_is_not_rolled_back_for_its_u
 @in_virtual_time
 async def test_a_stop_that_its_requester_approves_is_rolled_back_for_a_url(url, replicas, outcome):
     harness = await proposed(STOP.having(url=url, rollback="required"))
-    harness.policies.circumstances = under(test_emergency.team())
+    harness.policies.circumstances = under(break_glass.team())
     spec = harness.request.spec.model_copy(update={"requested_by": "olga"})
     harness.request = harness.request.model_copy(update={"spec": spec})
     await harness.reconcile()
-    assert await test_emergency.objection(harness) is None
+    assert await break_glass.objection(harness) is None
     await harness.execute()
     stored = harness.request.status.outcome
     assert (stored.health, stored.change) == outcome, harness.message

@@ -18,10 +18,10 @@ from tests.support.cluster.steps import smoke
 from tests.support.fakes.pages import CART, served_by_pods
 from tests.support.harnesses.incidents import KEPT, ROLLED_BACK, UNVERIFIED, VERIFIED
 from tests.support.harnesses.timelines import NEW_IMAGE, Timeline, Workload, proposed, result_of
+from tests.support.harnesses.url_checks import RELEASE, page
 from tests.support.objects.builders import policy, under
 from tests.support.objects.workloads import config_map
-from tests.support.virtual_time import in_virtual_time
-from tests.unit.lifecycle.execution.test_url_checks import RELEASE, now, page
+from tests.support.virtual_time import in_virtual_time, now
 
 pytestmark = pytest.mark.slow
 

@@ -8,12 +8,10 @@ import pytest
 
 from countersign.api.hold import HoldStatus
 from countersign.api.phase import Phase
-from countersign.i18n.language import Language
 from countersign.notifications.bots.cards import card_of, mentions, present, replies
 from countersign.notifications.bots.confirmation import TOO_LONG, ChatLimits, whole_plan
-from countersign.notifications.bots.telegram import TelegramBot, text_and_entities
-from countersign.notifications.config import NotificationConfig
 from countersign.operations.model.change import Change
+from tests.support.harnesses.cards import BOT, CONFIG, text_of
 from tests.support.objects.builders import (
     UID,
     after,
@@ -30,17 +28,6 @@ from tests.support.objects.builders import (
 )
 from tests.support.virtual_time import START
 
-CONFIG = NotificationConfig.model_validate(
-    {
-        "bots": {"sre": {"service": "telegram", "chat": -1, "token": {"env": "T"}}},
-        "routes": [
-            {"channels": ["sre"], "remindAfter": "15m", "mention": ["@late"]},
-            {"channels": ["sre"], "phases": ["Failed"], "mention": ["@failed"]},
-        ],
-    }
-)
-BOT = TelegramBot(CONFIG.bots["sre"], Language(time_zone="Europe/Berlin"))
-
 
 def message_of(state):
     return present(state, CONFIG, "prod-eu", START)
@@ -48,10 +35,6 @@ def message_of(state):
 
 def changed(of, **status):
     return with_status(of, of.status.model_copy(update=status))
-
-
-def text_of(card):
-    return text_and_entities(card)[0]
 
 
 def replies_to(state):

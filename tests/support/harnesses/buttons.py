@@ -1,0 +1,52 @@
+"""Presses the buttons of the web UI as a user who is logged in, without a cluster."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from aiohttp import web
+from aiohttp.test_utils import TestClient, TestServer
+
+from countersign.client.api import Person
+from countersign.cluster.connection import Call
+from countersign.server.app import create_app
+from countersign.server.pages import User
+from tests.support.fakes.connection import Server
+from tests.support.objects.builders import DIGEST, UID, item
+
+FORM = {"uid": UID, "plan": DIGEST, "comment": " Go ahead. "}
+
+
+class LoggedIn:
+    """Treats every visitor as Alice."""
+
+    address = "http://page"
+
+    def __init__(self, api: Server) -> None:
+        self.alice = User(api.client, Person("alice", ("sre",)))
+
+    async def user(self, _: web.Request) -> User:
+        return self.alice
+
+
+def api_with(**parts: Any) -> Server:
+    """An API server with one request."""
+
+    def answer(call: Call) -> dict[str, Any]:
+        if "reviews" in call.path:
+            return {"status": {"userInfo": {"username": "alice"}, "allowed": True}}
+        return item(**parts) if call.method != "POST" else item(name="undo-scale-web")
+
+    return Server(*[answer] * 30)
+
+
+async def press(api: Server, button: str, language: str = "en", **form: str) -> tuple[int, str]:
+    """Press a button. Returns the status, and the text or where the browser is sent."""
+    async with TestClient(TestServer(create_app(LoggedIn(api)))) as client:
+        answer = await client.post(
+            f"/requests/shop/scale-web/{button}",
+            data=FORM | form,
+            headers={"Origin": LoggedIn.address, "Accept-Language": language},
+            allow_redirects=False,
+        )
+        return answer.status, answer.headers.get("Location") or await answer.text()
