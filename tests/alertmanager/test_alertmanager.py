@@ -16,7 +16,7 @@ from devcluster import Cluster
 from devcluster.programs.builder import build
 from devcluster.programs.pins import ALERTMANAGER_BUNDLE
 from devcluster.system.ports import free_port
-from tests.e2e.incidents.test_responding import approve_playbook, create_responder, opened
+from tests.support.cluster.responders import approve_playbook, create_responder, opened
 from tests.support.cluster.server_clients import create_account, grant, token
 from tests.support.cluster.server_process import start_server
 from tests.support.cluster.team import JsonObject, Team

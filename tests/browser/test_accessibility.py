@@ -2,22 +2,18 @@
 
 from __future__ import annotations
 
-import os
 from collections.abc import Callable
-from pathlib import Path
-from typing import Any
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Page, expect
 
 from devcluster import Cluster, OperatorProcess
 from tests.browser.conftest import DESK, PHONE
-from tests.browser.test_approving import RESTART, Open, show
 from tests.support.cluster.team import Team
+from tests.support.harnesses.accessibility import check
+from tests.support.harnesses.browser import RESTART, Open, show
+from tests.support.objects.alert_incidents import incident
 
-SCREENSHOTS = os.environ.get("COUNTERSIGN_SCREENSHOTS")
-"""A folder for screenshots: ``docs/images`` for those of the documentation."""
 REPAIR = (
     "kubectl scale deployment/web --replicas=6",
     "kubectl set env deployment/web CACHE=disk",
@@ -74,13 +70,6 @@ def busy(cluster: Cluster, operator: OperatorProcess) -> Team:
     return shop
 
 
-def incident(name: str, summary: str) -> dict[str, Any]:
-    alert = {"labels": {"alertname": "HighErrorRate", "service": "checkout"}}
-    spec = {"summary": summary, "affectedServices": ["checkout"], "signals": [alert]}
-    version = "countersign.dev/v1alpha1"
-    return {"apiVersion": version, "kind": "Incident", "metadata": {"name": name}, "spec": spec}
-
-
 @pytest.mark.extended
 @pytest.mark.parametrize(
     ("name", "scheme", "size"),
@@ -101,17 +90,6 @@ def test_no_page_has_a_serious_problem(
     for request in ("scale-web", "update-web", "restart-web", "ssd", "none"):
         show(page, busy, request)
         check(page, f"{request}-{name}")
-
-
-def check(page: Page, name: str, *, with_axe: bool = True) -> None:
-    """Ask axe, and write a screenshot where that is wanted."""
-    width = page.evaluate("[document.documentElement.scrollWidth, innerWidth]")
-    assert width[0] <= width[1], "it has to be scrolled to the side"
-    if SCREENSHOTS:
-        page.screenshot(path=Path(SCREENSHOTS) / f"{name}.png")
-    found = Axe().run(page).response["violations"] if with_axe else []
-    serious = [each for each in found if each["impact"] in ("serious", "critical")]
-    assert not serious, [(each["id"], each["nodes"][0]["html"]) for each in serious]
 
 
 def test_the_keyboard_is_enough(web: Team, opened: Open) -> None:

@@ -2,30 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import expect
 
 from tests.browser.conftest import PHONE
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.team import Team
-
-RESTART = "kubectl rollout restart deployment/web"
-Open = Callable[..., Page]
-
-
-def show(page: Page, team: Team, name: str) -> None:
-    address = page.url.split("/", 3)
-    page.goto(f"{address[0]}//{address[2]}/requests/{team.namespace}/{name}")
-
-
-def approve(page: Page, comment: str = "") -> None:
-    """Approve, and confirm the decision."""
-    page.locator("#ask-approve").click()
-    if comment:
-        page.get_by_label("Comment").fill(comment)
-    page.get_by_role("button", name="Yes: ").click()
+from tests.support.harnesses.browser import RESTART, Open, approve, show
 
 
 def test_alice_approves_on_a_phone_and_sees_the_deployment_restart(web: Team, opened: Open) -> None:

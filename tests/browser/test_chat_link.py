@@ -13,10 +13,9 @@ from playwright.sync_api import Browser, expect
 
 from devcluster import Cluster
 from devcluster.system.ports import free_port
-from tests.browser.test_server import IMPERSONATION
 from tests.support.cluster.caller import Caller
 from tests.support.cluster.own_operators import without_operator
-from tests.support.cluster.server_process import start_server
+from tests.support.cluster.server_process import IMPERSONATION, start_server
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 from tests.support.services.chat_services import TOKENS, FakeSlack, FakeTelegram, bots

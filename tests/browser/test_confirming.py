@@ -9,9 +9,9 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import DESK, PHONE
-from tests.browser.test_accessibility import check
-from tests.browser.test_approving import RESTART, Open, approve, show
 from tests.support.cluster.team import Team
+from tests.support.harnesses.accessibility import check
+from tests.support.harnesses.browser import RESTART, Open, approve, show
 
 LONG = "It leaks memory. " * 60
 """With this description, the page is longer than a phone's screen."""

@@ -11,12 +11,13 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from devcluster import Cluster, OperatorProcess
-from tests.browser.test_accessibility import SCREENSHOTS, check, incident
-from tests.browser.test_approving import Open, show
 from tests.support.cluster.holds import in_git, sync
 from tests.support.cluster.plugin import People
 from tests.support.cluster.steps import FAILING_ROLLOUT, steps
 from tests.support.cluster.team import Team
+from tests.support.harnesses.accessibility import SCREENSHOTS, check
+from tests.support.harnesses.browser import Open, show
+from tests.support.objects.alert_incidents import incident
 from tests.support.objects.workloads import config_map, workload
 
 pytestmark = pytest.mark.extended

@@ -6,8 +6,8 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import PHONE
-from tests.browser.test_approving import RESTART, Open, approve, show
 from tests.support.cluster.team import Team
+from tests.support.harnesses.browser import RESTART, Open, approve, show
 
 pytestmark = pytest.mark.extended
 

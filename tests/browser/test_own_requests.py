@@ -6,12 +6,12 @@ from playwright.sync_api import expect
 
 from countersign.schema.resources import OWN_REQUESTS_ROLE
 from tests.browser.conftest import PHONE
-from tests.browser.test_accessibility import check
-from tests.browser.test_approving import show
 from tests.support.cluster.on_call import OnCall
 from tests.support.cluster.policies import delete_policies
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
+from tests.support.harnesses.accessibility import check
+from tests.support.harnesses.browser import show
 
 
 def test_an_engineer_approves_alone_and_a_colleague_objects(cluster, operator, opened):

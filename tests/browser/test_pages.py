@@ -14,10 +14,10 @@ from playwright.sync_api import Browser, expect
 
 from devcluster import Cluster, OperatorProcess
 from tests.browser.conftest import PHONE, Site
-from tests.browser.test_accessibility import incident
-from tests.browser.test_approving import RESTART, Open, approve, show
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.team import Team
+from tests.support.harnesses.browser import RESTART, Open, approve, show
+from tests.support.objects.alert_incidents import incident
 
 pytestmark = pytest.mark.extended
 

@@ -13,21 +13,16 @@ from playwright.sync_api import Browser, Page, expect
 
 from devcluster import Cluster
 from devcluster.system.ports import free_port
-from tests.browser.test_approving import RESTART, approve
 from tests.support.cluster.kubernetes import HAS_CONSTRAINED_IMPERSONATION
-from tests.support.cluster.server_process import start_server
+from tests.support.cluster.server_process import IMPERSONATION, start_server
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
+from tests.support.harnesses.browser import RESTART, approve
 from tests.support.services.oidc_provider import CLIENT, OidcProvider, log_in
 from tests.support.services.strict_provider import CLIENT as STRICT_CLIENT
 from tests.support.services.strict_provider import SECRET, strict_provider
 
 ACCOUNT = "system:serviceaccount:countersign-system:countersign-server"
-IMPERSONATION = {
-    "COUNTERSIGN_SERVER_IDENTITY": "impersonation",
-    "COUNTERSIGN_SERVER_USERNAME_CLAIM": "sub",
-    "COUNTERSIGN_SERVER_USERNAME_PREFIX": "",
-}
 Start = Callable[..., str]
 
 

@@ -9,12 +9,12 @@ from playwright.sync_api import Page, expect
 
 from countersign.lifecycle.execution.early_finish import EARLY_FINISH_POLICY
 from devcluster import Cluster, OperatorProcess
-from tests.browser.test_accessibility import check
-from tests.browser.test_approving import Open, show
 from tests.support.cluster.holds import scale, sync
 from tests.support.cluster.policies import apply_policy, delete_policies, wait_for_admission_policy
 from tests.support.cluster.steps import FAILING_ROLLOUT, env_of, steps
 from tests.support.cluster.team import Team
+from tests.support.harnesses.accessibility import check
+from tests.support.harnesses.browser import Open, show
 from tests.support.services.shop_page import shop_page
 
 

@@ -12,14 +12,20 @@ import yaml
 
 from countersign.cli.plugin.commands.access.accounts import group_binding
 from devcluster import Options, start
-from tests.chart.test_teams_guide import UPGRADE
-from tests.chart.test_values import by_name
 from tests.support.cluster.caller import Caller, place, request_object
+from tests.support.cluster.recommended_team import UPGRADE
 from tests.support.eventually import eventually
 from tests.support.objects.manifests import MANIFESTS, documents
 from tests.support.objects.workloads import config_map
 from tests.support.releases import released
-from tests.support.services.helm import NAMESPACE, RELEASE, Helm, JsonObject, wait_for_release
+from tests.support.services.helm import (
+    NAMESPACE,
+    RELEASE,
+    Helm,
+    JsonObject,
+    by_name,
+    wait_for_release,
+)
 
 SYSTEM, NAME = "countersign-system", "countersign-archive"
 DATABASE = {"COUNTERSIGN_STORE_URL": {"secretKeyRef": {"name": "countersign-store", "key": "url"}}}

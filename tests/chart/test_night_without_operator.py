@@ -12,9 +12,8 @@ from pathlib import Path
 import pytest
 
 from devcluster import Cluster, Options, start
-from tests.chart.test_teams_guide import UPGRADE
 from tests.support.cluster.caller import Answer, Caller, request_object
-from tests.support.cluster.recommended_team import GUIDES, USERS, teams
+from tests.support.cluster.recommended_team import GUIDES, UPGRADE, USERS, teams
 from tests.support.cluster.team import EXECUTOR
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import config_map, workload

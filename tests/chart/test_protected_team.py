@@ -11,10 +11,10 @@ import pytest
 import yaml
 
 from devcluster import Options, start
-from tests.chart.test_relay import NOTIFICATIONS
-from tests.chart.test_teams_guide import BLOCKS, UPGRADE
 from tests.support.cluster.caller import Caller
+from tests.support.cluster.recommended_team import BLOCKS, UPGRADE
 from tests.support.eventually import eventually
+from tests.support.objects.chart_values import NOTIFICATIONS
 from tests.support.objects.workloads import WIDGET_CRD, config_map
 from tests.support.services.helm import CHART, NAMESPACE, Helm, wait_for_release
 

@@ -7,10 +7,8 @@ from pathlib import Path
 import pytest
 
 from countersign.notifications.config import parse_config
+from tests.support.objects.chart_values import BOT, NOTIFICATIONS
 from tests.support.services.helm import Helm
-
-BOT = {"service": "telegram", "chat": "-1001234567890", "token": {"env": "T"}, "approvals": True}
-NOTIFICATIONS = {"bots": {"sre": BOT}, "routes": [{"channels": ["sre"]}]}
 
 
 def test_the_relay_is_bound_only_up_to_the_risk_of_each_namespace(tmp_path: Path) -> None:

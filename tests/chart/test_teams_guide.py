@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from pathlib import Path
 
 import pytest
@@ -11,16 +10,15 @@ import yaml
 from devcluster import Options, start
 from tests.support.cluster.caller import Caller
 from tests.support.cluster.plugin import People
-from tests.support.cluster.recommended_team import GUIDES, INSTALL, yaml_blocks
+from tests.support.cluster.recommended_team import (
+    BLOCKS,
+    UPGRADE,
+)
 from tests.support.cluster.team import EXECUTOR, Team
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import workload
 from tests.support.services.helm import CHART, NAMESPACE, Helm, wait_for_release
 from tests.support.services.shop_page import shop_page
-
-BLOCKS = yaml_blocks(INSTALL, GUIDES / "teams.md")
-[_COMMAND] = re.findall(r"(?m)^helm (upgrade .*)$", INSTALL.read_text("utf-8").replace("\\\n", ""))
-UPGRADE = _COMMAND.replace(" --values values.yaml", "").split()
 
 
 def test_in_the_recommended_team_one_approver_sees_the_workload_and_undoes_alone(

@@ -14,30 +14,12 @@ from countersign.notifications.config import parse_config
 from countersign.settings import Settings
 from devcluster.system.tools import find_tool
 from tests.support.objects.manifests import MANIFESTS, documents
-from tests.support.services.helm import CHART, Helm, JsonObject
+from tests.support.services.helm import CHART, Helm, JsonObject, by_name
 
 
 @pytest.fixture
 def helm(tmp_path: Path) -> Helm:
     return Helm(tmp_path, {"KUBECONFIG": str(tmp_path / "none")})
-
-
-def by_name(objects: list[JsonObject]) -> dict[str, JsonObject]:
-    """The objects, in a form that does not depend on the order of environment variables.
-
-    Without the namespace, which Helm creates itself, and without Helm's resource policy.
-    """
-    found = {f"{each['kind']} {each['metadata']['name']}": each for each in objects}
-    assert len(found) == len(objects)
-    found.pop("Namespace countersign-system", None)
-    for each in found.values():
-        annotations = each["metadata"].get("annotations", {})
-        if annotations.pop("helm.sh/resource-policy", None) and not annotations:
-            del each["metadata"]["annotations"]
-        if each["kind"] == "Deployment":
-            for container in each["spec"]["template"]["spec"]["containers"]:
-                container.get("env", []).sort(key=lambda variable: variable["name"])
-    return found
 
 
 def kustomized(*folders: str) -> dict[str, JsonObject]:

@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-import os
 import re
-import subprocess
-import sys
-from pathlib import Path
+
+from tests.support.harnesses.pytest_runs import output_of_pytest
 
 DYING_SERVER = """
 import pytest
@@ -24,19 +22,6 @@ def test_dying_server(cluster):
     cluster.kill_apiserver()
     cluster.kubectl("get", "namespaces")
 """
-
-
-def output_of_pytest(folder, *options, **variables):
-    env = {"PYTHONPATH": str(Path(__file__).parents[2]), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
-    env["PYTEST_ADDOPTS"] = ""  # Those of CI belong to a plugin that is not loaded here.
-    return subprocess.run(
-        [sys.executable, "-m", "pytest", "-p", "tests.support.failures", *options],
-        cwd=folder,
-        env=os.environ | env | variables,
-        capture_output=True,
-        text=True,
-        check=False,
-    ).stdout
 
 
 def test_a_failure_shows_the_log_of_an_api_server_that_has_died(tmp_path):

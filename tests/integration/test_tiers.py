@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.integration.test_failures import output_of_pytest
+from tests.support.harnesses.pytest_runs import output_of_pytest
 
 TESTS = """
 import pytest

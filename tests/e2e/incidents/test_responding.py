@@ -3,34 +3,26 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from pathlib import Path
-from typing import Any
 
 import pytest
-import yaml
 
 from tests.support.cluster.audit_trail import AuditTrail, once_logged
-from tests.support.cluster.caller import OWN, RejectedError
+from tests.support.cluster.caller import RejectedError
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy, delete_policies
-from tests.support.cluster.team import JsonObject, Team
+from tests.support.cluster.responders import (
+    ALERT,
+    RESPONDER,
+    RESTART,
+    approve_playbook,
+    case,
+    create_responder,
+    opened,
+)
+from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 
 pytestmark = pytest.mark.usefixtures("cluster_wide_roles_in_module")
-
-RESPONDER = "countersign-responder"
-SAMPLE = Path("manifests/samples/responder.yaml")
-ALERT = {"alertname": "KubePodCrashLooping", "container": "web"}
-RESTART = {"type": "RestartRollout", "target": {"kind": "Deployment", "name": "web"}}
-
-
-def case(kind: str, name: str, **spec: Any) -> JsonObject:
-    return {"apiVersion": OWN, "kind": kind, "metadata": {"name": name}, "spec": spec}
-
-
-def approve_playbook(team: Team, name: str, **spec: Any) -> None:
-    usual = {"title": name, "symptoms": ALERT, "steps": [{"operation": RESTART}]}
-    team.create(case("Playbook", name, state="Approved", **(usual | spec)), user="carol")
 
 
 def report(team: Team, *names: str, summary: str = "web crash-loops", **labels: str) -> None:
@@ -38,16 +30,6 @@ def report(team: Team, *names: str, summary: str = "web crash-loops", **labels: 
     team.create(
         *(case("Incident", name, summary=summary, signals=signals) for name in names), user="agent"
     )
-
-
-def opened(team: Team, name: str) -> JsonObject:
-    """The status of an incident that the operator has seen."""
-
-    def look() -> JsonObject | None:
-        status: JsonObject = team.get("Incident", name).get("status") or {}
-        return status if status.get("phase") else None
-
-    return eventually(look, what=f"{name} to open")
 
 
 @pytest.fixture
@@ -58,16 +40,6 @@ def web(team: Team) -> Iterator[Team]:
     approve_playbook(team, "restart-web")
     yield team
     delete_policies(team)
-
-
-def create_responder(team: Team) -> None:
-    """Create the account that proposes playbooks."""
-    team.create(*yaml.safe_load_all(SAMPLE.read_text("utf-8")))
-    account = team.by("admin").acting_as(f"system:serviceaccount:{team.namespace}:{RESPONDER}")
-    eventually(
-        lambda: account.may("create", "approvalrequests.countersign.dev", namespace=team.namespace),
-        what="the account's rights to be in force",
-    )
 
 
 @pytest.fixture

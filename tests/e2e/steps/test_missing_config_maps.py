@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import json
 
-from tests.e2e.steps.test_undo_preview import as_user, preview_of
 from tests.support.cluster.plugin import People
+from tests.support.cluster.undo_previews import as_user, preview_of
 from tests.support.objects.workloads import config_map, workload
 
 

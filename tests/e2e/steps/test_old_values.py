@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.e2e.steps.test_rollback import CONFIGURE, OLD, copies, undo
+from tests.support.cluster.old_values import CONFIGURE, OLD, copies, undo
 from tests.support.cluster.own_operators import without_operator
 from tests.support.cluster.plugin import People
 from tests.support.cluster.steps import steps

@@ -7,10 +7,10 @@ import re
 import pytest
 from flask import request
 
-from tests.e2e.steps.test_url_checks import FIX, is_changed, once_warned
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.recommended_team import GUIDES
 from tests.support.cluster.steps import planned_steps, steps
+from tests.support.cluster.url_checks import FIX, is_changed, once_warned
 from tests.support.objects.workloads import workload
 from tests.support.services.applications import PUBLIC_HOST, django_shop, limited_shop, serving
 

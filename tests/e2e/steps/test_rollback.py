@@ -7,6 +7,7 @@ from contextlib import contextmanager
 
 import pytest
 
+from tests.support.cluster.old_values import CONFIGURE, OLD, copies, undo
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.results import detailed_result, health_and_change
@@ -15,8 +16,6 @@ from tests.support.cluster.team import Team, condition
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import config_map, workload
 
-OLD = "old-value-of-the-pool"
-CONFIGURE = """kubectl patch configmap/settings -p '{"data": {"pool": "9"}}'"""
 RESTART = "kubectl rollout restart deployment/web"
 QUEUE = "kubectl set env deployment/web QUEUE=orders"
 ROLLBACK = {"rollbackOnFailure": True, "observeFor": "10m"}
@@ -44,14 +43,6 @@ def rolled_back(team, name="fix"):
     said = People(team).run("agent", "cancel", name, "--roll-back")
     assert said.status == 0, said.err
     return team.ended(name)
-
-
-def undo(team):
-    return People(team).run("agent", "undo", "fix", "--name=undo")
-
-
-def copies(team):
-    return [c for c in team.every("ConfigMap") if c["metadata"]["name"].startswith("countersign-")]
 
 
 def pods(team):

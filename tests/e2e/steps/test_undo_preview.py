@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-import asyncio
 import json
 from dataclasses import replace
 
 import pytest
 
-from countersign.client.api import connect
 from countersign.client.targets import old_values
 from countersign.client.undo_preview import preview_undo
 from countersign.i18n.language import ENGLISH
@@ -18,6 +16,7 @@ from tests.support.cluster.plugin import People, without_colours
 from tests.support.cluster.policies import apply_policy
 from tests.support.cluster.steps import steps
 from tests.support.cluster.team import condition
+from tests.support.cluster.undo_previews import as_user, preview_of
 from tests.support.objects.workloads import config_map, workload
 
 ALONE = {"signatures": 1, "undoAlone": {"within": "1h"}}
@@ -38,18 +37,6 @@ def applied(manifest):
 def allow_config_maps(team, user):
     team.kubectl("create", "role", user, "--verb=get", "--resource=configmaps")
     team.kubectl("create", "rolebinding", user, f"--role={user}", f"--user={user}")
-
-
-def as_user(team, user, read, name):
-    async def run():
-        async with connect(str(team.cluster.kubeconfig), user, team.namespace) as client:
-            return await read(client, await client.request(name))
-
-    return asyncio.run(run())
-
-
-async def preview_of(client, request):
-    return await preview_undo(client, request, await client.who(), ENGLISH)
 
 
 def preview_and_undo(team, user="alice"):

@@ -2,21 +2,18 @@
 
 from __future__ import annotations
 
-import itertools
 import json
 
 import pytest
 
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy, delete_policies, policy_object
-from tests.support.cluster.steps import env_of, planned_steps, steps
+from tests.support.cluster.steps import planned_steps, steps
 from tests.support.cluster.team import condition
-from tests.support.eventually import eventually
+from tests.support.cluster.url_checks import FIX, is_changed, once_warned
 from tests.support.objects.urls import INVALID, VALID
 from tests.support.objects.workloads import workload
 from tests.support.services.shop_page import shop_page
-
-FIX = "kubectl set env deployment/web QUEUE=orders"
 
 
 @pytest.fixture
@@ -24,24 +21,6 @@ def shop(team):
     team.add(workload("Deployment"))
     yield team
     delete_policies(team)
-
-
-def is_changed(team):
-    return bool(env_of(team.get("Deployment", "web")))
-
-
-def once_warned(team, count):
-    """Wait until new plans warn of this many URLs.
-
-    A plan waits only two seconds for a page. A later one gets the answer that has arrived since.
-    """
-    names = (f"dry-run-{number}" for number in itertools.count())
-
-    def has_warnings():
-        team.propose(name := next(names), dryRun=True, **steps(FIX))
-        return len(team.ended(name, recorded=False)["plan"].get("warnings", ())) == count
-
-    eventually(has_warnings, what="the warnings")
 
 
 def shown(team, name):

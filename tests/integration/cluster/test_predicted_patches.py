@@ -5,9 +5,9 @@ from __future__ import annotations
 import json
 
 from countersign.operations.objects.accumulation import merge_key, strategic_patched
-from tests.integration.cluster.test_contract_strategic import MAIN, POD, SIDE, STRATEGIC
 from tests.support.cluster.caller import FORMS, Caller, place
 from tests.support.cluster.team import Team
+from tests.support.objects.strategic_patches import MAIN, POD, SIDE, STRATEGIC
 from tests.support.objects.workloads import workload
 
 

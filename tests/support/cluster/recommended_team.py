@@ -60,3 +60,9 @@ def write_kubeconfig(cluster: Cluster, file: Path, user: str, token: str = "") -
     config["contexts"][0]["context"]["namespace"] = "shop"
     file.write_text(yaml.safe_dump(config), "utf-8")
     return file
+
+
+BLOCKS = yaml_blocks(INSTALL, GUIDES / "teams.md")
+[_COMMAND] = re.findall(r"(?m)^helm (upgrade .*)$", INSTALL.read_text("utf-8").replace("\\\n", ""))
+UPGRADE = _COMMAND.replace(" --values values.yaml", "").split()
+"""The arguments of the guide's `helm upgrade`, without its file of values."""

@@ -10,6 +10,11 @@ from devcluster.system.processes import Process
 from tests.support.eventually import answers, eventually
 
 SYSTEM, ACCOUNT = "countersign-system", "countersign-server"
+IMPERSONATION = {
+    "COUNTERSIGN_SERVER_IDENTITY": "impersonation",
+    "COUNTERSIGN_SERVER_USERNAME_CLAIM": "sub",
+    "COUNTERSIGN_SERVER_USERNAME_PREFIX": "",
+}
 
 
 def start_server(cluster: Cluster, port: int, **settings: str) -> Process:

@@ -1,4 +1,4 @@
-"""Runs Helm with the project's chart."""
+"""Runs Helm with the project's chart, and reads what it renders."""
 
 from __future__ import annotations
 
@@ -60,3 +60,21 @@ def wait_for_release(cluster) -> None:
     # Kubernetes has no mutating policies before 1.36.
     lists = (cluster.kubectl("get", kind, "--output=name", check=False) for kind in kinds)
     cluster.wait_until_in_force(name for listed in lists for name in listed.stdout.split())
+
+
+def by_name(objects: list[JsonObject]) -> dict[str, JsonObject]:
+    """The objects, in a form that does not depend on the order of environment variables.
+
+    Without the namespace, which Helm creates itself, and without Helm's resource policy.
+    """
+    found = {f"{each['kind']} {each['metadata']['name']}": each for each in objects}
+    assert len(found) == len(objects)
+    found.pop("Namespace countersign-system", None)
+    for each in found.values():
+        annotations = each["metadata"].get("annotations", {})
+        if annotations.pop("helm.sh/resource-policy", None) and not annotations:
+            del each["metadata"]["annotations"]
+        if each["kind"] == "Deployment":
+            for container in each["spec"]["template"]["spec"]["containers"]:
+                container.get("env", []).sort(key=lambda variable: variable["name"])
+    return found
