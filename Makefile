@@ -164,9 +164,10 @@ release: release-files ## Publish the release files and the signed image, with S
 	$$($(RUN)/python -m devcluster build helm)/helm push dist/countersign-*.tgz oci://$(REGISTRY)/charts
 	gh release create $(TAG) --notes-file=dist/notes.md dist/*.whl dist/*gz dist/countersign.yaml
 
-lint: $(SYNCED) ## Run ruff, mypy and import-linter, and check generated files
+lint: $(SYNCED) ## Run ruff, mypy and import-linter, and check generated files and the imports of tests
 	@status=0; \
-	  for check in "ruff check ." "ruff format --check ." mypy lint-imports "python -m hack.generate --check"; do \
+	  for check in "ruff check ." "ruff format --check ." mypy lint-imports \
+	      "python -m hack.check_test_imports" "python -m hack.generate --check"; do \
 	    $(RUN)/$$check || status=1; \
 	  done; exit $$status
 
