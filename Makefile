@@ -22,9 +22,10 @@ WORKERS ?= 3
 # `make test` tries a twentieth of the generated examples. CI sets "thorough", which tries all.
 EXAMPLES ?= brief
 IN_PARALLEL = -n $(WORKERS) --dist loadfile --no-loadscope-reorder
-JOBS = --no-print-directory --keep-going $(filter --output-sync,$(.FEATURES:%=--%)) --jobs
+IN_PARTS = EXAMPLES=$(EXAMPLES) $(RUN)/python -m tests.support.core_run
 # The unit tests run in two parts of about the same length, by the first letter of a folder or file.
-UNIT_PARTS := core-unit-a-k core-unit-l-z
+unit_part = "$(wildcard tests/unit/[$(1)]*/ tests/unit/test_[$(1)]*.py)"
+UNIT_PARTS = $(call unit_part,a-k) $(call unit_part,l-z)
 # The files in folder $(2) that have tests with the mark $(1).
 marked = $(sort $(shell grep -rl --include='test_*.py' 'mark\.$(1)' $(2)))
 .DEFAULT_GOAL := help
@@ -43,24 +44,14 @@ demo: $(SYNCED) ## Run the demo on a temporary control plane (FULL=1 has all cha
 
 test: $(SYNCED) ## Run the fast unit tests, and the core tests on a real control plane
 	@assets=$$($(RUN)/python -m devcluster obtain) && \
-	  echo "Running the tests in three parts, each of which prints its results when it ends" && \
-	  KUBEBUILDER_ASSETS=$$assets $(MAKE) $(JOBS)=3 core-e2e $(UNIT_PARTS)
+	  KUBEBUILDER_ASSETS=$$assets $(IN_PARTS) "$(call marked,core,tests/e2e)" $(UNIT_PARTS)
 
 test-unit: $(SYNCED) ## Run only the fast unit tests
-	@$(MAKE) $(JOBS)=2 $(UNIT_PARTS)
+	@$(IN_PARTS) $(UNIT_PARTS)
 
 test-unit-slow: $(SYNCED) ## Run the other unit tests (EXAMPLES=thorough tries all generated examples)
 	@$(RUN)/pytest -n 2 --dist loadfile -m slow --hypothesis-profile $(EXAMPLES) \
 	  $(call marked,slow,tests/unit)
-
-# Each part collects only its own files, whereas each of pytest's workers would collect them all.
-core-e2e:
-	@$(RUN)/pytest -q -rfE -m core $(call marked,core,tests/e2e)
-
-# The end-to-end tests take longest, so they get the CPU first.
-core-unit-%:
-	@nice $(RUN)/pytest -q -m core --hypothesis-profile $(EXAMPLES) \
-	  $(wildcard tests/unit/[$*]*/ tests/unit/test_[$*]*.py)
 
 test-rest: $(SYNCED) ## Run the integration and end-to-end tests that `make test` leaves out
 	@$(RUN)/python -m devcluster build
@@ -233,4 +224,4 @@ $(NPM): tests/browser/package.json tests/browser/package-lock.json | $(UV)
 	  --prefix $(@D) --loglevel=error --ignore-scripts --no-audit --no-fund
 	@touch $@
 
-.PHONY: help demo test test-rest test-full test-stored test-releases test-unit test-unit-slow core-e2e test-chaos test-twin test-oldest test-compat test-argocd test-delivery test-alerts test-chart test-browser test-kind test-node test-image image site release-files release lint lint-workflows audit bench bench-incidents bench-scale bench-search cluster generate format lock clean
+.PHONY: help demo test test-rest test-full test-stored test-releases test-unit test-unit-slow test-chaos test-twin test-oldest test-compat test-argocd test-delivery test-alerts test-chart test-browser test-kind test-node test-image image site release-files release lint lint-workflows audit bench bench-incidents bench-scale bench-search cluster generate format lock clean

@@ -5,7 +5,7 @@ CONTRIBUTING.md describes the markers ``core``, ``slow`` and ``extended``.
 
 from __future__ import annotations
 
-from collections.abc import Generator
+from collections.abc import Generator, Iterable
 
 import pytest
 
@@ -40,24 +40,30 @@ def pytest_runtest_makereport(
 ) -> Generator[None, pytest.TestReport, pytest.TestReport]:
     report, options = (yield), item.config.option
     # Other selections include core tests that skip themselves, such as -m oldest on Kubernetes 1.31.
-    if options.require_core and options.markexpr == "core" and _skip_reason(report):
-        report.longrepr = f"A core test must not be skipped in CI. {_skip_reason(report)}"
+    if options.require_core and options.markexpr == "core" and skip_reason(report):
+        report.longrepr = f"A core test must not be skipped in CI. {skip_reason(report)}"
         report.outcome = "failed"
     return report
 
 
-def _skip_reason(report: pytest.TestReport) -> str:
+def skip_reason(report: pytest.TestReport) -> str:
     """It is empty if the test has run, also if it has failed as expected."""
     return report.longrepr[2] if report.skipped and isinstance(report.longrepr, tuple) else ""
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    reasons = map(_skip_reason, terminalreporter.stats.get("skipped", ()))
-    if count := sum(NEEDS_NEWER_KUBERNETES in reason for reason in reasons):
-        terminalreporter.write_line(
-            f"\n{count} tests were skipped, because they need holds or commands in containers,\n"
-            f"which this older Kubernetes lacks. To run them on {CONTROL_PLANE.title}, which is\n"
-            f"built once in {CONTROL_PLANE.expected}:\n\n"
-            "    make test COUNTERSIGN_DOWNLOAD=0\n",
-            yellow=True,
-        )
+    reasons = map(skip_reason, terminalreporter.stats.get("skipped", ()))
+    if advice := advice_on_skips(reasons):
+        terminalreporter.write_line(advice, yellow=True)
+
+
+def advice_on_skips(reasons: Iterable[str]) -> str | None:
+    """Return how to run the tests that an older Kubernetes has skipped; None if there are none."""
+    if not (count := sum(NEEDS_NEWER_KUBERNETES in reason for reason in reasons)):
+        return None
+    return (
+        f"\n{count} tests were skipped, because they need holds or commands in containers,\n"
+        f"which this older Kubernetes lacks. To run them on {CONTROL_PLANE.title}, which is\n"
+        f"built once in {CONTROL_PLANE.expected}:\n\n"
+        "    make test COUNTERSIGN_DOWNLOAD=0\n"
+    )
