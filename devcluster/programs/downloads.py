@@ -21,7 +21,7 @@ import httpx
 from devcluster.programs.pins import Bundle
 from devcluster.system.progress import Reporter, Transfer
 
-_FIRST_ANSWER = 1.0  # seconds
+_FIRST_ANSWER = 5.0  # seconds
 _SILENCE = 20.0  # seconds
 _ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64"}
 
@@ -76,7 +76,7 @@ def _client() -> httpx.Client:
 
 
 def _reachable(urls: dict[str, str]) -> bool:
-    """Whether all servers answer within a second.
+    """Whether all servers answer in time. A refusal ends the wait immediately.
 
     They are asked in threads, because a name that cannot be resolved would take longer to fail.
     """
