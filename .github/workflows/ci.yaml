@@ -50,6 +50,13 @@ jobs:
         path: ${{ env.CACHED }}
         key: ${{ steps.cache.outputs.cache-primary-key }}
 
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 30
+    steps:
+    - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
+    - run: make test-unit
+
   kind:
     runs-on: ubuntu-24.04
     timeout-minutes: 45

@@ -5,13 +5,14 @@ from __future__ import annotations
 import asyncio
 import json
 import os
-import re
 import signal
 import sys
+import tempfile
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from pathlib import Path
 
+import psutil
 import pytest
 
 from countersign.cluster.connection import Call
@@ -36,7 +37,7 @@ def answer(code: int, *body: bytes, header: str = "X: y") -> bytes:
 
 
 @asynccontextmanager
-async def proxy(folder: Path, *answers: bytes) -> AsyncIterator[KubectlConnection]:
+async def proxy(*answers: bytes) -> AsyncIterator[KubectlConnection]:
     """A connection through a `kubectl proxy` that gives these answers."""
     left = list(answers)
 
@@ -45,30 +46,30 @@ async def proxy(folder: Path, *answers: bytes) -> AsyncIterator[KubectlConnectio
         writer.write(left.pop(0))
         writer.close()
 
-    socket = str(folder / "api")
-    async with await asyncio.start_unix_server(serve, socket):
-        yield KubectlConnection(Proxy(socket, "https://x", "shop"), timeout=5, patience=5)
+    # The path of a socket has at most 104 bytes on macOS, which pytest's folders exceed.
+    with tempfile.TemporaryDirectory() as folder:
+        socket = str(Path(folder, "api"))
+        async with await asyncio.start_unix_server(serve, socket):
+            yield KubectlConnection(Proxy(socket, "https://x", "shop"), timeout=5, patience=5)
     assert left == []
 
 
-async def test_an_answer_is_read_to_its_end(tmp_path: Path) -> None:
-    async with proxy(tmp_path, answer(200, b'{"a"', b": 1}")) as connection:
+async def test_an_answer_is_read_to_its_end() -> None:
+    async with proxy(answer(200, b'{"a"', b": 1}")) as connection:
         assert await connection.request(GET) == {"a": 1}
 
 
-async def test_a_line_can_begin_in_one_piece_and_end_in_another(tmp_path: Path) -> None:
+async def test_a_line_can_begin_in_one_piece_and_end_in_another() -> None:
     pieces = (b'{"a": ', b'1}\n{"b"', b": 2}")
     async with (
-        proxy(tmp_path, answer(200, *pieces)) as connection,
+        proxy(answer(200, *pieces)) as connection,
         connection.stream(GET) as events,
     ):
         assert [event async for event in events] == [{"a": 1}, {"b": 2}]
 
 
-async def test_once_kubectl_has_renewed_the_credentials_a_request_is_repeated(
-    tmp_path: Path,
-) -> None:
-    async with proxy(tmp_path, answer(401), answer(200, b"{}")) as connection:
+async def test_once_kubectl_has_renewed_the_credentials_a_request_is_repeated() -> None:
+    async with proxy(answer(401), answer(200, b"{}")) as connection:
         assert await connection.request(GET) == {}
 
 
@@ -81,9 +82,9 @@ async def test_once_kubectl_has_renewed_the_credentials_a_request_is_repeated(
     ],
 )
 async def test_kubectl_errors_are_distinguished_from_api_server_errors(
-    text: str, header: str, error: tuple[str, int | None, str | None], tmp_path: Path
+    text: str, header: str, error: tuple[str, int | None, str | None]
 ) -> None:
-    async with proxy(tmp_path, answer(500, text.encode(), header=header)) as connection:
+    async with proxy(answer(500, text.encode(), header=header)) as connection:
         with pytest.raises(ApiError) as caught:
             await connection.request(GET)
     assert (str(caught.value), caught.value.code, caught.value.reason) == error
@@ -120,12 +121,17 @@ def kubectl(folder: Path, script: str) -> str:
 
 def is_running(file: Path) -> bool:
     """Whether the process whose number is in a file has not ended."""
-    # Not its command line, which is also empty while the process replaces its program.
-    try:
-        status = Path("/proc", file.read_text().strip(), "status").read_text()
-    except (FileNotFoundError, ProcessLookupError):
+    if not (file.exists() and (text := file.read_text().strip())):
         return False
-    return re.search(r"^State:\s+[ZX]", status, re.MULTILINE) is None
+    number = int(text)
+    with suppress(psutil.Error, OSError):  # In a container, nothing may collect an ended process.
+        if psutil.Process(number).status() == psutil.STATUS_ZOMBIE:
+            return False
+    try:
+        os.kill(number, 0)
+    except ProcessLookupError:
+        return False
+    return True
 
 
 async def test_a_kubectl_error_is_reported_with_its_original_message(tmp_path: Path) -> None:

@@ -144,13 +144,13 @@ async def test_two_jobs_do_not_write_at_the_same_time(path: Path) -> None:
 def test_requests_that_are_saved_are_on_the_disk(
     path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    written: list[Path] = []
-    monkeypatch.setattr(
-        os, "fsync", lambda file: written.append(Path(f"/proc/self/fd/{file}").resolve())
-    )
+    written: list[tuple[int, int]] = []
+    monkeypatch.setattr(os, "fsync", lambda file: written.append((file, os.fstat(file).st_ino)))
     save(path, ended("a"))
-    assert written == [path.parent.resolve(), path.resolve()]
-    assert not {each.resolve() for each in Path("/proc/self/fd").iterdir()} & set(written)
+    assert [inode for _, inode in written] == [path.parent.stat().st_ino, path.stat().st_ino]
+    for file, _ in written:
+        with pytest.raises(OSError, match="Bad file descriptor"):  # It is closed.
+            os.fstat(file)
 
 
 def test_a_file_that_cannot_be_used_is_named(tmp_path: Path) -> None:
