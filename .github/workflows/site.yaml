@@ -18,6 +18,7 @@ jobs:
   # A separate job, so that the packages that build the site do not get these permissions.
   publish:
     needs: build
+    if: github.event.repository.has_pages  # In a new repository or a fork, Pages is off.
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:

@@ -342,7 +342,8 @@ def test_the_archive_runs_as_a_pod_and_writes_its_report(cluster, tmp_path):
 
 def test_the_guide_for_audits_copies_the_file_of_the_archive(cluster, tmp_path):
     """The chart's claim gets a folder of a node, in which a pod has left the file."""
-    system, node = Team(cluster, "countersign-system"), Team(cluster, "shop").every("Node")[0]
+    system, nodes = Team(cluster, "countersign-system"), Team(cluster, "shop").every("Node")
+    node = next(each for each in nodes if not each["spec"].get("taints"))  # No control plane.
     on_node = {"key": "kubernetes.io/hostname", "operator": "In"}
     on_node["values"] = [node["metadata"]["labels"]["kubernetes.io/hostname"]]
     volume = {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "archive"}}

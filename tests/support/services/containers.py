@@ -27,6 +27,7 @@ CONFINED = (
     *("podman", "run", "--rm", "--network=host", "--log-driver=none"),
     "--timeout=900",  # If the test itself is killed.
     *("--read-only", "--read-only-tmpfs=false"),
+    "--tmpfs=/dev/shm:rw,mode=1777",  # As in a pod. Since podman 4.7, it would be read-only too.
     *("--cap-drop=all", "--security-opt=no-new-privileges"),
     "--passwd=false",
     # podman would raise them, which root is not permitted to do on every machine.
