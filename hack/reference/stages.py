@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from inspect import getdoc
 
 from countersign.lifecycle.execution.watch.stages import ROLES, Roles
 
@@ -12,13 +11,12 @@ _END = "<!-- End of the generated table. -->"
 
 
 def with_table(page: str, *, has_names: bool) -> str:
-    """Return a page with the present table between its markers. ``has_names`` adds the classes."""
+    """Return a page with the present table between its markers. ``has_names`` adds their names."""
     sources = [name.replace("_", " ").capitalize().replace("Url", "URL") for name in Roles._fields]
     rows = [["Stage", *sources], ["---"] * (1 + len(sources))]
     for stage, roles in ROLES.items():
-        description = (getdoc(stage) or "").partition("\n")[0]
-        name = f"`{stage.__name__}`: " if has_names else ""
-        rows.append([name + description, *(role.value for role in roles)])
+        name = f"`{stage.name}`: " if has_names else ""
+        rows.append([name + stage.value, *(role.value for role in roles)])
     table = "\n".join(f"| {' | '.join(row)} |" for row in rows)
     block = f"{_START}\n\n{table}\n\n{_END}"
     text, count = re.subn(f"(?s){re.escape(_START)}.*{re.escape(_END)}", lambda _: block, page)

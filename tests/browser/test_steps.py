@@ -7,7 +7,7 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from countersign.lifecycle.execution.early_finish import EARLY_FINISH_POLICY
+from countersign.lifecycle.execution.observation.early_finish import EARLY_FINISH_POLICY
 from devcluster import Cluster, OperatorProcess
 from tests.support.cluster.holds import scale, sync
 from tests.support.cluster.policies import apply_policy, delete_policies, wait_for_admission_policy

@@ -7,7 +7,7 @@ import re
 import pytest
 
 from countersign.cli.plugin.exits import Exit
-from countersign.lifecycle.execution.early_finish import EARLY_FINISH_POLICY
+from countersign.lifecycle.execution.observation.early_finish import EARLY_FINISH_POLICY
 from tests.support.cluster.caller import request_object
 from tests.support.cluster.plugin import People, without_colours
 from tests.support.cluster.policies import wait_for_admission_policy

@@ -9,13 +9,11 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property
 
-from countersign.api.approval_request import ApprovalRequest
 from countersign.api.url_progress import Doubts, Round
 from countersign.cluster.interface import Cluster
 from countersign.cluster.metadata import Workload
 from countersign.evidence.baseline import Snapshot
 from countersign.evidence.blame import EarlyRound
-from countersign.evidence.reader import QuietWorkloads
 from countersign.evidence.urls import SERIES
 from countersign.lifecycle.approval.stage import ApprovalStage
 from countersign.lifecycle.execution.actions import StepRef
@@ -24,7 +22,7 @@ from countersign.lifecycle.execution.later_requests import LaterRequests
 from countersign.lifecycle.ports import RequestReader
 from countersign.network.prometheus import Prometheus
 from countersign.network.url_rounds import UrlRounds
-from countersign.operations.model.checks import Page, PlannedUrlCheck
+from countersign.operations.model.checks import PlannedUrlCheck
 from countersign.operations.model.outcome import Outcome
 from countersign.policy.facts import PastApproval, past_approval
 from countersign.timing.clock import Clock
@@ -109,20 +107,6 @@ class TrailingWaits:
 
 
 @dataclass
-class LatestPoll:
-    """What the polls of the present stage have left for the next one."""
-
-    at: datetime | None = None
-    quiet: QuietWorkloads = field(default_factory=dict)
-    later_requests: list[ApprovalRequest | None] = field(default_factory=list)
-    """The requests that this one waits for. None stands for one that could not be read."""
-    pages_of_later_requests: set[Page] = field(default_factory=set)
-    """The URLs that can roll back one of them."""
-    is_rolled_out: bool = False
-    """Whether this request's last change is complete. Until then, old pods may be what fails."""
-
-
-@dataclass
 class Execution:
     """What the actions of one attempt share.
 
@@ -145,7 +129,6 @@ class Execution:
     """By the index of the URL check."""
     trailing_waits: TrailingWaits | None = None
     """Set when this attempt starts its first wait after the last change."""
-    latest_poll: LatestPoll = field(default_factory=LatestPoll)
     verified_workloads: dict[Workload, Snapshot] = field(default_factory=dict)
     """The workloads of the steps that have succeeded, as their verifications last saw them."""
 

@@ -45,30 +45,29 @@ from countersign.lifecycle.execution.context import CheckSources, Execution
 from countersign.lifecycle.execution.ending import ending_of
 from countersign.lifecycle.execution.journal import Journal, TakenOverError
 from countersign.lifecycle.execution.journal_storage import journal_of
-from countersign.lifecycle.execution.last_readings import (
-    await_controllers,
-    check_urls_at_the_end,
-    note_verified_workloads,
-    record_lost_neighbors,
-)
 from countersign.lifecycle.execution.later_request_wait import (
     await_later_requests,
     is_taken_by_later_request,
     note_restored_request,
 )
 from countersign.lifecycle.execution.next_action import finished_tests, next_action
-from countersign.lifecycle.execution.observation import observe, poll_earlier_steps
+from countersign.lifecycle.execution.observation.controller_reports import await_controllers
+from countersign.lifecycle.execution.observation.early_rounds import EarlyRounds
+from countersign.lifecycle.execution.observation.health_watch import stay_up_of
+from countersign.lifecycle.execution.observation.observer import Observation
+from countersign.lifecycle.execution.observation.poll_targets import (
+    note_verified_workloads,
+    recheck,
+    record_lost_neighbors,
+)
+from countersign.lifecycle.execution.observation.url_baselines import record_url_baselines
+from countersign.lifecycle.execution.observation.url_checks import check_urls_at_the_end
 from countersign.lifecycle.execution.rollback.helm_fields import release_helm_fields
 from countersign.lifecycle.execution.rollback.partial_rollback import choose_spared_steps
 from countersign.lifecycle.execution.rollback.recovery import recover
 from countersign.lifecycle.execution.steps.step_failures import RetryError
 from countersign.lifecycle.execution.steps.step_runner import StepRunner, SuspendedError
-from countersign.lifecycle.execution.steps.url_baselines import (
-    note_urls_before_rollout,
-    record_url_baselines,
-)
 from countersign.lifecycle.execution.steps.waits import run_check, run_wait
-from countersign.lifecycle.execution.watch.polls import recheck_after_suspension, stay_up_of
 from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.ports import Followups
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
@@ -246,7 +245,7 @@ class Engine:
                 if await is_taken_by_later_request(execution, step):
                     return
                 if await _prepare_first_change(execution, step):
-                    await note_urls_before_rollout(execution, step)
+                    await EarlyRounds(execution, step).prepare()
                     await runner(step).apply()
             case Verify(step):
                 await runner(step).verify()
@@ -256,12 +255,10 @@ class Engine:
                 await run_check(execution, action)
             case Abort(step):
                 await runner(step).abort()
-            case Recheck(is_final=True):
-                await poll_earlier_steps(execution)
-            case Recheck():
-                await recheck_after_suspension(execution)
+            case Recheck(is_final):
+                await recheck(execution, is_final=is_final)
             case Observe():
-                await observe(execution, action)
+                await Observation(execution, action).run()
             case AwaitLaterRequests():
                 stop = _stop_of(execution.journal.progress, execution.stop)
                 await await_later_requests(execution, action, stop)

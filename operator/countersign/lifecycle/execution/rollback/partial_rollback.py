@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import asyncio
 from dataclasses import dataclass
+from typing import Any
 
 from countersign.api.causes import Cause, Failure
 from countersign.api.progress import Improvement
@@ -21,18 +22,17 @@ from countersign.evidence.urls import checked_urls, proving_urls, was_down
 from countersign.evidence.waits import awaited_workloads
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal
-from countersign.lifecycle.execution.watch.decision import Decision, Done, Failed
-from countersign.lifecycle.execution.watch.loop import watch
-from countersign.lifecycle.execution.watch.metric_checks import begin_metric_checks
-from countersign.lifecycle.execution.watch.polls import (
+from countersign.lifecycle.execution.observation.health_watch import (
     INTERVAL,
-    PATIENCE,
     new_evidence,
     period_of,
     poll,
 )
-from countersign.lifecycle.execution.watch.stages import Rollback, SparingMetrics, SparingUrls
-from countersign.lifecycle.execution.watch.url_check import url_checks
+from countersign.lifecycle.execution.observation.metric_checks import PATIENCE, MetricChecks
+from countersign.lifecycle.execution.observation.url_watch import url_watches
+from countersign.lifecycle.execution.watch.decision import Done
+from countersign.lifecycle.execution.watch.loop import watch
+from countersign.lifecycle.execution.watch.stages import Stage
 from countersign.operations.impact.affected_workloads import existing_workloads, workload_of
 
 _MESSAGE = "A failure has occurred. Checking whether the change has helped before rolling it back."
@@ -48,7 +48,7 @@ async def choose_spared_steps(execution: Execution) -> None:
     failure, improved = journal.progress.failure, tuple[Improvement, ...]()
     if failure and _may_spare_steps(journal, failure) and not stop.is_set():
         choice = _ChoiceOfSparedSteps(execution, failure)
-        ending = await watch(execution, Rollback(), choice.result())
+        ending = await watch(execution, Stage.OTHER, choice.result())
         improved = ending.result if isinstance(ending, Done) else ()
     journal.update(improved=improved)
 
@@ -131,7 +131,7 @@ class _ChoiceOfSparedSteps:
 
         Otherwise, a requester could avoid the checks by making the request fail early.
         """
-        journal, urls = self.execution.journal, url_checks(self.execution)
+        journal, urls = self.execution.journal, url_watches(self.execution)
         may_become_better = _urls_outweigh(journal, self.failure) and any(
             map(was_down, journal.progress.url_checks)
         )
@@ -139,13 +139,13 @@ class _ChoiceOfSparedSteps:
         can_matter = may_become_better or spares_steps
         if not urls or _worse_urls(journal) or not can_matter:
             return settled
-        await self.execution.report(_MESSAGE)
+        await self._record()
         since = journal.progress.observed_since or journal.clock.now()
         for url in () if settled.is_urgent else urls:
             await url.wait_for_delay(since)
-        await watch(self.execution, SparingUrls())
-        if worse := [url.finding for url in urls if isinstance(url.finding, Failed)]:
-            journal.fail(worse[0].problem)
+        await asyncio.gather(*(url.decide_now() for url in urls))
+        if harm := next(filter(None, (url.harm for url in urls)), None):
+            journal.fail(harm)
         return await self._compare()
 
     async def _settled(self) -> SparedSteps:
@@ -161,7 +161,7 @@ class _ChoiceOfSparedSteps:
             may_change = is_unread or (latest.is_open and now < end)
             if latest.is_urgent or not may_change:
                 return latest
-            await self.execution.report(_MESSAGE)
+            await self._record()
             await asyncio.sleep(INTERVAL.total_seconds())
 
     async def _compare(self) -> SparedSteps:
@@ -209,15 +209,16 @@ class _ChoiceOfSparedSteps:
         """
         journal = self.execution.journal
         since = journal.progress.observed_since or journal.clock.now()
-        is_excused = _was_all_down(journal) and settled.has_earned_gain
-        begin_metric_checks(journal, since)
+        metric_checks = MetricChecks.of(self.execution, since, self._record)
+        metric_checks.excuses_missing_baseline = _was_all_down(journal) and settled.has_earned_gain
+        await self._record(observed_since=since, checks=metric_checks.measured)
+        failure = await metric_checks.run()
+        return failure is None or not failure.is_harm
+
+    async def _record(self, **fields: Any) -> None:
+        """Set fields in the journal, and write to the status that the decision is still open."""
+        self.execution.journal.update(**fields)
         await self.execution.report(_MESSAGE)
-        ending: Decision[None] = await watch(
-            self.execution, SparingMetrics(since, _MESSAGE, is_excused)
-        )
-        return (
-            not ending.problem.is_harm if isinstance(ending, Failed) else isinstance(ending, Done)
-        )
 
 
 def _without_spared_steps(improved: tuple[Improvement, ...]) -> tuple[Improvement, ...]:

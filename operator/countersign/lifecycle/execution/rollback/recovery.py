@@ -27,11 +27,11 @@ from countersign.evidence.recovery import (
 )
 from countersign.evidence.services import ServiceSnapshot
 from countersign.lifecycle.execution.context import Execution
+from countersign.lifecycle.execution.observation.health_watch import new_evidence
 from countersign.lifecycle.execution.rollback_order import recovering
 from countersign.lifecycle.execution.steps.stuck_pods import delete_stuck_pod
 from countersign.lifecycle.execution.watch.loop import watch
-from countersign.lifecycle.execution.watch.polls import new_evidence
-from countersign.lifecycle.execution.watch.stages import Rollback
+from countersign.lifecycle.execution.watch.stages import Stage
 from countersign.operations.impact.affected_workloads import existing_workloads, workload_of
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import MAX_NAMES, VALUE_LIMIT
@@ -54,7 +54,7 @@ async def recover(execution: Execution) -> None:
         journal.update(recovering_since=journal.progress.recovering_since or journal.clock.now())
         await journal.checkpoint(f"Rolling back: waiting for {names} to recover.")
         stop.only_watching.set()
-        await watch(execution, Rollback(), _until_all_end(waits), stop=stop)
+        await watch(execution, Stage.OTHER, _until_all_end(waits), stop=stop)
         for wait in waits:
             wait.message = wait.message if wait.has_ended else f"it was {stop.reason}"
     journal.update(recovery=tuple(wait.result for wait in waits))

@@ -32,14 +32,14 @@ from countersign.lifecycle.execution import messages
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import GoneError
+from countersign.lifecycle.execution.observation.other_writers import (
+    note_other_writers,
+    record_failed_verification,
+)
 from countersign.lifecycle.execution.steps.crash_recovery import CrashRecovery
 from countersign.lifecycle.execution.steps.running_step import RunningStep
 from countersign.lifecycle.execution.steps.step_failures import StepFailures
 from countersign.lifecycle.execution.steps.verification_progress import verify_and_report
-from countersign.lifecycle.execution.watch.other_writers import (
-    note_other_writers,
-    record_failed_verification,
-)
 from countersign.lifecycle.planning.reversal import OverwrittenError, plan_restart, plan_rollback
 from countersign.operations.bases import pod_test
 from countersign.operations.bases.stamp import path_of

@@ -19,7 +19,7 @@ from countersign.evidence.pod_state import is_starting
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal
-from countersign.lifecycle.execution.watch.polls import new_evidence
+from countersign.lifecycle.execution.observation.health_watch import new_evidence
 
 _INTERVAL_SECONDS = 2.0
 

@@ -8,17 +8,16 @@ from datetime import timedelta
 import structlog
 
 from countersign.api.causes import Cause, Problem
-from countersign.cluster.metadata import Workload
 from countersign.evidence.verification import Verifier
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal, TakenOverError
 from countersign.lifecycle.execution.messages import verifying_message
+from countersign.lifecycle.execution.observation.early_rounds import EarlyRounds
+from countersign.lifecycle.execution.observation.health_watch import WorseWorkload, pods_during_step
 from countersign.lifecycle.execution.steps.stuck_pods import replace_stuck_pods
-from countersign.lifecycle.execution.watch.decision import Done, Failed
-from countersign.lifecycle.execution.watch.loop import watch
-from countersign.lifecycle.execution.watch.stages import LastRollout, Rollback, Stage, Verification
-from countersign.operations.impact.early_rounds import steps_with_early_rounds
+from countersign.lifecycle.execution.watch.decision import Done, Interruption
+from countersign.lifecycle.execution.watch.loop import Sources, watch
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress
 from countersign.timing.stopping import Stop
@@ -36,26 +35,23 @@ async def verify_and_report(
     verifier: Verifier, outcome: Outcome, execution: Execution, ref: StepRef, stop: Stop
 ) -> Progress | Problem:
     """Verify a step, and return how that has ended, or the problem of a URL that got worse."""
-    journal = execution.journal
-    stage: Stage = Verification(ref)
-    if ref.is_rollback:
-        stage = Rollback()
-    elif ref.index in steps_with_early_rounds(journal.plan.steps):
-        stage = LastRollout(ref)
+    journal, early = execution.journal, EarlyRounds(execution, ref)
     timeout = journal.request.verification.timeout_of(verifier.step)
     work = verifier.wait(outcome, timeout.total_seconds())
+    pods = [] if ref.is_rollback else [pods_during_step(execution, ref.index)]
+    sources = Sources(pods=pods, urls=early.loops())
     helpers = _report(verifier, outcome, journal, ref, stop), replace_stuck_pods(execution, ref)
-    match await watch(execution, stage, work, stop=stop, helpers=helpers):
+    match await watch(execution, early.stage, work, sources, stop=stop, helpers=helpers):
         case Done(progress):
             return await verifier.concluded(progress, outcome)
-        case Failed(problem, Workload() as workload):
-            return await verifier.harmed(outcome, workload, problem.message)
-        case Failed(Problem(cause=Cause.TIMEOUT) as stuck):
+        case WorseWorkload() as harm:
+            return await verifier.harmed(outcome, harm.workload, harm.message)
+        case Problem(cause=Cause.TIMEOUT) as stuck:
             timed_out = Progress("underway", f"{stuck.message}: {verifier.seen}")
             return await verifier.explained(timed_out, outcome, continues=True)
-        case Failed(problem):
-            return problem
-        case _:
+        case Problem() as worse_url:
+            return worse_url
+        case Interruption():
             return await verifier.interrupted(outcome, stop.reason)
 
 

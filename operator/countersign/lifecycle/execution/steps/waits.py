@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import asyncio
 from datetime import datetime, timedelta
+from functools import partial
 
 from countersign.api.causes import Cause, Problem
 from countersign.api.duration import format_duration
@@ -15,11 +16,13 @@ from countersign.evidence.waits import why_waiting
 from countersign.lifecycle.execution import messages
 from countersign.lifecycle.execution.actions import Check, Pause, StepRef
 from countersign.lifecycle.execution.context import Execution
-from countersign.lifecycle.execution.watch.decision import Done, Failed, Interruption
-from countersign.lifecycle.execution.watch.loop import watch
-from countersign.lifecycle.execution.watch.polls import PATIENCE
-from countersign.lifecycle.execution.watch.stages import FinalWait, Preparation, Waiting
-from countersign.lifecycle.execution.watch.url_check import may_be_down_on_purpose
+from countersign.lifecycle.execution.observation.health_watch import WorseWorkload, pods_during_step
+from countersign.lifecycle.execution.observation.metric_checks import PATIENCE
+from countersign.lifecycle.execution.observation.url_checks import urls_during_final_wait
+from countersign.lifecycle.execution.observation.url_watch import may_be_down_on_purpose
+from countersign.lifecycle.execution.watch.decision import Done, Interruption
+from countersign.lifecycle.execution.watch.loop import Sources, watch
+from countersign.lifecycle.execution.watch.stages import Stage
 from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.operations.model.wait import Wait
 from countersign.schema.models import format_seconds
@@ -85,7 +88,7 @@ async def run_check(execution: Execution, action: Check) -> None:
 async def _wait_before_first_step(
     execution: Execution, wait: Wait, end: datetime
 ) -> Interruption | None:
-    ending = await watch(execution, Preparation(), _complete(execution, wait, end))
+    ending = await watch(execution, Stage.OTHER, _complete(execution, wait, end))
     if isinstance(ending, Done) and ending.result:
         execution.journal.fail(Problem(Cause.PRECONDITION_FAILED, ending.result[1], step=0))
     return ending if isinstance(ending, Interruption) else None
@@ -99,15 +102,17 @@ async def _wait_after_step(
     wait = (journal.plan.steps[ref.index].waits or ())[pause.position]
     # A later step may be what brings a page back, as after a migration.
     has_later_change = any(step.stays_applied for step in journal.plan.steps[ref.index + 1 :])
-    stage = Waiting if has_later_change or may_be_down_on_purpose(journal) else FinalWait
+    stage = Stage.WAIT if has_later_change or may_be_down_on_purpose(journal) else Stage.FINAL_WAIT
     work = _complete(execution, wait, since + timedelta(seconds=wait.seconds))
-    ending = await watch(execution, stage(ref, since, message), work)
+    urls = urls_during_final_wait(execution, since, partial(journal.report, message))
+    sources = Sources(pods=[pods_during_step(execution, ref.index)], urls=urls)
+    ending = await watch(execution, stage, work, sources)
     if isinstance(ending, Done) and ending.result:
         _fail_step(execution, ref, pause.position, *ending.result)
-    elif isinstance(ending, Failed) and ending.workload:
-        _fail_step(execution, ref, None, ending.problem.cause, ending.problem.message)
-    elif isinstance(ending, Failed):  # A worse URL is not the failure of one step.
-        journal.fail(ending.problem)
+    elif isinstance(ending, WorseWorkload):
+        _fail_step(execution, ref, None, ending.cause, ending.message)
+    elif isinstance(ending, Problem):  # A worse URL is not the failure of one step.
+        journal.fail(ending)
     return ending if isinstance(ending, Interruption) else None
 
 

@@ -1,4 +1,4 @@
-"""The one watch that takes all samples of an attempt: pods, other writers, URLs and more.
+"""The watch, under which an attempt waits: a table of stages, a pure decision, and one loop.
 
-Read ``stages.py``, ``decision.py`` and ``loop.py`` first. The other files take the samples.
+The sources of evidence that it runs are in the package ``observation``.
 """

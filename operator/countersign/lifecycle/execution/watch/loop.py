@@ -1,105 +1,85 @@
-"""``watch``: runs a stage with the sources that the table names, until ``decide`` ends it."""
+"""``watch``: runs the work of a stage and its sources of evidence, until ``decide`` ends it."""
 
 from __future__ import annotations
 
 import asyncio
 from collections.abc import Coroutine, Iterable, Iterator
-from dataclasses import dataclass
-from typing import Any, TypeVar, cast
+from dataclasses import dataclass, fields
+from typing import Any, TypeAlias, TypeVar, cast
 
-from countersign.lifecycle.execution.context import Execution, LatestPoll
-from countersign.lifecycle.execution.watch.controller_reports import Controllers
-from countersign.lifecycle.execution.watch.decision import (
-    OPEN,
-    Decision,
-    Done,
-    Finding,
-    Samples,
-    Source,
-    decide,
-)
-from countersign.lifecycle.execution.watch.metric_checks import MetricChecks
-from countersign.lifecycle.execution.watch.pod_samplers import pod_sampler
-from countersign.lifecycle.execution.watch.sampler import Sampler
-from countersign.lifecycle.execution.watch.stages import (
-    OFF,
-    Observation,
-    SparingMetrics,
-    Stage,
-    roles_in,
-)
-from countersign.lifecycle.execution.watch.url_samplers import url_samplers
+import structlog
+
+from countersign.api.causes import Problem
+from countersign.lifecycle.execution.context import Execution
+from countersign.lifecycle.execution.watch.decision import Done, Ending, SourceState, decide
+from countersign.lifecycle.execution.watch.stages import DECIDES, REPORTS, ROLES, Role, Stage
 from countersign.timing.stopping import Stop
 
+log = structlog.get_logger()
 T = TypeVar("T")
+Loop: TypeAlias = Coroutine[Any, Any, Problem | Done[object] | None]
+"""Takes samples and notes them in the journal, until it has a problem, or no more to tell.
+
+It also ends as soon as it sees that the request has to wait for a later one.
+"""
+
+
+@dataclass(frozen=True)
+class Sources:
+    """The loops that a stage has for the columns of the table. Those that are off never start."""
+
+    pods: Iterable[Loop] | None = None
+    metrics: Iterable[Loop] | None = None
+    urls: Iterable[Loop] | None = None
+    controllers: Iterable[Loop] | None = None
+
+    def with_role(self, stage: Stage, role: Role) -> Iterator[Loop]:
+        for name in (f.name for f in fields(self) if getattr(ROLES[stage], f.name) is role):
+            if (loops := getattr(self, name)) is None:
+                raise ValueError(f"the stage {stage.name} lacks its {name}")
+            yield from loops
 
 
 async def watch(
     execution: Execution,
     stage: Stage,
     work: Coroutine[Any, Any, T] | None = None,
+    sources: Sources = Sources(),
     *,
     stop: Stop | None = None,
-    helpers: Iterable[Coroutine[Any, Any, None]] = (),
-) -> Decision[T]:
+    helpers: Iterable[Loop] = (),
+) -> Ending[T]:
     """Run a stage, and return how it has ended. Raises ``TakenOverError``.
 
-    ``work`` is what the stage itself waits for, and its ``helpers`` run for as long as it does. By
-    default, a cancellation ends the stage even if it asks for a rollback.
+    ``work`` is what the stage itself waits for. Its ``helpers`` run beside it, like the sources
+    that only report. By default, a cancellation ends it even if that asks for a rollback.
     """
-    signal, execution.latest_poll = stop or execution.stop, LatestPoll()
-    samplers: list[tuple[Source, Sampler]] = [("work", _Work(work))] if work else []
-    samplers += _samplers(execution, stage)
-    findings: list[tuple[Source, Finding]] = [(source, OPEN) for source, _ in samplers]
-
-    def decision() -> Decision[object] | None:
-        is_replaced = bool(execution.journal.progress.awaited_steps)
-        return decide(stage, Samples(tuple(findings), signal.is_set(), is_replaced))
-
-    async def follow(index: int) -> None:
-        source, sampler = samplers[index]
-        findings[index] = source, await sampler.start()
-        while findings[index][1] is OPEN and decision() is None:
-            findings[index] = source, await sampler.sample()
-
-    loops = map(follow, range(len(samplers)))
-    tasks: list[asyncio.Task[Any]] = [*map(asyncio.create_task, (*loops, *helpers, signal.wait()))]
+    signal = stop or execution.stop
+    own = [_until_done(work)] if work else []
+    deciding = [*map(asyncio.create_task, (*own, *sources.with_role(stage, DECIDES)))]
+    reporting = [*map(asyncio.create_task, (*sources.with_role(stage, REPORTS), *helpers))]
+    stopping = asyncio.create_task(signal.wait())
     try:
-        running, ending = set(tasks), None if samplers else decision()
-        while ending is None:
-            ended, running = await asyncio.wait(running, return_when=asyncio.FIRST_COMPLETED)
-            for task in ended:
-                task.result()
-            ending = decision()
-        return cast("Decision[T]", ending)
+        while True:
+            running = (task for task in deciding if not task.done())
+            await asyncio.wait((*running, stopping), return_when=asyncio.FIRST_COMPLETED)
+            is_replaced = bool(execution.journal.progress.awaited_steps)
+            states = [*map(_state_of, deciding)]
+            if ending := decide(stage, states, is_stopped=signal.is_set(), is_replaced=is_replaced):
+                return cast("Ending[T]", ending)
     finally:
         signal.only_watching.clear()
-        for task in tasks:
+        for task in (*deciding, *reporting, stopping):
             task.cancel()
-        await asyncio.gather(*tasks, return_exceptions=True)
+        await asyncio.gather(*deciding, *reporting, stopping, return_exceptions=True)
+        for task in reporting:  # Not even a bug in one of these may fail the request.
+            if not task.cancelled() and (error := task.exception()):
+                log.warning("a report has ended early", error=str(error))
 
 
-def _samplers(execution: Execution, stage: Stage) -> Iterator[tuple[Source, Sampler]]:
-    """Yield a sampler for each source that is not off. Of two failures, the earlier one counts."""
-    roles = roles_in(stage)
-    if roles.pods is not OFF:
-        yield "pods", pod_sampler(execution, stage)
-    if roles.metrics is not OFF:
-        yield "metrics", MetricChecks(execution, cast("Observation | SparingMetrics", stage))
-    if roles.urls is not OFF:
-        yield from (("urls", sampler) for sampler in url_samplers(execution, stage))
-    if roles.controllers is not OFF:
-        yield "controllers", Controllers(execution, stage)
+async def _until_done(work: Coroutine[Any, Any, object]) -> Done[object]:
+    return Done(await work)
 
 
-@dataclass
-class _Work(Sampler):
-    """A stage's own work. It starts even after a cancellation, so that it can look once."""
-
-    work: Coroutine[Any, Any, object]
-
-    async def start(self) -> Finding:
-        return await self.sample()
-
-    async def sample(self) -> Finding:
-        return Done(await self.work)
+def _state_of(task: asyncio.Task[Problem | Done[object] | None]) -> SourceState:
+    return (task.result() or "settled") if task.done() else "running"

@@ -6,7 +6,6 @@ The reports only go into the health. They never fail a request, or start its rol
 from __future__ import annotations
 
 import asyncio
-from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from countersign.api.controller_report import REPORT_LIMIT, ControllerReport
@@ -16,48 +15,51 @@ from countersign.evidence.controllers import MissingPermissionError, controlled_
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal
-from countersign.lifecycle.execution.watch.decision import OPEN, SETTLED, Finding
-from countersign.lifecycle.execution.watch.polls import INTERVAL
-from countersign.lifecycle.execution.watch.sampler import Sampler
-from countersign.lifecycle.execution.watch.stages import ControllerWait, Stage
+from countersign.lifecycle.execution.observation.health_watch import INTERVAL
+from countersign.lifecycle.execution.observation.poll_targets import poll_once_more
+from countersign.lifecycle.execution.watch.loop import watch
+from countersign.lifecycle.execution.watch.stages import Stage
 from countersign.operations.impact.controlled_objects import can_have_report, needs_report
 from countersign.operations.objects.secrets import without_secrets
 from countersign.text.untrusted import clip
+from countersign.timing.stopping import Stop
 
 _CONFIRMATION = timedelta(seconds=2)
 """A report has to last this long, because the first one can be from before the change."""
 _HEALTH = {"done": Health.HEALTHY, "degraded": Health.FAILING, "underway": Health.PROGRESSING}
 
 
-@dataclass
-class Controllers(Sampler):
-    """Keeps the reports current during the observation, and waits for them at the end."""
-
-    execution: Execution
-    stage: Stage
-    _told: ControllerReport | None = None
-
-    async def sample(self) -> Finding:
-        if isinstance(self.stage, ControllerWait):
-            return await self._wait_for_change()
-        if not await read_reports(self.execution):
-            return SETTLED
-        await self.execution.journal.report_health()
+async def follow_controllers(execution: Execution) -> None:
+    """Keep the reports current during the observation, until this is canceled."""
+    while await _read_reports(execution):
+        await execution.journal.report_health()
         await asyncio.sleep(INTERVAL.total_seconds())
-        return OPEN
 
-    async def _wait_for_change(self) -> Finding:
-        journal = self.execution.journal
-        if not (unsettled := _unsettled(journal, journal.clock.now())):
-            return SETTLED
-        working = next((each for each in unsettled if each.health == Health.PROGRESSING), None)
-        if working and working != self._told:
-            self._told, target = working, journal.plan.steps[working.step].described
+
+async def await_controllers(execution: Execution, stop: Stop) -> None:
+    """Read the reports at the end of a request, and wait while one is still progressing.
+
+    Raises ``TakenOverError``.
+    """
+    if not await _read_reports(execution):
+        return
+    began = execution.clock.now()
+    await watch(execution, Stage.OTHER, _until_settled(execution), stop=stop)
+    # The rest of the outcome must be true at the end too. Git may have reverted the change.
+    if execution.clock.now() - began > INTERVAL and not execution.journal.progress.rollback:
+        await poll_once_more(execution, began, may_wait=False)
+
+
+async def _until_settled(execution: Execution) -> None:
+    journal, told = execution.journal, None
+    while unsettled := _unsettled(journal, execution.clock.now()):
+        working = [report for report in unsettled if report.health == Health.PROGRESSING]
+        if working and working[0] != told:
+            told, target = working[0], journal.plan.steps[working[0].step].described
             journal.update(observed_until=None)
-            await self.execution.report(f"Waiting for {target}: {working.message}.")
+            await execution.report(f"Waiting for {target}: {told.message}.")
         await asyncio.sleep((INTERVAL if working else _CONFIRMATION).total_seconds())
-        await read_reports(self.execution)
-        return OPEN
+        await _read_reports(execution)
 
 
 def _unsettled(journal: Journal, now: datetime) -> list[ControllerReport]:
@@ -73,7 +75,7 @@ def _unsettled(journal: Journal, now: datetime) -> list[ControllerReport]:
     ]
 
 
-async def read_reports(execution: Execution) -> bool:
+async def _read_reports(execution: Execution) -> bool:
     """Read each object that can have a report once, and return whether any was read."""
     journal, is_verified = execution.journal, execution.journal.request.verification.enabled
     is_wanted = can_have_report if is_verified else needs_report

@@ -2,23 +2,24 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime, timedelta
+from datetime import datetime
 
 from countersign.api.causes import Cause, Problem
-from countersign.cluster.interface import Cluster
-from countersign.evidence.baseline import (
-    stay_up_time,
-)
+from countersign.errors import ApiError
+from countersign.evidence.baseline import with_snapshot, with_starting_pods, without_trouble
 from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads
-from countersign.evidence.comparison import Period
+from countersign.evidence.neighbors import lost_neighbors
 from countersign.evidence.net_change import watched_steps
+from countersign.evidence.pod_state import STEADY
 from countersign.evidence.reader import Evidence, QuietWorkloads
 from countersign.evidence.verdicts import (
     Finding,
     When,
     changed_later,
+    conclusion,
     findings_of,
     progress_of,
     verifies,
@@ -27,17 +28,26 @@ from countersign.evidence.verdicts import (
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal
-from countersign.lifecycle.execution.watch.other_writers import (
+from countersign.lifecycle.execution.observation.health_watch import (
+    INTERVAL,
+    new_evidence,
+    period_of,
+    poll,
+    stay_up_of,
+)
+from countersign.lifecycle.execution.observation.metric_checks import PATIENCE
+from countersign.lifecycle.execution.observation.other_writers import (
     note_other_writers,
     record_failed_verification,
 )
+from countersign.lifecycle.execution.watch.decision import Ending
+from countersign.lifecycle.execution.watch.loop import Sources, watch
+from countersign.lifecycle.execution.watch.stages import Stage
 from countersign.operations.model.outcome import Progress
-from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.operations.model.plan import MAX_NAMES, VALUE_LIMIT
 from countersign.text.untrusted import clip
 
-INTERVAL = timedelta(seconds=5)
-PATIENCE = timedelta(minutes=1)
-"""How long transient errors are still retried after the end, or after a later takeover."""
+_NAME_LIMIT = 253
 
 
 @dataclass(frozen=True)
@@ -140,52 +150,6 @@ def _gravity(failure: Problem) -> tuple[bool, bool]:
     return failure.is_harm, failure.cause is not Cause.LATER_REQUEST
 
 
-def new_evidence(
-    cluster: Cluster, journal: Journal, quiet: QuietWorkloads | None = None
-) -> Evidence:
-    """Return an empty ``Evidence`` that reads as the executor and has the journal's records."""
-    api = cluster.acting_as(journal.request.service_account)
-    return Evidence.after(journal.workloads, api, quiet)
-
-
-def period_of(journal: Journal, since: datetime) -> Period:
-    """Return the times of the request that a comparison of pods needs. See ``Period``."""
-    plan, verification = journal.plan, journal.request.verification
-    return Period(
-        journal.approved_at,
-        since,
-        journal.clock.now(),
-        max(map(verification.timeout_of, plan.steps)),
-        {entry.step: entry.started_at for entry in journal.progress.steps},
-        has_rollback=plan.has_rollback,
-        is_required=plan.has_rollback and bool(plan.safeguards.rollback_required),
-    )
-
-
-async def poll(
-    evidence: Evidence, journal: Journal, workloads: Sequence[ChangedWorkload], period: Period
-) -> None:
-    """Read some workloads, compare them with their baselines, and update the journal's records."""
-    await evidence.add_comparisons(workloads, period, journal.progress.pod_specs)
-    journal.note_workloads(evidence.records.values())
-
-
-def observed_workloads(journal: Journal) -> list[ChangedWorkload]:
-    """Return the workloads that the steps in effect have changed, if their pods can be read."""
-    changes = changed_workloads(journal.plan, journal.progress.in_effect)
-    return [change for change in changes if change.is_observed]
-
-
-def stay_up_of(journal: Journal) -> timedelta:
-    """Return how long the changed workloads must run to show that their earlier faults are gone."""
-    limit = journal.request.verification.timeout
-    times = {record.name: stay_up_time(record.baseline, limit) for record in journal.workloads}
-    if not any(times.values()):
-        return timedelta()
-    running = (c.workload.described for c in observed_workloads(journal) if not c.is_stopped)
-    return max((times.get(name, timedelta()) for name in running), default=timedelta())
-
-
 async def poll_targets(
     execution: Execution,
     when: When,
@@ -229,11 +193,53 @@ async def poll_once_more(
 
     What this finds rolls nothing back, because the approved observation is over.
     """
-    workloads = observed_workloads(execution.journal)
+    changes = changed_workloads(execution.journal.plan, execution.journal.progress.in_effect)
+    workloads = [change for change in changes if change.is_observed]
     await poll_targets(execution, "observation", workloads, since, quiet=quiet, may_wait=may_wait)
 
 
-async def recheck_after_suspension(execution: Execution) -> None:
+async def recheck(execution: Execution, *, is_final: bool) -> None:
+    """Check that the earlier steps are still in effect, and record a failure if one is not.
+
+    ``is_final`` means that the last step has ended. Otherwise, the request resumes after a
+    suspension.
+    """
+    if not is_final:
+        return await _after_suspension(execution)
+    sources = Sources(pods=[_after_last_step(execution)])
+    ending: Ending[None] = await watch(execution, Stage.FINAL_POLL, sources=sources)
+    return execution.journal.fail(ending) if isinstance(ending, Problem) else None
+
+
+async def _after_last_step(execution: Execution) -> Problem | None:
+    """Judge the earlier steps once the last one has ended, and record the evidence.
+
+    The pods are judged as in a verification, because no observation period was approved.
+    """
+    journal, since = execution.journal, execution.clock.now()
+    changes = changed_workloads(journal.plan, journal.progress.in_effect)
+    earlier = [c for c in changes if c.writes and c.indexes[0] < len(journal.plan.steps) - 1]
+    earlier = [] if stay_up_of(journal) else earlier  # They are about to be observed.
+    while True:
+        seen = await poll_targets(execution, "observation", earlier, since, without_last=True)
+        if journal.progress.awaited_steps:
+            return None
+        failure = seen.failure()
+        if failure or not seen.may_recover or execution.clock.now() > since + PATIENCE:
+            break
+        await asyncio.sleep(INTERVAL.total_seconds())
+    if failure := failure or (seen.unreadable() if seen.evidence.has_unread_steps else None):
+        return failure
+    verified = [entry.step for entry in journal.progress.steps if entry.verified]
+    findings = seen.record_evidence()
+    for entry in journal.progress.steps:
+        if entry.step in verified and not entry.verified:
+            why = conclusion(findings).message
+            journal.note(StepRef(entry.step), message=clip(why, VALUE_LIMIT))
+    return None
+
+
+async def _after_suspension(execution: Execution) -> None:
     """Judge the applied steps after a suspension, and record those that were overwritten.
 
     A target that cannot be read is skipped: without the suspension, it would not be read.
@@ -248,3 +254,40 @@ async def recheck_after_suspension(execution: Execution) -> None:
     failures = [replace(failure, step=index) for index, failure in seen.record_overwritten()]
     if failures:
         journal.fail(max(failures, key=_gravity))
+
+
+async def record_lost_neighbors(execution: Execution) -> None:
+    """Record the other workloads that have lost all ready pods during a successful request."""
+    journal = execution.journal
+    if journal.progress.failure or not journal.progress.in_effect or execution.stop.is_set():
+        return
+    api = execution.cluster.acting_as(journal.request.service_account)
+    try:
+        lost = await lost_neighbors(api, journal.workloads)
+    except ApiError:
+        return  # The later check looks again.
+    journal.update(outages=tuple(clip(name, _NAME_LIMIT) for name in lost[:MAX_NAMES]) or None)
+
+
+def note_verified_workloads(execution: Execution) -> None:
+    """Record the pods that the verifications have last seen, unless a later poll has counted them.
+
+    A request that is not observed would otherwise end with counts from before its rollout ended.
+    """
+    journal = execution.journal
+    if journal.progress.rollback or journal.progress.recovery:
+        return
+    records = {record.name: record for record in journal.workloads}
+    changes = changed_workloads(journal.plan, journal.progress.in_effect)
+    overwritten = set(journal.progress.overwritten)  # Those have changed since their verification.
+    for workload in (c.workload for c in changes if overwritten.isdisjoint(c.indexes)):
+        snapshot, record = (
+            execution.verified_workloads.get(workload),
+            records.get(workload.described),
+        )
+        is_recent = snapshot is not None and execution.clock.now() - snapshot.now < STEADY
+        was_counted_since = record is not None and record.starting is not None
+        if snapshot and is_recent and not was_counted_since:
+            seen = without_trouble(with_snapshot(record, snapshot))
+            records[workload.described] = with_starting_pods(seen)
+    journal.note_workloads(records.values())

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Collection
+from collections.abc import Awaitable, Callable, Collection
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
@@ -13,13 +13,15 @@ from countersign.api.url_progress import Round, UrlProgress
 from countersign.evidence.leftovers import command_may_still_run, stopped_workloads
 from countersign.evidence.urls import (
     CheckedUrl,
+    has_just_relapsed,
     is_bad_round,
+    is_repaired_round,
+    may_become_unsteady,
     result_of,
 )
 from countersign.lifecycle.execution.context import Execution, UrlSeries
 from countersign.lifecycle.execution.journal import Journal
-from countersign.lifecycle.execution.watch.decision import OPEN, SETTLED, Failed, State
-from countersign.lifecycle.execution.watch.url_answers import (
+from countersign.lifecycle.execution.observation.url_answers import (
     may_blame_rate_limit,
     needs_full_round,
     with_answers,
@@ -29,22 +31,26 @@ from countersign.lifecycle.execution.watch.url_answers import (
 from countersign.network.url_rounds import Answers
 from countersign.operations.model.checks import PlannedUrlCheck
 
-ROUND_INTERVAL = timedelta(seconds=10)
+Save = Callable[[], Awaitable[object]]
+"""Writes the journal to the status."""
+_INTERVAL_SECONDS = 10
+_MOST_EXTRA_ROUNDS = 9
+"""For how many rounds a URL that gives no clear answer can prolong a request."""
 _LONGEST_GAP = timedelta(minutes=1)
 """After so long without a round, the latest one no longer counts toward an outage."""
 _PAUSE_AFTER_RATE_LIMIT_SECONDS = 60
 """Rounds that only report must leave a quota to those that can blame a limit on the change."""
 
 
-def url_checks(execution: Execution) -> list[UrlCheck]:
-    """Return the check of each URL; none if the request has changed nothing."""
+def url_watches(execution: Execution) -> list[UrlWatch]:
+    """Return a watch for each URL; none if the request has changed nothing."""
     progress = execution.journal.progress
     count = len(progress.url_checks) if progress.possibly_applied else 0
-    return [UrlCheck(execution, index) for index in range(count)]
+    return [UrlWatch(execution, index) for index in range(count)]
 
 
 @dataclass(frozen=True)
-class UrlCheck:
+class UrlWatch:
     """The rounds of the URL check with some index in the plan.
 
     A decision needs a series of consecutive rounds from one process, so the rounds before a restart
@@ -64,12 +70,57 @@ class UrlCheck:
         return self._journal.progress.url_checks[self.index]
 
     @property
-    def finding(self) -> Failed | State:
-        """The harm if the URL's result is Worse. With another result, the check is settled."""
+    def harm(self) -> Problem | None:
+        """The problem to report if the URL's result is Worse; otherwise None."""
         if self.progress.result != "Worse":
-            return OPEN if self.progress.result is None else SETTLED
+            return None
         counts = CheckedUrl(self.check.name, self.progress).counts("with the change")
-        return Failed(Problem(Cause.URL_WORSE, f"A URL got worse. {counts}"))
+        return Problem(Cause.URL_WORSE, f"A URL got worse. {counts}")
+
+    # --- The observation, and the end of a request ------------------------------------------------
+
+    def end(self, since: datetime) -> datetime:
+        """Return when the check is due to end, if the last step ended at ``since``."""
+        period = self._journal.plan.safeguards.observe_seconds or 0
+        return since + timedelta(seconds=self.check.initial_delay_seconds + period)
+
+    async def observe(self, since: datetime, save: Save) -> Problem | None:
+        """Request the URL during the observation, and return the harm if it becomes worse.
+
+        The check goes on past its end while further rounds can still change its result.
+        """
+        if self.progress.result is None:
+            await self.wait_for_delay(since)
+            series, extra_rounds = UrlSeries(earlier_rounds=self._take_rounds_of_waits()), 0
+            while not self.is_worse(series):
+                has_news = await self.judge_round(series)
+                if self.execution.clock.now() >= self.end(since) and series.is_long_enough:
+                    if extra_rounds == _MOST_EXTRA_ROUNDS or not self._is_undecided(series):
+                        break
+                    extra_rounds += 1
+                if has_news and not self.is_worse(series):
+                    await save()
+            self.conclude(series)
+        if self.progress.result != "Worse":
+            await save()
+        return self.harm
+
+    def _take_rounds_of_waits(self) -> list[Round]:
+        """Return the rounds of the final waits, once. A new observation starts without them."""
+        waits = self.execution.trailing_waits
+        series = waits.series.pop(self.index, None) if waits else None
+        return series.counted if series else []
+
+    async def decide_now(self) -> None:
+        """Make only as many rounds as it takes to tell whether the URL is worse or better."""
+        series = UrlSeries(needed=1)
+        while not series.is_long_enough:
+            await self.judge_round(series)
+            latest = series.rounds[-1]
+            is_repaired = latest is not None and is_repaired_round(self.progress, latest)
+            if not (is_repaired or self._is_open(series)):
+                break
+        self.conclude(series)
 
     def needs_last_round(self, current: Collection[str]) -> bool:
         """Whether the request cannot end on its rounds so far. ``current`` are names of checks."""
@@ -78,7 +129,28 @@ class UrlCheck:
         if self.progress.lacks_recent_rounds:  # Another round would not count either.
             return False
         age = self.execution.clock.now() - (self.progress.requested_at or self.progress.latest.at)
-        return self.check.name not in current or age > ROUND_INTERVAL
+        return self.check.name not in current or age.total_seconds() > _INTERVAL_SECONDS
+
+    async def until_settled(self, since: datetime) -> None:
+        """Make rounds until they show the present state of the URL. One good round is enough.
+
+        The last change or the rollback has ended at ``since``. The old version also needs
+        ``initialDelay`` to answer. A rate limit that begins only now is not blamed on the change.
+        """
+        await self._sleep_for_delay(since)
+        earlier = [self.progress.latest]
+        if self._journal.progress.rollback:
+            earlier = []
+            self._note(self.progress.without_doubts())
+        self.excuse_rate_limit()
+        # Unless an observation has just ended, two requests are too few to call the page healthy.
+        is_new_state = bool(self._journal.progress.rollback) or self.progress.result is None
+        series = UrlSeries(needed=1, has_full_rounds=is_new_state)
+        for _ in range(1 + _MOST_EXTRA_ROUNDS):
+            await self.judge_round(series)
+            is_open = self._is_open(series) or has_just_relapsed([*earlier, *series.counted])
+            if (series.is_long_enough or not is_open) and not self._may_raise_doubt(series):
+                return
 
     async def wait_for_delay(self, since: datetime) -> None:
         """Sleep until ``initialDelay`` has passed since the last step ended at ``since``.
@@ -86,9 +158,9 @@ class UrlCheck:
         If waits have followed the last change, the application has had that time to start too.
         """
         waits = self.execution.trailing_waits
-        await self.sleep_for_delay(min(since, waits.since) if waits else since)
+        await self._sleep_for_delay(min(since, waits.since) if waits else since)
 
-    async def sleep_for_delay(self, since: datetime) -> None:
+    async def _sleep_for_delay(self, since: datetime) -> None:
         """Sleep until the check's ``initialDelay`` has passed since this time."""
         elapsed = (self.execution.clock.now() - since).total_seconds()
         await asyncio.sleep(max(0.0, self.check.initial_delay_seconds - elapsed))
@@ -106,7 +178,7 @@ class UrlCheck:
         answers = await self._answers(series, ignores_rate_limit=may_blame_rate_limit(before))
         now, number = self.execution.clock.now(), len(series.rounds) + 1
         self._add_round(series, answers, *with_answers(before, answers, now, number))
-        self.note(with_gaps(self.progress, series))
+        self._note(with_gaps(self.progress, series))
         return self.progress.model_copy(update={"requested_at": before.requested_at}) != before
 
     async def report_round(self, series: UrlSeries) -> Round | None:
@@ -142,9 +214,7 @@ class UrlCheck:
     @staticmethod
     def later_series() -> UrlSeries:
         """Return a series that starts after one interval, so that a quick stage gets no round."""
-        return UrlSeries(
-            next_start=asyncio.get_running_loop().time() + ROUND_INTERVAL.total_seconds()
-        )
+        return UrlSeries(next_start=asyncio.get_running_loop().time() + _INTERVAL_SECONDS)
 
     async def _answers(self, series: UrlSeries, *, ignores_rate_limit: bool = False) -> Answers:
         await asyncio.sleep(max(0.0, series.next_start - asyncio.get_running_loop().time()))
@@ -158,13 +228,13 @@ class UrlCheck:
     ) -> None:
         """Add the ``latest`` round to a series, and to the journal if its counts are new."""
         if (previous := self.progress.requested_at) and (latest is None or self._has_missed_rounds):
-            progress = progress.with_gap(previous + ROUND_INTERVAL)
+            progress = progress.with_gap(previous + timedelta(seconds=_INTERVAL_SECONDS))
         if latest is not None and not (series.counted and latest.has_counts_of(progress.latest)):
             progress = progress.with_round(latest)
         series.rounds.append(latest)
         series.delayed += latest is None and answers.is_delayed
-        series.next_start = answers.started + ROUND_INTERVAL.total_seconds()
-        self.note(progress)
+        series.next_start = answers.started + _INTERVAL_SECONDS
+        self._note(progress)
 
     @property
     def _has_missed_rounds(self) -> bool:
@@ -186,6 +256,19 @@ class UrlCheck:
         """Whether a series ends with enough bad rounds in a row to fail a request."""
         return result_of(self.progress, series.counted) == "Worse"
 
+    def _is_open(self, series: UrlSeries) -> bool:
+        """Whether the latest round is bad, or the operator's delay has left none that counts."""
+        return self.is_bad(series) or (series.delayed > 0 and not series.counted)
+
+    def _is_undecided(self, series: UrlSeries) -> bool:
+        """Whether another round can still tell more. After three lost rounds, none is expected."""
+        has_relapsed = has_just_relapsed(series.counted) and not series.lacks_rounds
+        return self.is_bad(series) or has_relapsed or self._may_raise_doubt(series)
+
+    def _may_raise_doubt(self, series: UrlSeries) -> bool:
+        is_pointless = series.lacks_rounds or self.progress.is_in_doubt
+        return may_become_unsteady(series.counted) and not is_pointless
+
     def conclude(self, series: UrlSeries) -> None:
         """Record the check's result from a series, and any request that may explain it."""
         result = result_of(self.progress, series.counted)
@@ -205,10 +288,9 @@ class UrlCheck:
 
     def update(self, **fields: Any) -> None:
         """Set fields of this check's entry in the journal."""
-        self.note(self.progress.model_copy(update=fields))
+        self._note(self.progress.model_copy(update=fields))
 
-    def note(self, progress: UrlProgress) -> None:
-        """Replace this check's entry in the journal."""
+    def _note(self, progress: UrlProgress) -> None:
         urls = list(self._journal.progress.url_checks)
         urls[self.index] = progress
         self._journal.update(url_checks=tuple(urls))

@@ -11,7 +11,7 @@ from countersign.evidence.readings import readings_of
 from countersign.evidence.urls import CheckedUrl, checked_urls
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal
-from countersign.lifecycle.execution.watch.polls import TargetPoll
+from countersign.lifecycle.execution.observation.poll_targets import TargetPoll
 from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.text.untrusted import clip
 

@@ -14,13 +14,11 @@ from datetime import datetime, timedelta
 
 from countersign.api.url_progress import Round, UrlProgress
 from countersign.evidence.urls import SERIES, is_bad_round
-from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import Execution
+from countersign.lifecycle.execution.observation.url_answers import baseline_of
 from countersign.lifecycle.execution.watch.decision import Done
-from countersign.lifecycle.execution.watch.early_rounds import urls_to_request_first
 from countersign.lifecycle.execution.watch.loop import watch
-from countersign.lifecycle.execution.watch.stages import Preparation
-from countersign.lifecycle.execution.watch.url_answers import baseline_of
+from countersign.lifecycle.execution.watch.stages import Stage
 from countersign.operations.model.checks import PlannedUrlCheck
 from countersign.schema.models import format_seconds
 
@@ -37,18 +35,8 @@ async def record_url_baselines(execution: Execution) -> bool:
     has_changed_nothing = all(entry.has_done_nothing for entry in journal.progress.steps)
     if not (journal.plan.safeguards.url_checks and has_changed_nothing):
         return False
-    ending = await watch(execution, Preparation(), _record_after_other_requests(execution))
+    ending = await watch(execution, Stage.OTHER, _record_after_other_requests(execution))
     return isinstance(ending, Done) and ending.result  # Otherwise, the next action aborts the step.
-
-
-async def note_urls_before_rollout(execution: Execution, step: StepRef) -> None:
-    """Before the last change starts, find out whether earlier ones have left the URLs working."""
-
-    async def make_rounds() -> None:
-        await asyncio.gather(*(url.note_state_before_rollout() for url in urls))
-
-    if urls := urls_to_request_first(execution, step):
-        await watch(execution, Preparation(), make_rounds())
 
 
 async def _record_after_other_requests(execution: Execution) -> bool:
