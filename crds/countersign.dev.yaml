@@ -2092,7 +2092,8 @@ spec:
                   enabled:
                     type: boolean
                     description: Whether to wait for the change to take effect. If false, the request
-                      succeeds as soon as the change is made.
+                      succeeds as soon as the change is made. A policy that requires a rollback or a check
+                      turns verification on again.
                     default: true
                   timeout:
                     type: string

@@ -21,6 +21,7 @@ suppress_warnings = ["misc.highlighting_failure"]  # Commands can have several l
 _ROW = re.compile(r"^\| ([^|]+) \| (.+\.md\).*) \|$", re.MULTILINE)
 _DIAGRAM = re.compile(r"^```mermaid\n(.*?)^```$", re.DOTALL | re.MULTILINE)
 _INDEXES = ("docs/contributing/decisions/README", "docs/contributing/rules/README")
+_OUTSIDE_THE_NAVIGATION = "docs/guides/upgrading-older"
 
 
 def _toctree(pages: str, caption: str = "") -> str:
@@ -58,6 +59,8 @@ def setup(app: Any) -> None:
             text[0] += _navigation()
         elif page in _INDEXES:
             text[0] += _toctree("*")
+        elif page == _OUTSIDE_THE_NAVIGATION:
+            text[0] = f"---\norphan: true\n---\n{text[0]}"
 
     def add_scripts(app: Any, _page: str, _template: str, context: Any, _tree: Any) -> None:
         if '<pre class="mermaid">' in context.get("body", ""):

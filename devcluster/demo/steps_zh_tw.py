@@ -191,6 +191,6 @@ EOF""",
 接下來：
 
   make demo LOCALE=zh-TW KEEP=1          再看一次，並讓叢集繼續執行
-  docs/guides/notifications.md#set-the-language  為您的團隊設定語言與時區
+  docs/reference/notifications.md#set-the-language  為您的團隊設定語言與時區
   docs/getting-started/tour.md           英文版導覽""",
 )

@@ -1,4 +1,4 @@
-# Notifications (docs/guides/notifications.md). Put your own URLs and key into the Secret, then:
+# Notifications (docs/reference/notifications.md). Put your own URLs and key into the Secret, then:
 #   kubectl apply -f manifests/samples/notifications.yaml
 #   kubectl patch -n countersign-system deployment countersign-operator \
 #     --patch-file manifests/samples/notifications-patch.yaml

@@ -143,7 +143,10 @@ def test_an_agent_repairs_a_deployment_after_an_approval_in_telegram(tmp_path: P
         run(store_token + apply_values.partition("\n")[2])
 
         with running_pods(cluster, tmp_path, telegram) as settings:
-            run(status + find_writers)
+            assert "Namespace shop only warns" in run(status + find_writers)
+            values["teams"]["shop"]["protection"]["mode"] = "refuse"
+            (tmp_path / "values.yaml").write_text(yaml.safe_dump(values), "utf-8")
+            run(apply_values.partition("\n")[2])
             run(test_chat.splitlines()[0].partition(" -- ")[2], **settings)
             assert "linked to admin" in telegram.write(PHONE, run(link).strip())
             copy_skill, add_server, _ = connect.splitlines()

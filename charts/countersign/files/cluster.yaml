@@ -3557,7 +3557,9 @@ spec:
                   enabled:
                     default: true
                     description: Whether to wait for the change to take effect. If
-                      false, the request succeeds as soon as the change is made.
+                      false, the request succeeds as soon as the change is made. A
+                      policy that requires a rollback or a check turns verification
+                      on again.
                     type: boolean
                   timeout:
                     default: 5m

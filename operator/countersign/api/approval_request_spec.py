@@ -107,7 +107,8 @@ class Verify(Model):
     enabled: bool = Field(
         default=True,
         description="Whether to wait for the change to take effect. If false, the request "
-        "succeeds as soon as the change is made.",
+        "succeeds as soon as the change is made. A policy that requires a rollback or a check "
+        "turns verification on again.",
     )
     timeout: Duration = Field(
         default=DEFAULT_TIMEOUT,

@@ -1,6 +1,6 @@
 """The causes for which a request fails, and whether each of them leads to a rollback.
 
-Other code only reports the cause, and ``response_to`` decides. docs/reference/rollback.md has the
+Other code only reports the cause, and ``response_to`` decides. docs/reference/verdicts.md has the
 same table.
 """
 

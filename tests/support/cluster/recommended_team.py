@@ -40,6 +40,7 @@ def teams(url: str | None = None) -> dict[str, Any]:
     Without the URL of their page, they have no policy, as in the first installation.
     """
     billing = values_in(INSTALL)["teams"]["shop"]
+    billing["protection"]["mode"] = "refuse"  # The last step of the installation.
     if url is None:
         del billing["policy"]
     else:

@@ -65,6 +65,10 @@ Archive      last succeeded 2026-11-27 03:17:09Z, and left 3 managed requests
 Knowledge    reaches back to 2026-11-17; ConfigMaps keep only the newest
              entries, and PostgreSQL keeps all
 """
+ONLY_WARNS = """
+Namespace test only warns of direct changes. To reject them, set the chart value
+protection.mode to refuse, or run protect without --warn.
+"""
 NO_ROLLBACK = """
 No policy requires a rollback in namespace team-00, team-01, team-02, team-03,
 team-04, team-05, team-06, team-07, team-08, team-09 and 1 more, so a failed
@@ -95,15 +99,15 @@ IDLE = """\
 def test_problems_come_first_and_make_status_1(
     cluster: StoringApi, at_terminal: Callable[..., tuple[int, str]]
 ) -> None:
-    assert at_terminal("status") == (Exit.DONE, f"No problems found.\n{KNOWN}{NO_ROLLBACK}")
+    assert at_terminal("status") == (Exit.DONE, f"No problems found.\n{KNOWN}{ONLY_WARNS}{NO_ROLLBACK}")
     cluster.refuses = (f"{GROUP}/approvalpolicies",)
     unseen = "You may not read ApprovalPolicies.\n"
     assert at_terminal("status") == (
         Exit.DONE,
-        f"No problems found in what you can read.\n{KNOWN}{unseen}",
+        f"No problems found in what you can read.\n{KNOWN}{unseen}{ONLY_WARNS}",
     )
     cluster.objects[LEASE] = {}
-    assert at_terminal("status") == (Exit.UNSUCCESSFUL, f"{IDLE}{KNOWN}{unseen}")
+    assert at_terminal("status") == (Exit.UNSUCCESSFUL, f"{IDLE}{KNOWN}{unseen}{ONLY_WARNS}")
 
 
 def test_programs_get_the_same_as_json(

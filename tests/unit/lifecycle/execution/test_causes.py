@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import re
-from itertools import pairwise
 from math import inf
 from pathlib import Path
 
@@ -52,20 +51,14 @@ def note(harness):
 
 
 def test_the_manual_has_the_table_of_the_code():
-    manual = (Path(__file__).parents[4] / "docs/reference/rollback.md").read_text("utf-8")
+    manual = (Path(__file__).parents[4] / "docs/reference/verdicts.md").read_text("utf-8")
     answers = "(Roll back|Observe|Leave)"
-    rows = re.findall(rf"^\| .+ \| {answers} \| {answers} \|$", manual, re.MULTILINE)
+    rows = re.findall(rf"^\| .+ \| (`.+`) \| {answers} \| {answers} \|$", manual, re.MULTILINE)
     kinds = Safeguards(rollback=True), Safeguards(rollback=True, rollback_required=True)
-    causes = list(Cause)
-    first_of_each_row = [
-        *(Cause.ACTION_FAILED, Cause.COMMAND_UNKNOWN, Cause.OVERTAKEN, Cause.UNTESTED),
-        *(Cause.INTERNAL_ERROR, Cause.CANCELED_BY_REQUESTER, Cause.STOPPED),
-        Cause.ROLLBACK_REQUESTED,
-    ]
-    starts = [*map(causes.index, first_of_each_row), len(causes)]
-    for row, (start, end) in zip(rows, pairwise(starts), strict=True):
-        for cause in causes[start:end]:
-            assert tuple(response_to(cause, kind).capitalize() for kind in kinds) == row, cause
+    documented = {name.strip("`"): row for names, *row in rows for name in names.split(", ")}
+    assert documented == {
+        cause: [response_to(cause, kind).capitalize() for kind in kinds] for cause in Cause
+    }
     assert {response_to(cause, Safeguards()) for cause in Cause} == {"leave"}
 
 

@@ -84,7 +84,18 @@ def _lines(found: Installation, options: str) -> Iterator[Line]:
         yield indented(*row.spans)
     for text in (*found.missing_features, *found.unseen):
         yield line((text, "dim"))
+    yield from _only_warning(found.protected.get("warn", ()))
     yield from _without_rollback(found.without_rollback)
+
+
+def _only_warning(namespaces: Sequence[str]) -> Iterator[Line]:
+    """Yield the advice on warnings. Every installation starts with them, so they are no problem."""
+    if namespaces:
+        yield line()
+        yield sentences(
+            f"Namespace {_shortened(namespaces)} only warns of direct changes. To reject them, set "
+            "the chart value protection.mode to refuse, or run protect without --warn."
+        )
 
 
 def _without_rollback(namespaces: Sequence[str]) -> Iterator[Line]:

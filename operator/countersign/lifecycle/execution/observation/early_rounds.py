@@ -1,7 +1,7 @@
 """Requests the URLs during a rollout, so that a bad release can stop before it reaches all pods.
 
 ``evidence/blame.py`` decides whether the new pods explain a failing page.
-docs/contributing/rules/judging.md has the same conditions.
+docs/reference/verdicts.md has the same conditions.
 """
 
 from __future__ import annotations
