@@ -88,6 +88,10 @@ class Client:
             return self
         return Client(self.connection, self.namespace, namespace, self._clock, self.read_context)
 
+    def without_chosen_namespace(self) -> Client:
+        """Return a copy of the client that also accepts the names of other namespaces."""
+        return Client(self.connection, self.namespace, None, self._clock, self.read_context)
+
     def now(self) -> datetime:
         """The API server's time, after its first answer; else that of this machine."""
         return self._clock.now() if self._clock is not None else datetime.now(UTC)

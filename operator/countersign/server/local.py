@@ -77,6 +77,7 @@ def _equal(given: str, secret: str) -> bool:
 @asynccontextmanager
 async def serve(client: Client, port: int = 0, context: str = "") -> AsyncIterator[str]:
     """Serve the page, which names the ``context``. Yields the link that logs in."""
+    client = client.without_chosen_namespace()  # The lists link to every readable namespace.
     login = LocalLogin(User(client, await client.who(), context=context))
     app = create_app(login)
     app.router.add_get("/login", login.log_in)

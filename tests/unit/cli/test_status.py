@@ -99,7 +99,10 @@ IDLE = """\
 def test_problems_come_first_and_make_status_1(
     cluster: StoringApi, at_terminal: Callable[..., tuple[int, str]]
 ) -> None:
-    assert at_terminal("status") == (Exit.DONE, f"No problems found.\n{KNOWN}{ONLY_WARNS}{NO_ROLLBACK}")
+    assert at_terminal("status") == (
+        Exit.DONE,
+        f"No problems found.\n{KNOWN}{ONLY_WARNS}{NO_ROLLBACK}",
+    )
     cluster.refuses = (f"{GROUP}/approvalpolicies",)
     unseen = "You may not read ApprovalPolicies.\n"
     assert at_terminal("status") == (

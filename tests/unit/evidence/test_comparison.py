@@ -10,7 +10,12 @@ from math import inf
 
 import pytest
 
-from countersign.evidence.changed_workloads import _digest, is_released, pod_spec_digest
+from countersign.evidence.changed_workloads import (
+    _digest,
+    is_released,
+    pod_spec_digest,
+    scales_down,
+)
 from tests.support.fakes.api_server import forbidden
 from tests.support.fakes.incident_pods import Behavior
 from tests.support.harnesses.incidents import (
@@ -93,6 +98,13 @@ async def test_clients_that_go_down_are_named_at_the_end_or_in_the_later_check(r
     await harness.follow_up()
     helped = harness.request.status.helped
     assert (helped.answer, "Deployment shop/worker" in helped.message) == ("Unknown", True)
+
+
+@in_virtual_time
+async def test_a_failed_request_does_not_look_for_clients_that_went_down():
+    change = Workload(1, OK, Behavior(ready_after=1))
+    harness = await run(change, FAILING_CLIENTS, rollback=None, then="sleep 120", metric=[1])
+    assert (harness.phase, harness.request.progress.outages) == ("Failed", None)
 
 
 @pytest.mark.parametrize(
@@ -244,3 +256,11 @@ async def test_a_step_on_a_healthy_workload_does_not_hide_one_that_was_started_a
     started = Workload(0, OK, Behavior(unready=((60, inf),)), change="scale", to=3)
     harness = await run(started, Workload(2), rollback="required")
     assert harness.verdict == ROLLED_BACK, harness.message
+
+
+@pytest.mark.parametrize(("before", "is_down"), [("2", True), (None, False)])
+@in_virtual_time
+async def test_creating_a_workload_without_replicas_is_no_scale_down(before, is_down):
+    [step] = (await run(Workload(2, change="scale", to=0))).request.status.plan.steps
+    changes = tuple(change.model_copy(update={"before": before}) for change in step.changes)
+    assert scales_down(step.model_copy(update={"changes": changes})) is is_down

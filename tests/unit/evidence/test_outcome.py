@@ -106,8 +106,9 @@ async def test_the_outcome_at_the_end(timeline, expected):
         (Workload(2, change="none"), "kubectl exec runner -- migrate", True),
         (RELEASE, "kubectl exec runner -- migrate", None),
         (RELEASE, None, None),
+        (Workload(2, change="none"), "kubectl label deployment/web team=shop", None),
     ],
-    ids=["a planned stop", "a command", "a release with a command", "a release"],
+    ids=["a planned stop", "a command", "a release with a command", "a release", "a label"],
 )
 @in_virtual_time
 async def test_only_a_repair_that_has_not_worked_blocks_a_sync(change, then, is_marked):

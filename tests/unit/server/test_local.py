@@ -51,6 +51,14 @@ async def test_the_web_ui_stops_when_its_command_ends(browser: ClientSession) ->
         await status(browser, link)
 
 
+async def test_a_request_outside_the_chosen_namespace_is_looked_up(browser: ClientSession) -> None:
+    api = Server(ALICE, *[{"items": []}] * 50)
+    async with serve(api.client.within("night")) as link:
+        await status(browser, link)
+        await status(browser, f"{link.partition('/login')[0]}/requests/shop/web")
+    assert "namespaces/shop/approvalrequests/web" in str(api.calls)
+
+
 async def test_another_name_for_this_address_is_rejected(link: str, browser: ClientSession) -> None:
     page = link.partition("/login")[0]
     port = page.rpartition(":")[2]

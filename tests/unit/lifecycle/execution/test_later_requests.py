@@ -8,6 +8,8 @@ import json
 import pytest
 
 from countersign.client.records import audit
+from countersign.evidence.effect import effect_of
+from countersign.evidence.overwrites import overwriting_request
 from countersign.i18n.language import Language, Locale
 from countersign.incidents.repository import IncidentRepository
 from countersign.notifications.message import message_of
@@ -22,6 +24,7 @@ from tests.support.fakes.api_server import unavailable
 from tests.support.fakes.incident_pods import Behavior
 from tests.support.harnesses.interfaces import in_text, shown_outcomes
 from tests.support.harnesses.timelines import NEW_IMAGE, OK, Timeline, Workload, proposed
+from tests.support.objects import builders
 from tests.support.objects.builders import incident
 from tests.support.virtual_time import in_virtual_time
 
@@ -309,3 +312,21 @@ async def test_a_deleted_target_is_not_called_a_revert():
     row = dict(zip(audit.COLUMNS, audit.row(request), strict=True))
     assert (request.status.result.cause, row["Taken back by"]) == ("TargetDeleted", "")
     assert ("Reverted" in heading, request.status.outcome.health) == (False, "Unknown")
+
+
+@in_virtual_time
+async def test_a_later_action_that_has_not_recorded_its_write_is_known_by_its_stamp():
+    first = await first_request(DEBUG_ON)
+    await first.execute()
+    second = first.another_request("second", LESS_DEBUG)
+    second.request = builders.request(name="second", uid="uid-of-second", action=LESS_DEBUG)
+    await second.approve()
+    before_its_write = second.request
+    assert before_its_write.is_single_action
+    await second.execute()
+    own, live = first.request, first.cluster.objects[first.path]
+    [step] = own.status.plan.steps
+    effect = effect_of(step, live, request_uid=own.metadata.uid, is_managed=False)
+    assert overwriting_request(own, step, effect, live, [before_its_write]) is before_its_write
+    del live["metadata"]["annotations"][STAMP]
+    assert overwriting_request(own, step, effect, live, [before_its_write]) is None

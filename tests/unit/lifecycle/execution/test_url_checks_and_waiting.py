@@ -15,7 +15,7 @@ from countersign.view.request import view_of
 from countersign.view.result.message import result_text
 from countersign.view.state import state_of
 from tests.support.cluster.steps import smoke
-from tests.support.fakes.pages import CART, served_by_pods
+from tests.support.fakes.pages import CART, pages, served_by_pods
 from tests.support.harnesses.incidents import KEPT, ROLLED_BACK, UNVERIFIED, VERIFIED
 from tests.support.harnesses.timelines import NEW_IMAGE, Timeline, Workload, proposed, result_of
 from tests.support.harnesses.url_checks import RELEASE, page
@@ -190,6 +190,24 @@ async def test_a_second_request_takes_its_baseline_after_the_rollback_of_the_fir
     [url] = second.request.progress.url_checks
     assert (url.baseline.failures, url.started_during) == (0, None)
     assert second.request.status.waiting_for_request is None
+
+
+@in_virtual_time
+async def test_a_waiting_request_names_the_other_one_although_another_of_its_urls_works():
+    first = await proposed(Timeline("", (), Workload(2), Workload(1, change="none")))
+    home = {"name": "home", "url": "http://web.shop/home"}
+    first.url_rounds = pages(lambda url: 200 if "home" in url else fails_with_any_new_image(first))
+    first.policies.circumstances = under(policy(rollbackOnFailure=True, urlChecks=[home, CART]))
+    first.reconciler = first.started()
+    await first.approve()
+    running = asyncio.create_task(first.execute())
+    await asyncio.sleep(5)
+    second = first.another_request("second", RELEASE_OF_WORKER)
+    await second.approve()
+    waiting = asyncio.create_task(second.execute())
+    await asyncio.sleep(8)
+    assert second.request.status.waiting_for_request == "shop/restart-web"
+    await asyncio.gather(running, waiting)
 
 
 @in_virtual_time
