@@ -36,6 +36,7 @@ __all__ = [
     "Readings",
     "UrlReading",
     "WorkloadReading",
+    "readings_at_the_end",
     "readings_of",
 ]
 
@@ -54,6 +55,9 @@ class Readings:
     """For a request that has ended: when the health was true."""
     has_later_news: bool = False
     """Whether something has happened since the end that its result does not describe."""
+    is_superseded: bool = False
+    """Whether that news is only an undo or another writer, so that the readings at the end are the
+    last ones of this change."""
     is_worse: bool = False
     """Whether a running request has failed, or its pods or URLs show that it is about to."""
     symptom: Symptom | None = None
@@ -64,14 +68,19 @@ class Readings:
 
 def readings_of(request: ApprovalRequest) -> Readings:
     """Return the readings of a request from its stored status."""
+    readings = readings_at_the_end(request)
+    has_run = request.status.plan is not None and request.progress is not None
+    return _with_later_news(request, readings) if has_run and request.phase.terminal else readings
+
+
+def readings_at_the_end(request: ApprovalRequest) -> Readings:
+    """Return the readings without what has happened since the request ended, if it has."""
     plan, progress = request.status.plan, request.progress
     if plan is None or progress is None:
         return Readings(is_worse=request.trouble is not None)
     plan = with_arrivals(plan, (record.name for record in request.status.workloads))
     readings = _Reader(request, plan, progress).readings()
-    if not request.phase.terminal:
-        return readings
-    return _with_later_news(request, _as_stored(request, readings))
+    return _as_stored(request, readings) if request.phase.terminal else readings
 
 
 @dataclass(frozen=True)
@@ -211,11 +220,14 @@ def _with_later_news(request: ApprovalRequest, ended: Readings) -> Readings:
     if reverted is not None:
         writes.append(reverted.last_transition_time)
     if ended.health == Health.FAILING:
-        return replace(ended, has_later_news=bool(writes or request.undone_by))
+        has_news = bool(writes or request.undone_by)
+        return replace(ended, has_later_news=has_news, is_superseded=has_news)
+    is_unhealthy = helped is not None and helped.answer == "No" and helped.reason == UNHEALTHY
     if request.undone_by:  # The undo has measured what followed.
         times = filter(None, (undone.at for undone in status.undone_steps))
-        return _outdated(ended, Health.UNKNOWN, max(times, default=None))
-    if helped is not None and helped.answer == "No" and helped.reason == UNHEALTHY:
+        undone = _outdated(ended, Health.UNKNOWN, max(times, default=None))
+        return replace(undone, is_superseded=not is_unhealthy)
+    if helped is not None and is_unhealthy:
         return _failing_later(request, ended, helped.at)
     return _after_overwrite(request, ended, max(writes)) if writes else ended
 
@@ -244,6 +256,7 @@ def _outdated(ended: Readings, health: str | None, at: datetime | None) -> Readi
         controllers=tuple(ControllerReading(c.step, Health.UNKNOWN) for c in ended.controllers),
         at=at,
         has_later_news=True,
+        is_superseded=True,
     )
 
 
@@ -251,4 +264,4 @@ def _failing_later(request: ApprovalRequest, ended: Readings, at: datetime) -> R
     """Return the readings with the failing pods that the later check has counted."""
     counted = {record.name: record for record in request.status.workloads}
     workloads = tuple(each.counted_as(counted.get(each.name)) for each in ended.workloads)
-    return replace(_outdated(ended, Health.FAILING, at), workloads=workloads)
+    return replace(_outdated(ended, Health.FAILING, at), workloads=workloads, is_superseded=False)

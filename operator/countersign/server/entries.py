@@ -1,28 +1,23 @@
-"""A row of the inbox, and a row in the other lists of requests."""
+"""A row in a list of requests: what has become of the request, and who has approved it."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from datetime import UTC, datetime, timedelta
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.conditions import SUSPENDED
 from countersign.api.outcome import ChangeState, Health
-from countersign.api.review import ReviewStatus
-from countersign.client.playbooks import links_of
-from countersign.evidence.outcome import outcome_of
+from countersign.api.phase import Phase
+from countersign.api.status import ApprovalMode
 from countersign.server import words
-from countersign.server.result_card import worst_count
-from countersign.server.states import change_text, health_text, phase_text
-from countersign.server.words import count, page_text
-from countersign.view.model import NetLine, RequestView
-from countersign.view.request import view_of
-from countersign.view.result.build import result_of
+from countersign.server.result_card import symbol_of, worst_count
+from countersign.server.states import change_text, phase_text
+from countersign.server.words import page_text
+from countersign.view.approvals import actor
+from countersign.view.result.build import facts_of, result_from
+from countersign.view.result.facts import Facts
 from countersign.view.state import Aftermath, aftermath_of
 
-_SOON = timedelta(hours=6)
-_MOST_BADGES = _MOST_VALUES = 2
 NOTED = (
     Aftermath.ROLLBACK_FAILED,
     Aftermath.KEPT_EARLY,
@@ -38,113 +33,98 @@ NOTED = (
 
 
 @dataclass(frozen=True)
-class Badge:
-    """A fact that stands out, with the CSS class that colors it."""
-
-    label: str
-    style: str
-
-
-@dataclass(frozen=True)
-class Waiting:
-    """A request that waits for the user. ``facts`` are shown as quiet text after the badges."""
-
-    request: ApprovalRequest
-    badges: tuple[Badge, ...]
-    facts: tuple[str, ...]
-    effect: str
-    dangers: str
-    new_values: tuple[NetLine, ...] = ()
-    """The first changes whose new value the title does not state."""
-
-
-@dataclass(frozen=True)
 class Entry:
-    """Any request, with what has become of it. ``time`` is when it was proposed or has ended.
-
-    ``health`` and ``change`` are the values of its outcome. ``note`` adds a few words to the
-    change, and ``worst`` is the count that shows a failure best, such as ``URL cart 0/20``.
-    """
+    """Any request, with what has become of it."""
 
     request: ApprovalRequest
-    time: datetime
-    health: str | None
-    change: str
-    note: str
-    worst: str
+    result: str
+    """A few words, such as ``Rolled back, healthy``."""
+    symbol: str
+    note: str = ""
+    """What the result leaves out, such as who has undone the change, or ``URL cart 0/20``."""
+    health: str | None = None
+    change: str = ChangeState.NONE
+    """Like ``health``, the value of its outcome."""
+
+    @property
+    def approver(self) -> str:
+        """Whose approvals have let it run, and whether they were unusual; empty if it has none."""
+        if (approval := self.request.status.approval) is None:
+            return ""
+        if not approval.signers:
+            return page_text("automatic")
+        names = _short_names(self.request, *approval.signers)
+        if approval.own_request:
+            return page_text("{name}, alone", name=names)
+        is_emergency = approval.mode is ApprovalMode.BREAK_GLASS
+        return page_text("{name}, break-glass", name=names) if is_emergency else names
 
 
-def entry(request: ApprovalRequest, *, has_incident: bool = False) -> Waiting:
-    """Return the row for a request that waits for the user.
-
-    ``has_incident`` is whether the incident that it names exists.
-    """
-    if (review := request.status.review) is not None:
-        return _to_review(request, review)
-    view = view_of(request, words.current())
-    badges = list(_badges(request, view))
-    if has_incident and (incident := links_of(request).incident_name):
-        badges.append(Badge(incident, ""))
-    room = _MOST_BADGES - view.shows_risk  # A high or critical risk is a badge too.
-    facts = (*(badge.label for badge in badges[room:]), *_facts(request, datetime.now(UTC)))
-    effect = words.current().sentences(view.summary[:2])
-    lines = (line for changed in view.net_change.objects for line in changed.lines)
-    new = tuple(line for line in lines if line.field and line.new and line.new not in view.title)
-    return Waiting(request, tuple(badges[:room]), facts, effect, view.dangers, new[:_MOST_VALUES])
+def entry_of(request: ApprovalRequest) -> Entry:
+    """Return the row for any request."""
+    facts = facts_of(request, words.current())
+    if facts is None:
+        return _not_started(request)
+    result, outcome = result_from(facts), facts.outcome
+    first, *others = filter(None, (*_course(facts), _health(facts)))
+    text = page_text(", ").join((first, *map(str.lower, others)))
+    worst = worst_count(result) if outcome.health == Health.FAILING else ""
+    note = " · ".join(filter(None, (_note(facts), worst)))
+    return Entry(request, text, symbol_of(request, result), note, outcome.health, outcome.change)
 
 
-def _to_review(request: ApprovalRequest, review: ReviewStatus) -> Waiting:
-    """Return the row for a finished request whose break-glass approval the user can review."""
-    badge = Badge(page_text("Review overdue"), "bad")
-    ended = outcome(request)
-    facts: tuple[str, ...] = (ended.worst or phase_text(request), change_text(ended.change))
-    if not review.overdue:
-        badge = Badge(page_text("Needs review"), "warn")
-        left = words.duration(datetime.now(UTC), review.due_at)
-        facts += (page_text("{time} left", time=left),)
-    failing = (Badge(health_text(Health.FAILING), "bad"),) * (ended.health == Health.FAILING)
-    return Waiting(request, (badge, *failing), facts, "", "")
+def _not_started(request: ApprovalRequest) -> Entry:
+    symbol = "waiting" if request.phase in (Phase.PENDING, Phase.APPROVED) else "none"
+    note = ""
+    deniers = [each.signer for each in request.spec.signatures if each.decision == "Deny"]
+    if request.phase is Phase.DENIED and deniers:
+        note = page_text("by {name}", name=_short_names(request, *deniers))
+    return Entry(request, phase_text(request), symbol, note)
 
 
-def _badges(request: ApprovalRequest, view: RequestView) -> Iterator[Badge]:
-    """Yield the facts that deserve a badge, the most important first."""
-    if any(block.reason == SUSPENDED for block in request.blocks):
-        yield Badge(page_text("Suspended"), "bad")
-    if request.status.plan and request.status.plan.unhealthy:
-        yield Badge(page_text("Unhealthy workload"), "bad alert")
-    if warnings := view.warning_count:
-        yield Badge(count(warnings, "{count} warning", "{count} warnings"), "warn alert")
+def _course(facts: Facts) -> Iterator[str]:
+    """Yield the phase and the state of the change, each unless the other implies it."""
+    request, change = facts.request, facts.outcome.change
+    if not facts.has_ended:
+        yield page_text("Rolling back") if request.is_rolling_back else phase_text(request)
+    elif facts.is_rolled_back_but_for_jobs or change == ChangeState.ROLLED_BACK:
+        yield change_text(ChangeState.ROLLED_BACK)
+    elif request.phase is Phase.SUCCEEDED and change == ChangeState.NONE:
+        yield page_text("Nothing to change")
+    else:
+        if request.phase is not Phase.SUCCEEDED and request.later_request is None:
+            yield phase_text(request)
+        yield change_text(change)
 
 
-def _facts(request: ApprovalRequest, now: datetime) -> Iterator[str]:
-    frozen = max(
-        (block.until for block in request.blocks if block.until and not block.overridden),
-        default=now,
-    )
-    if frozen > now:
-        yield page_text("frozen for {time}", time=words.duration(now, frozen))
-    if (ends := request.status.expires_at) is not None and ends - now < _SOON:
-        yield page_text("{time} left", time=words.duration(now, ends))
-    if request.status.signed and request.status.missing_signatures:
-        yield page_text("{signed} approvals", signed=request.status.signed)
+def _health(facts: Facts) -> str:
+    """Return the last health that was measured for this change, even if it has been replaced."""
+    health, is_past = facts.last_measured.outcome.health, facts.readings.is_superseded
+    match health:
+        case Health.HEALTHY if not facts.has_ended:
+            return page_text("healthy so far")
+        case Health.HEALTHY:
+            return page_text("was healthy") if is_past else page_text("healthy")
+        case Health.FAILING:
+            return page_text("was failing") if is_past else page_text("failing")
+        case Health.UNKNOWN:
+            return page_text("health unknown")
+        case _:
+            return page_text("may be failing") if facts.readings.is_worse else ""
 
 
-def outcome(request: ApprovalRequest) -> Entry:
-    """Return the row for any request, with what has become of it."""
-    time = request.ended_at or request.metadata.creation_timestamp
-    found = outcome_of(request)
-    result = result_of(request, words.current()) if found.health == Health.FAILING else None
-    note = _note(request, found.change, found.by)
-    return Entry(request, time, found.health, found.change, note, worst_count(result))
-
-
-def _note(request: ApprovalRequest, change: str, writer: str | None) -> str:
+def _note(facts: Facts) -> str:
     """Return who has reversed the change, or what else has become of it."""
-    if change == ChangeState.UNDONE and request.undone_by:
+    request, outcome = facts.request, facts.outcome
+    if outcome.change == ChangeState.UNDONE and request.undone_by:
         return page_text("by {name}", name=words.current().listed(request.undone_by))
-    if change == ChangeState.OVERWRITTEN and writer:
-        return page_text("by {name}", name=writer)
-    if request.is_rolling_back and change != ChangeState.ROLLED_BACK:
-        return page_text("rolling back")
+    if outcome.change == ChangeState.OVERWRITTEN and outcome.by:
+        return page_text("by {name}", name=outcome.by)
+    if facts.has_ended and facts.is_rolled_back_but_for_jobs:
+        return page_text("the work of its Job stays")
     aftermath = aftermath_of(request)
     return page_text(aftermath.value) if aftermath is not None and aftermath in NOTED else ""
+
+
+def _short_names(request: ApprovalRequest, *names: str) -> str:
+    return words.current().listed(actor(name, request.metadata.namespace).short for name in names)

@@ -20,7 +20,7 @@ from countersign.client.records.text_search import mentions
 from countersign.client.transport.decoding import is_listed_command
 from countersign.cluster.interface import JsonObject
 from countersign.server import pages
-from countersign.server.entries import outcome
+from countersign.server.entries import entry_of
 from countersign.server.pages import User
 from countersign.view.approvals import actor
 
@@ -183,7 +183,7 @@ async def history(user: User, chosen: Filter, number: int = 1) -> str:
         menu,
         here="requests",
         chosen=chosen,
-        rows=[outcome(each) for each in found if each is not None],
+        rows=[entry_of(each) for each in found if each is not None],
         readable=permitted.namespaces,
         namespaces=_offered(choices.namespaces, chosen.namespace),
         people={each: actor(each, "").short for each in _offered(choices.people, chosen.person)},

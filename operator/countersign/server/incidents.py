@@ -27,7 +27,7 @@ from countersign.schema.resources import (
     PLAYBOOK_PLURAL,
 )
 from countersign.server import pages
-from countersign.server.entries import Entry, outcome
+from countersign.server.entries import Entry, entry_of
 from countersign.server.pages import User
 
 _NEWEST = 50
@@ -81,7 +81,7 @@ def _with_repairs(
     playbooks: Sequence[Playbook],
 ) -> Repairable:
     place, name = incident.metadata.namespace, incident.metadata.name
-    own = [outcome(each) for each in requests if incident_of(each) == (place, name)]
+    own = [entry_of(each) for each in requests if incident_of(each) == (place, name)]
     fitting = [
         each for each in playbooks if each.metadata.namespace == place and fits(each, incident)
     ]

@@ -24,7 +24,6 @@ from countersign.server import states, words
 from countersign.text.suggestions import cluster_name, suggested
 from countersign.text.untrusted import visible
 from countersign.view.approvals import actor
-from countersign.view.outcome import tone_of
 from countersign.view.title import reason_of, title
 
 
@@ -55,7 +54,6 @@ _templates.globals |= {
     "phase_text": states.phase_text,
     "health_text": states.health_text,
     "change_text": states.change_text,
-    "tone_of": tone_of,
     "title": lambda request: title(request, words.current()),
     "reason": lambda request: reason_of(request, words.current()),
     "actor": actor,

@@ -26,9 +26,9 @@ from countersign.policy.explain import Explanation
 from countersign.policy.requirement import rounded
 from countersign.server import pages, words
 from countersign.server.charts import draw_charts
-from countersign.server.entries import outcome
+from countersign.server.entries import entry_of
 from countersign.server.pages import Menu, User
-from countersign.server.result_card import object_states, rows_of
+from countersign.server.result_card import object_states, rows_of, symbol_of
 from countersign.server.rollout import rollout
 from countersign.server.words import page_text
 from countersign.view.blocks import block_sentences
@@ -80,7 +80,7 @@ async def request(
         manifest="" if view.shows_manifests else manifest_text(found),
         links=links,
         trust=_trust(links, now),
-        earlier=[outcome(each) for each in earlier],
+        earlier=[entry_of(each) for each in earlier],
         explanation=explained.explanation,
         unseen=explained.unseen,
         can=[offer.action for offer in offered if offer.command],
@@ -112,6 +112,7 @@ def _first_screen(request: ApprovalRequest, view: RequestView) -> dict[str, obje
         "result": result,
         "folded_sections": [each for each in view.sections if each.is_record or each == urls],
         "outcome": outcome_of(request),
+        "symbol": symbol_of(request, result),
         "measures": rows_of(result),
         "object_states": object_states(request),
     }

@@ -7,6 +7,7 @@ from itertools import accumulate
 from math import ceil
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.phase import Phase
 from countersign.evidence.change_state import change_state_of
 from countersign.view.result.model import Measure, ResultView
 
@@ -38,9 +39,16 @@ def _lines(row: Measure) -> int:
     return max(2, ceil(len(row.label) / _LABEL_COLUMNS))
 
 
-def worst_count(result: ResultView | None) -> str:
+def symbol_of(request: ApprovalRequest, result: ResultView) -> str:
+    """Return the name of a result's icon and color: its tone, but only a success gets the check."""
+    if result.tone == "good" and request.phase is not Phase.SUCCEEDED:
+        return "back" if request.progress and request.progress.rolled_back else "warn"
+    return result.tone
+
+
+def worst_count(result: ResultView) -> str:
     """Return the lowest count that is not as it should be, with its label; empty if none is."""
-    row = min(result.table if result else (), key=lambda row: row.urgency, default=None)
+    row = min(result.table, key=lambda row: row.urgency, default=None)
     if row is None or row.now is None or row.now.tone not in ("bad", "warn"):
         return ""
     return f"{row.label} {row.now.value}"

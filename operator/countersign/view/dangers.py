@@ -33,6 +33,11 @@ def dangers(plan: Plan, language: Language) -> str:
     return language.sentences(map(language.word, _dangers(plan, language)))
 
 
+def worst_danger(plan: Plan, language: Language) -> str:
+    """Return the first of these sentences, for a list that has room for only one."""
+    return next(map(language.word, _dangers(plan, language)), "")
+
+
 def _dangers(plan: Plan, language: Language) -> Iterator[Phrase]:
     if not plan.changes_anything:
         return

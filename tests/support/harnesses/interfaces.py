@@ -17,7 +17,7 @@ from countersign.notifications.bots.telegram import TelegramBot
 from countersign.notifications.channels.webhook import webhook_payload
 from countersign.notifications.message import message_of
 from countersign.server import request_page
-from countersign.server.entries import outcome as web_row
+from countersign.server.entries import entry_of as web_row
 from tests.support.fakes.api_server.clients import body_of
 from tests.support.harnesses.pages import user_who_sees
 from tests.support.harnesses.terminals import plain

@@ -13,9 +13,8 @@ import pytest
 
 from countersign.schema.models import format_time
 from countersign.server import pages, request_page, words
-from countersign.server.entries import entry
 from countersign.server.history import Filter, history
-from countersign.server.inbox import inbox
+from countersign.server.inbox import inbox, waiting
 from countersign.view.request import view_of
 from tests.support.for_each import for_each
 from tests.support.harnesses.buttons import api_with, press
@@ -97,43 +96,42 @@ async def test_highlighting_keeps_the_spaces_of_a_value() -> None:
     assert text_of(new) == change["after"]
 
 
-async def test_a_row_shows_risk_warnings_approvals_and_a_short_name() -> None:
-    request = item(spec={"requestedBy": AGENT, "incident": "inc-1"}, status=ALARMING)
-    row = text_of((await inbox(user_who_sees(request))).partition('class="rows"')[2])
-    assert "2 warnings inc-1 · 1/2 approvals critical risk claude agent " in row
-    ended = await history(user_who_sees(item(phase="Succeeded")), Filter())
-    assert "Succeeded medium risk" in text_of(ended)
+async def lines_in_the_inbox(**parts: Any) -> list[str]:
+    row = (await inbox(user_who_sees(item(**parts)))).partition("<li>")[2].partition("</li>")[0]
+    lines = re.split('<span class="(?:dangers alert|why|about)">', row)
+    return [re.sub(r"\d+ \w+ ago", "AGO", text_of(line)) for line in lines]
 
 
-@for_each(
-    ("risk", "badges"),
-    [
-        ("medium", ["Unhealthy workload", "3 warnings"]),
-        ("high", ["Unhealthy workload", "high risk"]),
-    ],
-)
-async def test_a_row_has_at_most_two_badges_and_keeps_the_other_facts(
-    risk: str, badges: list[str]
-) -> None:
+async def test_an_ordinary_row_has_the_title_the_reason_and_who_where_and_when() -> None:
+    spec = {"requestedBy": AGENT, "description": "For the sale.\nIt starts at noon."}
+    assert await lines_in_the_inbox(spec=spec) == [
+        "Scale web from 3 to 5 replicas",
+        "For the sale.",
+        "claude agent shop AGO",
+    ]
+
+
+async def test_the_worst_danger_replaces_the_reason() -> None:
     unhealthy = [{"name": "Deployment shop/web", "ready": 0, "desired": 3}]
-    status = ALARMING | {"riskLevel": risk, "plan": ALARMING["plan"] | {"unhealthy": unhealthy}}
-    row = await inbox(user_who_sees(item(spec={"incident": "inc-1"}, status=status)))
-    assert list(map(text_of, re.findall(r'<span class="[^"]*\btag\b.*?</span>', row))) == badges
-    assert all(fact in row for fact in ("3 warnings", "inc-1", f"{risk} risk"))
+    status = ALARMING | {"plan": ALARMING["plan"] | {"unhealthy": unhealthy}}
+    _, danger, about = await lines_in_the_inbox(spec={"incident": "inc-1"}, status=status)
+    assert danger == "Runs a different image in web, not only a different version."
+    assert about == "agent shop AGO inc-1 1/2 approvals critical risk Unhealthy workload 3 warnings"
 
 
 @for_each("risk", ["low", "medium", "high", "critical"])
 async def test_only_high_and_critical_risk_stand_out(risk: str) -> None:
-    user = user_who_sees(item(status={"riskLevel": risk}))
-    for page in (inbox(user), history(user, Filter()), request_page.request(user, "scale-web")):
-        [classes] = re.findall('class="(risk .*?)"', await page)
-        assert ("tag" in classes.split()) is (risk in ("high", "critical"))
+    user, is_high = user_who_sees(item(status={"riskLevel": risk})), risk in ("high", "critical")
+    for page in (await inbox(user), await history(user, Filter())):
+        assert (f"{risk} risk" in page) is is_high
+    [classes] = re.findall('class="(risk .*?)"', await request_page.request(user, "scale-web"))
+    assert ("tag" in classes.split()) is is_high
 
 
-@for_each(("hours", "labels"), [(6.5, []), (5.5, ["5 h left"])])
+@for_each(("hours", "labels"), [(1.5, []), (30.25 / 60, ["30 min left"])])
 def test_a_row_shows_the_expiry_only_if_it_is_soon(hours: float, labels: list[str]) -> None:
     ends = format_time(datetime.now(UTC) + timedelta(hours=hours))
-    assert list(entry(pending(status={"expiresAt": ends, "signed": None})).facts) == labels
+    assert list(waiting(pending(status={"expiresAt": ends, "signed": None})).facts) == labels
 
 
 async def test_a_user_cannot_look_like_an_agent_and_the_full_name_is_in_the_details() -> None:

@@ -318,4 +318,4 @@ async def test_the_inbox_reports_a_stop_without_access_to_policies(site: Site) -
         site.put(name, phase="Pending", status={"blocks": [STOP_BLOCK]})
     page = await inbox(site.alice)
     assert page.count("<b>Suspended</b>: Failover.") == 1
-    assert page.count('class="tag bad">Suspended') == 2
+    assert page.count('class="warning">Suspended') == 2

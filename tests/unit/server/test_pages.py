@@ -70,7 +70,7 @@ async def test_earlier_requests_show_when_they_ended(browser: Browser) -> None:
     elsewhere = {"status": {"target": "Deployment/cart"}, "metadata": {"uid": "a third"}}
     browser.api.put("approvalrequests", item(name="elsewhere", phase="Succeeded", **elsewhere))
     page = await browser.page()
-    assert ">2 h</span>" in page
+    assert ">2 h ago</span>" in page
     assert re.findall('<a id="shop/(.*?)"', page) == ["before"]
 
 

@@ -8,6 +8,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from countersign.schema.models import format_time
 from countersign.server import request_page, words
 from countersign.server.history import Filter, history
 from countersign.server.result_card import rows_of, worst_count
@@ -45,6 +46,13 @@ def values(page):
 
 async def page_of(item):
     return await request_page.request(user_who_sees(item), item["metadata"]["name"])
+
+
+async def in_the_history(item):
+    """Return the symbol and the result in the row of a request."""
+    listed = await history(user_who_sees(item), Filter(older="yes"))
+    [symbol] = re.findall('class="icon (.*?)"', listed)
+    return symbol, text_of(between(listed, 'class="outcome"', '<span class="about"'))
 
 
 async def ended(*workloads, **fields):
@@ -123,7 +131,7 @@ def test_the_worst_count_is_the_lowest_share(table, worst):
 
 async def test_each_tone_has_an_icon_of_its_own_shape(page_with):
     tones = ("good", "bad", "warn", "busy", "")
-    pages = [await page_with(replace(DOWN, tone=tone)) for tone in tones]
+    pages = [await page_with(replace(DOWN, tone=tone), "Succeeded") for tone in tones]
     assert len({between(page, '<svg class="icon', "</svg>") for page in pages}) == len(tones)
 
 
@@ -181,14 +189,58 @@ async def test_a_success_with_a_failing_url_is_red_only_in_its_health():
     item = await ended(Workload(2), url=lambda _: 503)
     page, listed = await page_of(item), await history(user_who_sees(item), Filter(older="yes"))
     assert '<span class="phase">Succeeded</span>' in page
-    assert '<span class="phase implied">Succeeded</span>' in listed
     for shown in (page, listed):
         assert 'data-health="Failing" data-change="Applied"' in shown
     assert 'class="verdict bad"' in page
     columns = re.findall("<span>(.*?)</span>", between(listed, 'class="columns"', "</p>"))
-    assert ", ".join(columns) == "Request, Phase, Change, Health at its end, Risk, Requester, Age"
-    row = text_of(between(listed, 'class="rows"', "</ul>"))
-    assert "shop Succeeded Applied Failing URL cart 0/20 medium risk agent" in row
+    assert ", ".join(columns) == "Request, Result, Requester, Namespace, Proposed, Approver"
+    assert await in_the_history(item) == ("bad", "Applied, failing URL cart 0/20")
+    assert text_of(between(listed, 'class="rows"', "</ul>")).endswith("Approver: alice, bob")
+
+
+@pytest.mark.slow
+@in_virtual_time
+async def test_only_a_success_has_the_green_check():
+    good, bad = await ended(Workload(2)), await ended(Workload(2, OK, CRASHING))
+    assert await in_the_history(good) == ("good", "Applied, healthy")
+    assert await in_the_history(bad) == ("back", "Rolled back, healthy")
+    assert 'class="verdict good"' in await page_of(good)
+    assert 'class="verdict back"' in await page_of(bad)
+    assert "icon good" not in await page_of(bad)
+
+
+@pytest.mark.slow
+@in_virtual_time
+async def test_a_change_that_has_worked_is_remembered_after_its_undo():
+    item = await ended(Workload(2), url=lambda _: 200)
+    at_the_end = cells(between(await page_of(item), 'class="result"'))
+    item["status"]["undoneBy"] = "back"
+    page = await page_of(item)
+    assert 'data-health="Unknown" data-change="Undone"' in page
+    assert "web was healthy when this request ended." in page
+    assert cells(between(page, 'class="result"')) == at_the_end != []
+    assert await in_the_history(item) == ("", "Undone, was healthy by back")
+
+
+@for_each(
+    ("approval", "shown"),
+    [
+        ({"mode": "Automatic"}, "automatic"),
+        ({"mode": "BreakGlass", "signers": ["alice"]}, "alice, break-glass"),
+        ({"mode": "BreakGlass", "signers": ["dev"], "ownRequest": True}, "dev, alone"),
+    ],
+)
+async def test_the_history_shows_an_unusual_approval(approval, shown):
+    item = observed(workload({20: 1}))
+    item["status"]["approval"] = approval
+    assert f"Approver: {shown} " in text_of(await history(user_who_sees(item), Filter(older="yes")))
+
+
+async def test_the_history_shows_the_time_by_which_it_is_sorted():
+    item = observed(workload({20: 1}), phase="Succeeded")
+    proposed = datetime.now(UTC) - timedelta(hours=3, minutes=1)
+    item["metadata"]["creationTimestamp"] = format_time(proposed)
+    assert ">3 h ago<" in await history(user_who_sees(item), Filter(older="yes"))
 
 
 @pytest.mark.slow
@@ -207,4 +259,3 @@ async def test_comments_break_glass_and_an_undo_stay_on_the_page():
     assert 'Undone by <a href="/requests/shop/back">back</a>' in story
     assert "mallory" not in story
     assert "Me too." in page.partition('id="details"')[2]
-    assert "Undone by back" in text_of(await history(user_who_sees(item), Filter(older="yes")))

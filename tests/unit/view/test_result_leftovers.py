@@ -95,7 +95,10 @@ async def test_an_undone_request_points_to_the_undo_for_the_health():
     request = (await executed(named("old pods stop slowly"))).request
     result = result_of(request.with_status(request.status.model_copy(update={"undone_by": "back"})))
     assert result.state == "The change was undone by back."
-    assert result.account == "The result of request back has the health since then."
+    assert result.account == (
+        "web was healthy when this request ended. "
+        "The result of request back has the health since then."
+    )
 
 
 @in_virtual_time

@@ -5,6 +5,9 @@ from datetime import timedelta
 import pytest
 
 from countersign.api.duration import format_duration
+from countersign.api.outcome import OverwrittenStep
+from countersign.client.records import audit
+from countersign.evidence.outcome import outcome_of
 from countersign.view.result.build import result_of
 from tests.support.harnesses.timelines import Behavior, Timeline, Workload, executed
 from tests.support.virtual_time import in_virtual_time
@@ -79,3 +82,27 @@ async def test_a_url_is_not_shown_as_working_during_a_rollback_that_does_not_req
     assert harness.request.progress.observed_since is not None
     # The last write before the end already has the round that follows the rollback.
     assert (set(shown[:-1]), cells(harness.request)["URL cart"][2]) == ({None}, "OK")
+
+
+@pytest.mark.parametrize(
+    ("writer", "state"),
+    [
+        ({"request": "next"}, "The change was replaced by request next."),
+        ({"request": "back", "is_undo": True}, "Request back has started to undo the change."),
+        ({"manager": "helm"}, "The health of web is unknown."),
+    ],
+)
+@in_virtual_time
+async def test_a_change_that_has_worked_keeps_its_table_after_an_overwrite(writer, state):
+    worked = (await executed(named("old pods stop slowly").having(url=lambda _: 200))).request
+    step = OverwrittenStep(step=0, at=worked.ended_at + timedelta(minutes=5), **writer)
+    request = worked.with_status(worked.status.model_copy(update={"overwritten_steps": (step,)}))
+    assert (outcome_of(request).health, outcome_of(request).observed_at) == ("Unknown", step.at)
+
+    result = result_of(request)
+    assert result.state == state
+    assert "web was healthy when this request ended." in result.account
+    assert (result.table, result.observed_at) == (result_of(worked).table, worked.ended_at)
+    exported = dict(zip(audit.COLUMNS, audit.row(request), strict=True))
+    assert (exported["Health"], exported["Health at the end"]) == ("Unknown", "Healthy")
+    assert exported["Counts at the end"].endswith("; URL cart: before OK, at the end OK")

@@ -32,6 +32,8 @@ from countersign.schema.models import format_seconds
 from countersign.schema.resources import DEFAULT_NAMESPACE, INDEX_CLUSTER_KEY, NAMESPACE_VARIABLE
 from countersign.text.untrusted import clip_words, escape
 from countersign.view.changes.net import object_lines
+from countersign.view.result.build import facts_of
+from countersign.view.result.table import table_of
 from countersign.view.sections import sections_of
 from countersign.view.state import label_of, revert_of
 from countersign.view.steps import reported_steps, state_label, step_line
@@ -82,6 +84,8 @@ COLUMNS = (
     "Reviewed at",
     "Review",
     "Review comment",
+    "Health at the end",
+    "Counts at the end",
 )
 _FORMULA = re.compile(r'(^|;)(?=[\s"]*[=+\-@＝＋－＠])')
 """The beginning of a formula.
@@ -143,6 +147,7 @@ def row(request: ApprovalRequest, cluster: str = "") -> list[str]:
         outcome.health,
         outcome.change,
         *_review(request),
+        *_at_the_end(request),
     )
     return [_FORMULA.sub(r"\1'", escape(each or "")) for each in cells]
 
@@ -168,6 +173,14 @@ def _review(request: ApprovalRequest) -> tuple[str | None, ...]:
         is_overdue = status.overdue and status.state is ReviewState.OPEN
         return None, None, "Overdue" if is_overdue else status.state, None
     return review.reviewer, _time(status.closed_at), status.state, review.comment
+
+
+def _at_the_end(request: ApprovalRequest) -> tuple[str | None, str | None]:
+    """Return two cells: the health at the time "Ended at", and the table that shows it."""
+    facts = facts_of(request, ENGLISH)
+    if (ended := facts and facts.at_the_end) is None:
+        return None, None
+    return ended.outcome.health, _cell(row.in_one_line("at the end") for row in table_of(ended))
 
 
 def _cancellation(request: ApprovalRequest) -> str:

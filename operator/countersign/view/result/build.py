@@ -34,7 +34,7 @@ from countersign.view.result.change import (
 from countersign.view.result.facts import Facts
 from countersign.view.result.model import ResultView
 from countersign.view.result.next_step import NO_ACTION, advice_as_next_step, next_step_of
-from countersign.view.result.state import state_of_production, was_failing_before
+from countersign.view.result.state import health_at_the_end, state_of_production, was_failing_before
 from countersign.view.result.table import table_of
 
 _PARTIAL = Phrase("Only part of the change is in place.")
@@ -64,7 +64,8 @@ def result_from(facts: Facts) -> ResultView:
     result = ResultView(tone, state, alarms)
     if not facts.has_ended:
         return _while_running(facts, result, change)
-    result = replace(result, advice=_advice(facts), observed_at=facts.outcome.observed_at)
+    observed_at = facts.last_measured.outcome.observed_at
+    result = replace(result, advice=_advice(facts), observed_at=observed_at)
     return (_from_text if facts.is_stored_as_text else _after_the_end)(facts, result, change)
 
 
@@ -106,7 +107,7 @@ def _after_the_end(facts: Facts, result: ResultView, change: ChangeClause | None
         next_step=next_step,
         advice=advice,
         caveats=tuple(caveats_of(facts)),
-        table=tuple(table_of(facts)),
+        table=tuple(table_of(facts.last_measured)),
         details=tuple(details_of(facts, has_quoted_cause=has_quoted_cause)),
     )
 
@@ -260,6 +261,8 @@ def _alone(facts: Facts, change: ChangeClause | None) -> str:
 def _later_news(facts: Facts) -> Iterator[str]:
     """Yield the evidence of what has happened since the request ended."""
     request, status = facts.request, facts.request.status
+    if (worked := health_at_the_end(facts)) is not None:
+        yield facts.language.word(worked)
     if request.undone_by:
         if facts.outcome.health is not None:
             pointer = Phrase("The result of request {name} has the health since then.")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 
 from countersign.api.approval_request import ApprovalRequest
@@ -15,7 +15,13 @@ from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.api.workloads import Baseline, WorkloadRecord
 from countersign.cluster.metadata import Workload
 from countersign.evidence.outcome import ChangeDetails, change_details_of, outcome_of
-from countersign.evidence.readings import Pods, Readings, UrlReading, readings_of
+from countersign.evidence.readings import (
+    Pods,
+    Readings,
+    UrlReading,
+    readings_at_the_end,
+    readings_of,
+)
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.affected_workloads import existing_workloads, workloads_of
@@ -37,14 +43,34 @@ class Facts:
     plan: Plan
     progress: ExecutionProgress
     language: Language
+    ignores_later_news: bool = False
 
     @cached_property
     def outcome(self) -> RequestOutcome:
-        return outcome_of(self.request)
+        outcome = outcome_of(self.request)
+        if not self.ignores_later_news:
+            return outcome
+        measured = {"health": self.readings.health, "observed_at": self.readings.at}
+        return outcome.model_copy(update=measured)
 
     @cached_property
     def readings(self) -> Readings:
-        return readings_of(self.request)
+        return (readings_at_the_end if self.ignores_later_news else readings_of)(self.request)
+
+    @cached_property
+    def at_the_end(self) -> Facts | None:
+        """The same facts with the health and the counts at the end; None if those are not known.
+
+        Releases before 0.8.0 did not keep them, so they are lost once there is later news.
+        """
+        if not self.has_ended or (self.is_stored_as_text and self.has_later_news):
+            return None
+        return replace(self, ignores_later_news=True) if self.has_later_news else self
+
+    @property
+    def last_measured(self) -> Facts:
+        """The last facts that are about this change, and not about what has replaced it."""
+        return (self.readings.is_superseded and self.at_the_end) or self
 
     @cached_property
     def change(self) -> ChangeDetails:

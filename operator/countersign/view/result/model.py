@@ -44,6 +44,12 @@ class Measure:
     worst: Cell | None
     now: Cell | None
 
+    def in_one_line(self, last: str) -> str:
+        """Return the row as English text. ``last`` says when its last cell was true."""
+        cells = (("before", self.before), ("worst", self.worst), (last, self.now))
+        counts = ", ".join(f"{when} {cell.written}" for when, cell in cells if cell)
+        return f"{self.label}: {counts}"
+
     @property
     def urgency(self) -> tuple[int, float, bool]:
         """A key that sorts the worst row first, for interfaces without room for all."""
@@ -91,7 +97,7 @@ class ResultView:
     details: tuple[str, ...] = ()
     """The evidence, with the names of pods and the messages of Kubernetes."""
     observed_at: datetime | None = None
-    """For a request that has ended: when ``state`` and the last column of ``table`` were true."""
+    """For a request that has ended: when the last column of ``table`` was true."""
     observation: ObservationPeriod | None = None
     """Set while the operator observes the change."""
 

@@ -12,10 +12,11 @@ _DOWN = Phrase("{names} is down.", "{names} are down.")
 
 
 def state_of_production(facts: Facts) -> Phrase | None:
-    """Put the health into words; None if nothing is measured, or if an undo has measured it."""
+    """Put the health into words; None if nothing is measured, or if a later request has it."""
     if facts.was_failing_at_the_end:
         return _failing_at_the_end(facts)
-    if facts.request.undone_by:
+    is_replaced = facts.has_later_news and bool(facts.request.later_request or facts.running_undo)
+    if facts.request.undone_by or (is_replaced and facts.outcome.health == Health.UNKNOWN):
         return None
     if facts.request.has_planned_downtime and (stop := _planned_stop(facts)) is not None:
         return stop
@@ -35,6 +36,21 @@ def _failing_at_the_end(facts: Facts) -> Phrase:
     )
     return (
         facts.about(text, names) if names else Phrase("A check had failed when this request ended.")
+    )
+
+
+def health_at_the_end(facts: Facts) -> Phrase | None:
+    """Say that a change had worked, if an undo or another writer has made its health unknown."""
+    ended = facts.last_measured
+    if facts.outcome.health != Health.UNKNOWN or ended.outcome.health != Health.HEALTHY:
+        return None
+    text = Phrase(
+        "{names} was healthy when this request ended.",
+        "{names} were healthy when this request ended.",
+    )
+    names = _running(ended, ended.workloads or ended.controllers(Health.HEALTHY))
+    return (
+        facts.about(text, names) if names else Phrase("The checks passed when this request ended.")
     )
 
 
@@ -71,10 +87,14 @@ def _of_workloads(facts: Facts, names: list[str]) -> Phrase | None:
         return _in_progress(facts, names)
     if facts.outcome.health != Health.HEALTHY:
         return facts.about(Phrase("The health of {names} is unknown."), names)
-    # A workload that the plan has stopped does not count as failing, but it does not work either.
-    stopped = set(map(short_name, facts.change.stopped_workloads))
-    running = [name for name in names if name not in stopped]
+    running = _running(facts, names)
     return _healthy(facts, running) if running else None
+
+
+def _running(facts: Facts, names: list[str]) -> list[str]:
+    """Leave out what the plan has stopped. That is not failing, but it does not work either."""
+    stopped = set(map(short_name, facts.change.stopped_workloads))
+    return [name for name in names if name not in stopped]
 
 
 def _in_progress(facts: Facts, names: list[str]) -> Phrase:

@@ -34,9 +34,10 @@ def table_of(facts: Facts) -> Iterator[Measure]:
             pods,
             Phrase("Ready pods") if len(facts.workloads) == len(facts.pods) == 1 else label,
         )
-    shows_the_end = facts.was_failing_at_the_end or not facts.has_later_news
     measured = (
-        url for url in facts.urls if url.is_current or (url.progress.baseline and shows_the_end)
+        url
+        for url in facts.urls
+        if url.is_current or (url.progress.baseline and not facts.has_later_news)
     )
     yield from (_of_url(facts, url) for url in measured)
 

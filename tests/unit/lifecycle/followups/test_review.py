@@ -75,7 +75,7 @@ def write_review(harness, verdict="Accept"):
 
 
 def exported(harness):
-    return audit.row(harness.request)[-4:]
+    return audit.row(harness.request)[audit.COLUMNS.index("Reviewed by") :][:4]
 
 
 @in_virtual_time

@@ -74,13 +74,7 @@ def _table(result: ResultView, now: datetime) -> Iterator[Line]:
         yield from table
         return
     for row in result.table:
-        cells = (
-            ("before", row.before),
-            ("worst", row.worst),
-            (last[:3].lower() + last[3:], row.now),
-        )
-        counts = ", ".join(f"{when} {cell.written}" for when, cell in cells if cell)
-        yield line(f"  {row.label}: {counts}", hang=4)
+        yield line("  ", row.in_one_line(last[:3].lower() + last[3:]), hang=4)
 
 
 def _span(cell: Cell | None) -> Span:
