@@ -41,7 +41,7 @@ class Entry:
     """A few words, such as ``Rolled back, healthy``."""
     symbol: str
     note: str = ""
-    """What the result leaves out, such as who has undone the change, or ``URL cart 0/20``."""
+    """What the result leaves out, such as ``did not help`` or ``URL cart 0/20``."""
     health: str | None = None
     change: str = ChangeState.NONE
     """Like ``health``, the value of its outcome."""
@@ -67,19 +67,19 @@ def entry_of(request: ApprovalRequest) -> Entry:
         return _not_started(request)
     result, outcome = result_from(facts), facts.outcome
     first, *others = filter(None, (*_course(facts), _health(facts)))
-    text = page_text(", ").join((first, *map(str.lower, others)))
+    text = page_text(", ").join((first, *(part[0].lower() + part[1:] for part in others)))
     worst = worst_count(result) if outcome.health == Health.FAILING else ""
     note = " · ".join(filter(None, (_note(facts), worst)))
     return Entry(request, text, symbol_of(request, result), note, outcome.health, outcome.change)
 
 
 def _not_started(request: ApprovalRequest) -> Entry:
-    symbol = "waiting" if request.phase in (Phase.PENDING, Phase.APPROVED) else "none"
-    note = ""
     deniers = [each.signer for each in request.spec.signatures if each.decision == "Deny"]
     if request.phase is Phase.DENIED and deniers:
-        note = page_text("by {name}", name=_short_names(request, *deniers))
-    return Entry(request, phase_text(request), symbol, note)
+        denied = page_text("Denied by {name}", name=_short_names(request, *deniers))
+        return Entry(request, denied, "none")
+    is_waiting = request.phase in (Phase.PENDING, Phase.APPROVED)
+    return Entry(request, phase_text(request), "waiting" if is_waiting else "none")
 
 
 def _course(facts: Facts) -> Iterator[str]:
@@ -94,7 +94,16 @@ def _course(facts: Facts) -> Iterator[str]:
     else:
         if request.phase is not Phase.SUCCEEDED and request.later_request is None:
             yield phase_text(request)
-        yield change_text(change)
+        yield _change(facts)
+
+
+def _change(facts: Facts) -> str:
+    request, outcome = facts.request, facts.outcome
+    if outcome.change == ChangeState.UNDONE and request.undone_by:
+        return page_text("Undone by {name}", name=words.current().listed(request.undone_by))
+    if outcome.change == ChangeState.OVERWRITTEN and outcome.by:
+        return page_text("Overwritten by {name}", name=outcome.by)
+    return change_text(outcome.change)
 
 
 def _health(facts: Facts) -> str:
@@ -114,15 +123,10 @@ def _health(facts: Facts) -> str:
 
 
 def _note(facts: Facts) -> str:
-    """Return who has reversed the change, or what else has become of it."""
-    request, outcome = facts.request, facts.outcome
-    if outcome.change == ChangeState.UNDONE and request.undone_by:
-        return page_text("by {name}", name=words.current().listed(request.undone_by))
-    if outcome.change == ChangeState.OVERWRITTEN and outcome.by:
-        return page_text("by {name}", name=outcome.by)
+    """Return what else has become of the change; empty if nothing has."""
     if facts.has_ended and facts.is_rolled_back_but_for_jobs:
         return page_text("the work of its Job stays")
-    aftermath = aftermath_of(request)
+    aftermath = aftermath_of(facts.request)
     return page_text(aftermath.value) if aftermath is not None and aftermath in NOTED else ""
 
 

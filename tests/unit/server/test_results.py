@@ -219,7 +219,7 @@ async def test_a_change_that_has_worked_is_remembered_after_its_undo():
     assert 'data-health="Unknown" data-change="Undone"' in page
     assert "web was healthy when this request ended." in page
     assert cells(between(page, 'class="result"')) == at_the_end != []
-    assert await in_the_history(item) == ("", "Undone, was healthy by back")
+    assert await in_the_history(item) == ("", "Undone by back, was healthy")
 
 
 @for_each(
