@@ -172,6 +172,6 @@ def test_the_advice_for_an_account_of_the_chart_names_its_values(team: Team) -> 
 def test_an_unreadable_object_of_a_file_can_be_left_out(team: Team) -> None:
     setup(team, "--allow", "objects")
     account = {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "web"}}
-    advice = "If you have not changed ServiceAccount/web, leave that out of the file"
+    advice = "ServiceAccount/web. If that is new or changed, ask an administrator to apply it first"
     assert advice in rejection(team, operation=applying(account, config_map("flags")))
-    assert "leave that out" not in rejection(team, "alone", operation=applying(account))
+    assert "out of the file" not in rejection(team, "alone", operation=applying(account))

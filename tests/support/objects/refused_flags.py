@@ -7,7 +7,7 @@ REFUSED = [
     ("patch deploy web --subresource=status -p '{}'", "unsupported", "ask an administrator"),
     ("patch deploy web --subresource scale -p '{}'", "unsupported", "write kubectl scale"),
     ("patch -f web.yaml -p '{}'", "unsupported", "Name the object"),
-    ("set env deploy/web --from=secret/a", "unsupported", "Write NAME=value"),
+    ("set env deploy/web --from=secret/a", "unsupported", "secretKeyRef or configMapKeyRef"),
     ("create job a --image=busybox", "unsupported", "kubectl countersign propose -f FILE"),
     ("create -f web.yaml", "unsupported", "kubectl countersign propose -f FILE"),
     ("apply -f 'a b'", "unsupported", '"a b" is not a valid file'),

@@ -80,7 +80,7 @@ def test_the_id_of_an_incident_is_not_part_of_the_action(text: str) -> None:
         ("drain all nodes", '"drain node worker-1"'),
         ("cmctl renew web-tls", "Write a kubectl command"),
         ("kubectl cnpg promote db 2", "kubectl patch or kubectl annotate"),
-        ("kubectl cp a web-0:/a", "kubectl exec POD -- sh -c"),
+        ("kubectl cp a web-0:/a", "propose kubectl exec POD -- sh -c"),
         ("kubectl edit deploy/web", "kubectl patch KIND/NAME"),
         ("kubectl debug web-0 --image=busybox", "kubectl run smoke"),
         ("kubectl apply -f web.yaml", "kubectl countersign propose -f FILE"),

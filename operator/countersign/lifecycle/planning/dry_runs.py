@@ -20,7 +20,7 @@ from countersign.operations.model.plan import (
     MAX_STEPS,
     SERVER_WARNING_LIMIT,
 )
-from countersign.operations.model.target import Target
+from countersign.operations.model.target import ALL, Target
 from countersign.operations.objects.secrets import without_secrets
 from countersign.schema.models import is_our_group
 from countersign.text.untrusted import clip
@@ -81,11 +81,18 @@ async def _resolve(
     except (ApiError, RejectedError) as error:
         raise explained(request, operation.on(target), error) from error
     if not names:
-        message = f"There is no {target.described}. Check the labels and the namespace."
-        raise RejectedError("TargetNotFound", message)
+        raise RejectedError("TargetNotFound", _nothing_selected(target))
     for name in sorted(names):
         _check_not_protected(resource, name)
         yield target.model_copy(update={"name": name, "selector": None})
+
+
+def _nothing_selected(target: Target) -> str:
+    """Report that a selector, or ``--all``, matches no object."""
+    if target.selector == ALL:
+        return f"There is no {target.described}. Check the labels and the namespace."
+    place = f" in namespace {target.namespace}" if target.namespace else ""
+    return f"No {target.kind}{place} matches {target.selector}. Check the labels and the namespace."
 
 
 async def dry_run(request: ApprovalRequest, operation: Operation, api: Api) -> Draft:

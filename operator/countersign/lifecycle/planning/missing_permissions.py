@@ -68,7 +68,10 @@ async def with_advice(
         return error
     try:
         survey = _MissingGrants(cluster.acting_as(account), await _live_account(cluster, request))
-        error += await survey.advice_to_leave_out([operation for operation, _ in wanted])
+        unread = await survey.unreadable_in_files([operation for operation, _ in wanted])
+        if accounts := [target for target in unread if target.group_kind == "ServiceAccount"]:
+            return _apply_first(accounts)  # No grant can fix the error, so it would only distract.
+        error += _leave_out(unread) if unread else ""
         for operation, undone in wanted:
             await survey.add(operation, undone)
     except _NotGrantableError as obstacle:
@@ -78,6 +81,25 @@ async def with_advice(
             raise
         return error
     return clip_before(error, survey.advice()) if survey.missing else error
+
+
+def _apply_first(accounts: Sequence[Target]) -> str:
+    """Advise on the ServiceAccounts of a file. Pods cannot start if a new one is only left out."""
+    return (
+        f"Countersign cannot grant access to {_names(accounts)}. If that is new or changed, ask an "
+        "administrator to apply it first. Then leave it out of the file, and propose the rest."
+    )
+
+
+def _leave_out(targets: Sequence[Target]) -> str:
+    return (
+        f" If {_names(targets)} already exists and you have not changed it, leave that out of the "
+        "file, and propose it again."
+    )
+
+
+def _names(targets: Sequence[Target]) -> str:
+    return clip(", ".join(target.short for target in targets), _LEAST_OF_ERROR * 2)
 
 
 async def _live_account(cluster: Cluster, request: ApprovalRequest) -> JsonObject | None:
@@ -122,23 +144,18 @@ class _MissingGrants:
             sentences.append(f"Ask an administrator to run this, then propose it again: {command}")
         return "".join(f" {sentence}" for sentence in sentences)
 
-    async def advice_to_leave_out(self, operations: Sequence[Operation]) -> str:
-        """Name the objects of files that the account cannot read, if it can read the others.
+    async def unreadable_in_files(self, operations: Sequence[Operation]) -> list[Target]:
+        """Return the objects of files that the account cannot read, if it can read the others.
 
         A rendered chart has objects that a release does not change, such as its ServiceAccount.
         """
         files = (operation for operation in operations if operation.manifest)
         try:
             targets = [part.one for file in files for part in file.split(self._namespace)]
-            unread = [each.short for each in targets if not await self._is_readable(each)]
+            unread = [each for each in targets if not await self._is_readable(each)]
         except RejectedError:
-            return ""
-        if len(unread) in (0, len(targets)):
-            return ""
-        names = clip(", ".join(unread), _LEAST_OF_ERROR * 2)
-        return (
-            f" If you have not changed {names}, leave that out of the file, and propose it again."
-        )
+            return []
+        return unread if len(unread) < len(targets) else []
 
     async def _is_readable(self, target: Target) -> bool:
         resource = await self._api.resource(target.kind or "", target.api_version)

@@ -49,8 +49,8 @@ async def _if_failing(check: PlannedUrlCheck, rounds_of: RoundsOf, now: datetime
     failure, seconds_ago = preview
     time = format_seconds(now - timedelta(seconds=int(seconds_ago)))
     text = (
-        f"The URL {check.name} failed at {time} ({failure.text}). If it still fails when the "
-        "change starts, it cannot show whether the change does harm."
+        f"The URL {check.name} failed at {time} ({failure.text}). If it stays down, it cannot "
+        "trigger a rollback."
     )
     may_need_more = failure.may_be_login or failure.status in _OF_UNKNOWN_HOST
     if may_need_more and not check.describes_page:

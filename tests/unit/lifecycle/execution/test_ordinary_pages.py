@@ -154,10 +154,10 @@ async def test_only_the_expected_status_succeeds(after, verdict):
 async def test_approvers_learn_that_a_url_is_failing(status, is_named):
     harness = await proposed(RELEASE.having(url=lambda _: status))
     await harness.reconcile()
-    warning = "(HTTP status 400). If it still fails when the change starts, it cannot show whether the change does harm."
+    warning = "(HTTP status 400). If it stays down, it cannot trigger a rollback."
     warning += " If the page works, its policy needs httpHeaders or expectStatus."
     assert any(warning in text for text in view_of(harness.request).warnings) == is_named
-    assert "harm" not in str(view_of(harness.request, Language(Locale.ZH_TW)).warnings)
+    assert "down" not in str(view_of(harness.request, Language(Locale.ZH_TW)).warnings)
     await harness.approve()
     await harness.execute()
     assert not view_of(harness.request).warnings

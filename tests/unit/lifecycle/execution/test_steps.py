@@ -157,7 +157,7 @@ async def test_a_selector_that_finds_nothing_is_rejected() -> None:
     meant(harness, Target(kind="Pod", selector="app=web"))
     await harness.reconcile()
     assert harness.condition("Planned") == "False/TargetNotFound"
-    assert "There is no Pod shop/with app=web" in harness.message
+    assert "No Pod in namespace shop matches app=web." in harness.message
 
 
 # --- What cannot be repeated ----------------------------------------------------------------------

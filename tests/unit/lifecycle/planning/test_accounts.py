@@ -159,3 +159,29 @@ async def test_an_execution_fails_if_the_account_no_longer_allows_the_operation(
     harness.cluster.allowed_operations = ("RestartRollout",)
     await harness.reconcile()
     assert (harness.phase, harness.condition("Executed")) == (Phase.FAILED, "False/Forbidden")
+
+
+@for_each(
+    ("kind", "advice"),
+    [
+        (
+            "ServiceAccount",
+            (
+                "Countersign cannot grant access to ServiceAccount/web. If that is new or changed, ask "
+                "an administrator to apply it first. Then leave it out of the file, and propose the rest."
+            ),
+        ),
+        ("Service", "If Service/web already exists and you have not changed it, leave that out"),
+    ],
+)
+async def test_an_unreadable_object_is_left_out_of_a_file_only_once_it_exists(
+    kind: str, advice: str
+) -> None:
+    manifest = f"{{apiVersion: v1, kind: {kind}, metadata: {{name: web}}}}\n---\n{MANIFEST}"
+    operation = {"type": "Apply", "apply": {"manifest": manifest}}
+    harness = ReconcilerHarness(action=None, operation=operation)
+    harness.cluster.faults["get"].append(forbidden())
+    harness.cluster.denied.add(("get", f"{kind.lower()}s"))
+    await harness.reconcile()
+    assert advice in harness.message
+    assert harness.message.startswith(advice) == (kind == "ServiceAccount")
