@@ -68,8 +68,11 @@ async def test_an_outage_that_may_have_begun_during_the_steps_has_a_range():
     request = (await executed(Timeline("slow", (), slow, url=page))).request
     before, first, *_ = request.progress.url_checks[0].rounds
     longest = format_duration(timedelta(seconds=round((first.at - before.at).total_seconds()) + 20))
-    assert cells(request)["URL cart"][1] == f"0/20 (for 20s to {longest})"
-    assert f"The URL cart failed for 20s to {longest} in between." in request.status.message
+    assert cells(request)["URL cart"][1] == f"0/20 (for at least 20s and at most {longest})"
+    assert (
+        f"The URL cart failed for at least 20s and at most {longest} in between."
+        in request.status.message
+    )
 
 
 @in_virtual_time

@@ -128,7 +128,7 @@ def _lasting_of_url(facts: Facts, url: UrlReading) -> str:
     longest = format_duration(measured + url.unmeasured_start)
     text = Phrase("for up to {duration}").of(duration=longest)
     if measured >= MEASURABLE:
-        text = Phrase("for {shortest} to {longest}")
+        text = Phrase("for at least {shortest} and at most {longest}")
         text = text.of(shortest=format_duration(measured), longest=longest)
     return facts.language.word(text)
 
