@@ -171,6 +171,13 @@ class SetResources(TemplateOperation):
     def title(self, planned: PlannedChange) -> Phrase:
         return quantities_title(planned.changes) or self.headline
 
+    def title_without_plan(self) -> Phrase:
+        requested = [
+            Change(field=field_path(f"resources.{field}", resource), after=quantity or None)
+            for field, resource, quantity in _wanted(self)
+        ]
+        return quantities_title(requested) or self.headline
+
 
 def _wanted(operation: SetResources) -> Iterator[tuple[str, str, str]]:
     """Yield each requested quantity, as in ``("limits", "memory", "1Gi")``."""

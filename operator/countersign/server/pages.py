@@ -24,7 +24,7 @@ from countersign.server import states, words
 from countersign.text.suggestions import cluster_name, suggested
 from countersign.text.untrusted import visible
 from countersign.view.approvals import actor
-from countersign.view.title import reason_of, title
+from countersign.view.title import operation_title, reason_of, title
 
 
 def _shown(value: object) -> object:
@@ -60,6 +60,7 @@ _templates.globals |= {
     "grant_index": GRANT_INDEX,
 }
 _templates.filters |= {
+    "titled": lambda operation: operation_title(operation, words.current()),
     "_": words.page_text,
     "sentence": sentence,
     "told": words.with_times,

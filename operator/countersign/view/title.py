@@ -10,6 +10,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import dangers_of_step, severity
+from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import Plan, PlanStep, are_written_together
 from countersign.parsing.render import action_text, on_one_line
 from countersign.view.changes.fields import short_value, tag_of
@@ -65,7 +66,7 @@ def reason_of(request: ApprovalRequest, language: Language) -> str:
 def beyond_title(changed: NetObject, plan: Plan, language: Language) -> Sequence[NetLine]:
     """Return an object's lines of the net change, without a harmless one that the title states.
 
-    If the title has only the new value, the line is reduced to the old one: ``was 3``.
+    If the title has only the new value, the line is reduced to the old one: ``image was web:1``.
     """
     step, *later = (step for step in plan.steps if step.described == changed.target)
     line, own = changed.lines[0], _own_title(step)
@@ -78,8 +79,11 @@ def beyond_title(changed: NetObject, plan: Plan, language: Language) -> Sequence
     stated = {str(own.values[key]) for key in _NEW_VALUE if key in own.values}
     if not line.is_exact or stated.isdisjoint({change.after, tag_of(change.after or "")}):
         return changed.lines
-    was = language.word(Phrase("was {value}").of(value=short_value(change.before, language)))
-    return () if change.before is None or "before" in own.values else (replace(line, text=was),)
+    if change.before is None or "before" in own.values:
+        return ()
+    old = short_value(change.before, language)
+    was = Phrase("{field} was {value}").of(field=line.field, value=old)
+    return (replace(line, text=language.word(was)),)
 
 
 def step_title(step: PlanStep, language: Language) -> str:
@@ -87,8 +91,20 @@ def step_title(step: PlanStep, language: Language) -> str:
     own = _own_title(step)
     if new_version(step):
         return language.word(_with_more_changes(own, _unstated_lines(step)))
-    # A title that only counts fields is less useful than their names.
-    return language.word(("count" in own.values and _by_fields([step], language)) or own)
+    # A title that only counts fields is less useful than their names, and a new container is
+    # not a change of an image, even if that is its only field.
+    is_vague = "count" in own.values or any(
+        line.added for line in object_lines([step], ENGLISH, {})
+    )
+    return language.word((is_vague and _by_fields([step], language)) or own)
+
+
+def operation_title(operation: Operation, language: Language) -> str:
+    """What an operation without a plan would do, as in a playbook: ``Scale web to 2 replicas``."""
+    if not (targets := operation.all_targets):
+        return operation.short
+    names = some([target.name or target.short for target in targets], language, _NAMED)
+    return language.word(operation.title_without_plan().of(name=names))
 
 
 def _own_title(step: PlanStep) -> Phrase:

@@ -115,7 +115,7 @@ async def test_the_worst_danger_replaces_the_reason() -> None:
     unhealthy = [{"name": "Deployment shop/web", "ready": 0, "desired": 3}]
     status = ALARMING | {"plan": ALARMING["plan"] | {"unhealthy": unhealthy}}
     _, danger, about = await lines_in_the_inbox(spec={"incident": "inc-1"}, status=status)
-    assert danger == "Runs a different image in web, not only a different version."
+    assert danger == "Runs an image from another repository in web."
     assert about == "agent shop AGO inc-1 1/2 approvals critical risk Unhealthy workload 3 warnings"
 
 

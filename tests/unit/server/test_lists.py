@@ -200,6 +200,7 @@ async def test_a_fitting_playbook_can_be_proposed_for_an_incident(site: Site) ->
     offered = re.findall('name="playbook" value="(.*?)"', page)
     assert offered == ["add-memory", "restart-web"]  # The most reliable one first.
     assert "/requests/shop/one" in page
+    assert ">Propose: Restart web</button>" in page
     key = await propose(site.alice, "shop", "inc-1", {"playbook": "restart-web", "step": "2"})
     [created] = site.api.created
     assert key == f"shop/{created['metadata']['generateName']}x7k2p"

@@ -79,7 +79,7 @@ def test_what_needs_a_closer_look_comes_first() -> None:
     ("field", "before", "after", "why"),
     [
         (IMAGE, "registry.example/web:1", "registry.example/web:2", None),
-        (IMAGE, "registry.example/web:1", "registry.exarnple/web:2", "a different image"),
+        (IMAGE, "registry.example/web:1", "registry.exarnple/web:2", "from another repository"),
         (IMAGE, "web@sha256:12", "web@sha256:34", None),
         (IMAGE, "localhost:5000/web", "localhost:5000/web:2", None),
         ("spec.replicas", "3", "0", "no pods"),

@@ -3,13 +3,16 @@
 from datetime import UTC, datetime
 
 from countersign.api.tasks import REVERT_CHECK
+from countersign.i18n.language import ENGLISH
 from countersign.notifications.message import message_of
 from countersign.operations.model.change import HIDDEN
+from countersign.parsing import parse
 from countersign.view.headline import headline
 from countersign.view.request import view_of
 from countersign.view.result.build import result_of
 from countersign.view.result.message import result_text
 from countersign.view.state import state_of
+from countersign.view.title import operation_title
 from tests.support.for_each import for_each
 from tests.support.objects.builders import item, pending, plan_step, scaled_back
 from tests.support.objects.plans import PRIVILEGED, creation, executing, step, with_steps
@@ -270,3 +273,21 @@ def test_the_message_about_a_hidden_action_quotes_no_command():
     message = message_of(request, "signature-wanted-1", HIDDEN, datetime.now(UTC))
     assert SCRIPT in view_of(request).effect
     assert SCRIPT not in message.view.effect
+
+
+@for_each(
+    ("command", "expected"),
+    [
+        ("set resources deploy/web --limits=memory=512Mi", "Set the memory limit of web to 512Mi"),
+        (
+            "set resources deploy/web --limits=cpu=1,memory=1Gi",
+            "Set the CPU limit and memory limit of web",
+        ),
+        ("scale deploy/web deploy/db --replicas=2", "Scale web and db to 2 replicas"),
+        ("delete configmap flags", "Delete ConfigMap flags"),
+        ("delete pod web-1 --force", "Force-delete pod web-1"),
+        ("rollout restart deploy -l app=web", "Restart Deployment -l app=web"),
+    ],
+)
+def test_an_operation_has_a_title_before_it_is_planned(command, expected):
+    assert operation_title(parse(f"kubectl {command}"), ENGLISH) == expected

@@ -151,3 +151,14 @@ def test_the_heading_names_a_container_that_has_a_name_of_its_own(container, end
 def test_a_list_called_data_keeps_its_name() -> None:
     assert field_name("spec.data[0].remoteRef.key") == "data[0].remoteRef.key"
     assert field_name("data[app.yaml]") == "app.yaml"
+
+
+def test_a_new_container_is_an_addition_even_if_it_has_only_an_image():
+    view = view_of(sequence(patch(pod(), pod({"name": "log", "image": "log:1"}))))
+    assert view.title == "Add container log (log:1) to web"
+
+
+def test_a_chat_message_names_the_field_of_an_old_value():
+    raised = patch(*(pod(resources={"limits": {"memory": size}}) for size in ("256Mi", "512Mi")))
+    message = message_of(sequence(raised), "signature-wanted-1", "patch", NOW)
+    assert "• memory limit was 256Mi" in slack_text(message)

@@ -232,8 +232,8 @@ RULES = (
         "OtherImage",
         lambda field: field.has_other_repository,
         _of_image,
-        Phrase("This is a different image, not only a different version."),
-        Phrase("Runs a different image in {name}, not only a different version."),
+        Phrase("This image is from another repository."),
+        Phrase("Runs an image from another repository in {name}."),
         raises="image",
     ),
     _privilege(

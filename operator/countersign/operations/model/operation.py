@@ -216,6 +216,11 @@ class Operation(Definition, ABC):
         """What the step does in a few words, with ``{name}`` left open for the target."""
         return self.headline
 
+    def title_without_plan(self) -> Phrase:
+        """Like ``title``, if only the parameters and the kind of its targets are known."""
+        unread = ObjectReference(api_version="", kind=self.all_targets[0].kind, name="", uid="")
+        return self.title(PlannedChange(self.type, unread, (), None))
+
     def effect(self, steps: Sequence[PlannedChange], pods: int) -> tuple[Phrase, ...]:
         """What all steps of a plan do to pods, given how many were found to be affected."""
         replaces = all(
@@ -290,6 +295,16 @@ class Operation(Definition, ABC):
         too.
         """
         planned.check_same_object(live)
+
+    def check_revisions(
+        self, planned: PlannedChange, live: JsonObject, keepers: Sequence[JsonObject]
+    ) -> None:
+        """Like ``check_as_planned``, given the objects that store a workload's revisions.
+
+        Only an operation that ``restores_revision`` needs them. It raises ``RejectedError`` if the
+        request would fail instead of getting a new plan.
+        """
+        self.check_as_planned(planned, live)
 
     @abstractmethod
     async def execute(self, api: Api, planned: PlannedChange, context: StepContext) -> Outcome:
