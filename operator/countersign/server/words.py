@@ -113,10 +113,14 @@ def breakable(path: str) -> Markup:
 
 
 def duration(start: datetime, end: datetime) -> str:
-    """The time between two moments in its largest unit: ``4 min``."""
+    """The time between two moments in its largest unit: ``4 min``.
+
+    It is rounded up only if at most a tenth of the unit is missing. Four hours then do not become
+    ``3 h left`` within a minute, and no deadline looks much later than it is.
+    """
     seconds = max(1, abs(int((end - start).total_seconds())))
     size, text = next(each for each in UNITS if seconds >= each[0])
-    return page_text(text, count=seconds // size)
+    return page_text(text, count=(seconds + size // 10) // size)
 
 
 def moment(time: datetime) -> Markup:

@@ -96,3 +96,9 @@ def test_durations_have_one_unit() -> None:
     assert words.duration(START + timedelta(days=3, hours=5), START) == "3 d"
     assert words.duration(START, START + timedelta(minutes=1)) == "1 min"
     assert words.duration(START, START) == "1 s"
+
+
+@for_each(("minutes", "text"), [(239, "4 h"), (220, "3 h"), (91, "1 h"), (48 * 60 - 1, "2 d")])
+def test_a_duration_is_rounded_up_only_if_little_is_missing(minutes: int, text: str) -> None:
+    words.choose("en")
+    assert words.duration(START, START + timedelta(minutes=minutes)) == text
