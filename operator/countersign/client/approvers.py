@@ -11,18 +11,21 @@ from countersign.api.signature import Signature
 from countersign.client.api import Client, Person, Tier, gather, read_or_none
 from countersign.client.person import may_approve_own
 from countersign.client.proposals import denied_like
+from countersign.client.transport import listing
 from countersign.cluster.access import is_allowed
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.kinds import built_in
-from countersign.errors import ApiError, StaleError
+from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.risk import Risk
+from countersign.operations.objects.revisions import where_kept
 from countersign.schema.resources import GROUP, OWN_REQUESTS_ROLE, PLURAL
 from countersign.view.offers import UNDO, Permissions, offers
 
 TARGET_DELETED = "its target was deleted"
 _PLANNED_AGAIN = "After the last approval, it will be planned again and need new approvals."
+_WILL_FAIL = "If the request is approved now, it will fail."
 _PROPOSED, _APPROVED = "you proposed it", "you have already approved it"
 _SERVICE_ACCOUNT = "system:serviceaccount:"
 APPROVER_ROLE = "countersign-approver-"
@@ -81,6 +84,8 @@ class Targets:
 
     deleted: bool = False
     change: str | None = None
+    fails: bool = False
+    """Whether that change makes the request fail, instead of getting it a new plan."""
 
 
 async def own_signature(
@@ -248,7 +253,8 @@ async def targets_and_notice(
         return Targets(), None
     body = {"metadata": {"namespace": request.metadata.namespace}, "spec": request.spec.to_json()}
     targets, denied = await gather(look_at_targets(client, request), denied_like(client, body))
-    texts = [f"{targets.change} {_PLANNED_AGAIN}"] if targets.change is not None else []
+    consequence = _WILL_FAIL if targets.fails else _PLANNED_AGAIN
+    texts = [f"{targets.change} {consequence}"] if targets.change is not None else []
     if denied is not None:
         texts.append(f"{denied.key} proposed the same. {denied.status.message}")
     return targets, " ".join(texts) or None
@@ -265,8 +271,8 @@ async def look_at_targets(client: Client, request: ApprovalRequest) -> Targets:
     # A later step on the same object starts from what the earlier ones leave.
     first = {step.target.key: step for step in reversed(plan.steps)}
     found = await gather(*(_check_target(client, step) for step in reversed(first.values())))
-    changes = (each.change for each in found if each.change is not None)
-    return Targets(all(each.deleted for each in found), next(changes, None))
+    worst = max(found, key=lambda each: (each.fails, each.change is not None), default=Targets())
+    return replace(worst, deleted=all(each.deleted for each in found))
 
 
 async def _check_target(client: Client, step: PlanStep) -> Targets:
@@ -278,16 +284,29 @@ async def _check_target(client: Client, step: PlanStep) -> Targets:
     path = ObjectPath(target.api_version, resource.plural, target.namespace, target.name)
     # Other plans depend on more than their target.
     is_compared = not operation.other_permissions and target.kind != "Secret"
-    accept = "application/json" if is_compared else METADATA_ONLY
+    accept = "application/json" if is_compared or operation.restores_revision else METADATA_ONLY
     try:
         live = await client.connection.request(Call("GET", path.url, accept=accept))
-        if is_compared:
+        if operation.restores_revision:
+            await _check_revisions(client, step, live)
+        elif is_compared:
             operation.check_as_planned(step.planned, live)
-    except StaleError as error:
-        return Targets(change=str(error))
+    except (StaleError, RejectedError) as error:
+        return Targets(change=str(error), fails=isinstance(error, RejectedError))
     except ApiError as error:
         return Targets(deleted=error.not_found)
     return Targets()
+
+
+async def _check_revisions(client: Client, step: PlanStep, live: JsonObject) -> None:
+    """Check a ``rollout undo`` against its workload's revisions, if the user may list them."""
+    path, labels = where_kept(step.operation.one, live)
+    call = Call("GET", path.url, query=(("labelSelector", labels),))
+    try:
+        keepers = [own async for page in listing.pages(client.connection, call) for own in page]
+    except ApiError:
+        return
+    step.operation.check_revisions(step.planned, live, keepers)
 
 
 def tier_of(request: ApprovalRequest) -> Tier:

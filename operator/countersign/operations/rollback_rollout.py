@@ -30,7 +30,13 @@ from countersign.operations.model.roles import ROLLOUTS
 from countersign.operations.objects.differences import LAST_APPLIED, differences
 from countersign.operations.objects.fields import is_time
 from countersign.operations.objects.gitops import TRACKING_ID
-from countersign.operations.objects.revisions import NUMBER, Revision, revisions, template_of
+from countersign.operations.objects.revisions import (
+    NUMBER,
+    Revision,
+    kept_in,
+    revisions,
+    template_of,
+)
 from countersign.schema.models import is_our_key
 
 _KEPT = frozenset(
@@ -183,9 +189,28 @@ class RollbackRollout(PatchOperation):
         informed = await self._with_revisions(api, live)
         return await PatchOperation.execute(informed, api, planned, context)
 
+    def check_revisions(
+        self, planned: PlannedChange, live: JsonObject, keepers: Sequence[JsonObject]
+    ) -> None:
+        informed = self._knowing(kept_in(self.one.kind, live, keepers))
+        informed.check(live)
+        changes = informed.changes(live)
+        # The first change names the revision that is replaced.
+        then, now = (own[0].before if own else None for own in (planned.changes, changes))
+        if self.depends_on_present and then != now and not planned.is_signed(changes):
+            raise RejectedError(
+                "Conflict",
+                f"{planned.described} has had another rollout since the plan, and this would now "
+                "go back to another revision.",
+            )
+        informed.check_as_planned(planned, live)
+
     async def _with_revisions(self, api: Api, live: JsonObject) -> Self:
+        return self._knowing(await revisions(api, self.one, live))
+
+    def _knowing(self, found: tuple[Revision, ...]) -> Self:
         informed = self.model_copy()
-        informed._revisions = await revisions(api, self.one, live)  # noqa: SLF001 - its own
+        informed._revisions = found  # noqa: SLF001 - its own
         return informed
 
     def title(self, planned: PlannedChange) -> Phrase:

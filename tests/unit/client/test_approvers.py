@@ -13,22 +13,21 @@ from countersign.client.approvers import (
     missing_role,
     objection,
     own_signature,
+    targets_and_notice,
 )
 from countersign.cluster.connection import Call
 from tests.support.fakes.api_server import forbidden, not_found
 from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
 from tests.support.objects.builders import OTHER, item, pending, plan_step, signed_by
+from tests.support.objects.rollout_history import KINDS, THREE, RolloutHistory, keeper, template
 
 ALICE = Person("alice", ("sre", "system:authenticated"))
 NOT_WAITING = "it is not waiting for approval"
 SIGNED = "you have already approved it"
 PROPOSED = "you proposed it"
 
-ROLLBACK = {
-    "type": "RollbackRollout",
-    "target": {"kind": "Deployment", "name": "web", "namespace": "shop"},
-}
+RUN_JOB = {"type": "RunJob", "target": {"kind": "CronJob", "name": "web", "namespace": "shop"}}
 
 
 def missing(*groups: str) -> dict[str, Any]:
@@ -160,7 +159,7 @@ async def test_a_changed_target_is_noticed_before_the_operator_does(
 
 
 async def test_a_target_is_not_compared_if_its_plan_depends_on_other_objects() -> None:
-    step = plan_step("web") | {"operation": ROLLBACK}
+    step = plan_step("web") | {"operation": RUN_JOB}
     plan = {**item()["status"]["plan"], "steps": [step]}
     server = Server({})
     assert (await look_at_targets(server.client, pending(status={"plan": plan}))) == Targets()
@@ -190,3 +189,50 @@ async def test_the_target_is_deleted_if_all_objects_are(answers: list[Any], dele
     assert await is_target_deleted(server.client, pending(status={"plan": plan})) is deleted
     assert server.calls[0].path == "/apis/apps/v1/namespaces/shop/deployments/web"
     assert not server.answers
+
+
+async def notice_of_rollback(
+    kind: str, revision: int | None, *later: Any, keepers: Any = None
+) -> str:
+    """Plan a rollback of the third revision, and return its notice after these later templates."""
+    history = RolloutHistory(kind, *THREE)
+    step = await (history.plan_to(revision) if revision else history.plan())
+    templates = (*THREE, *later)
+    live = RolloutHistory(kind, *templates).live
+    items = [keeper(kind, number, of) for number, of in enumerate(templates, 1)]
+
+    def answer(call: Call) -> Any:
+        if call.path.endswith(("/replicasets", "/controllerrevisions")):
+            return keepers or {"items": [with_uid(each) for each in items]}
+        return live if call.path.endswith("/web") else {"items": []}
+
+    def with_uid(of: Any) -> Any:
+        known = (history.cluster.objects[path]["metadata"] for path in history.keepers)
+        uid = next((own["uid"] for own in known if own["name"] == of["metadata"]["name"]), "new")
+        return of | {"metadata": of["metadata"] | {"uid": uid}}
+
+    plan = {**item()["status"]["plan"], "steps": [step.to_json()]}
+    _, notice = await targets_and_notice(
+        Server(*[answer] * 4).client, pending(status={"plan": plan})
+    )
+    return notice or ""
+
+
+@for_each("kind", KINDS)
+async def test_approvers_learn_that_a_rollback_is_outdated(kind: str) -> None:
+    assert await notice_of_rollback(kind, None) == ""
+    assert await notice_of_rollback(kind, None, template("web:4")) == (
+        f"{kind} shop/web has had another rollout since the plan, and this would now go back to "
+        "another revision. If the request is approved now, it will fail."
+    )
+
+
+async def test_an_outdated_rollback_to_a_named_revision_is_planned_again() -> None:
+    notice = await notice_of_rollback("Deployment", 1, template("web:4"))
+    assert "has changed since the plan (now: spec.template: revision 4" in notice
+    assert notice.endswith("it will be planned again and need new approvals.")
+
+
+@for_each("error", [forbidden(), not_found()])
+async def test_a_rollback_counts_as_current_if_its_revisions_cannot_be_read(error: Any) -> None:
+    assert await notice_of_rollback("Deployment", None, template("web:4"), keepers=error) == ""

@@ -57,19 +57,24 @@ async def revisions(api: Api, target: Target, live: JsonObject) -> tuple[Revisio
 
     Raises ``ApiError``, and ``RejectedError`` if there are too many objects to read.
     """
-    plural = "replicasets" if target.kind == "Deployment" else "controllerrevisions"
-    path = ObjectPath("apps/v1", plural, target.namespace)
-    labels = selector_query(part(live, "spec", "selector"))
+    path, labels = where_kept(target, live)
     keepers = []
     async for keeper in api.select(path, labels=labels):
         keepers.append(keeper)
         if len(keepers) >= _MOST:
             raise RejectedError(
                 "Unsupported",
-                f"{_MOST} or more {plural} have the labels of {target.described}, which is too "
-                "many to choose a revision. Set an image or patch the template instead.",
+                f"{_MOST} or more {path.plural} have the labels of {target.described}, which is "
+                "too many to choose a revision. Set an image or patch the template instead.",
             )
     return kept_in(target.kind, live, keepers)
+
+
+def where_kept(target: Target, live: JsonObject) -> tuple[ObjectPath, str]:
+    """Return the collection and the label selector of the objects that store the revisions."""
+    plural = "replicasets" if target.kind == "Deployment" else "controllerrevisions"
+    labels = selector_query(part(live, "spec", "selector"))
+    return ObjectPath("apps/v1", plural, target.namespace), labels
 
 
 def kept_in(kind: str, live: JsonObject, found: Iterable[JsonObject]) -> tuple[Revision, ...]:
