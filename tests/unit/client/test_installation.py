@@ -544,3 +544,49 @@ async def test_status_has_the_reach_of_the_knowledge_base_and_the_last_archiving
         "archiveJob": "scheduled",
         "lastArchived": {"at": "2026-11-27T03:00:00.000000Z", "managed": 3, "onlyCommands": False},
     }
+
+
+WAITS, IMMEDIATE = ({"volumeBindingMode": mode} for mode in ("WaitForFirstConsumer", "Immediate"))
+
+
+def claim(phase: str = "Pending", hours: int = 5, **spec: str) -> dict[str, Any]:
+    metadata = {"creationTimestamp": hours_ago(hours)}
+    return {"metadata": metadata, "spec": spec, "status": {"phase": phase}}
+
+
+async def with_claim(live: Any, storage_class: Any = None, started: int = 0) -> Installation:
+    """What is found if the archive writes to a claim, and a run has ``started`` so long ago."""
+    volumes = [{"persistentVolumeClaim": {"claimName": "records"}}]
+    job = cron_job(started, active=[{}]) if started else {"spec": {}}
+    job["spec"]["jobTemplate"] = {"spec": {"template": {"spec": {"volumes": volumes}}}}
+    return await found(**stored(9, job), records=live, fast=storage_class)
+
+
+@for_each(
+    ("live", "storage_class", "started", "state"),
+    [
+        (claim("Bound"), None, 1, None),
+        (claim(), None, 0, "is Pending"),  # The cluster has no default class.
+        (claim(hours=0), None, 0, None),
+        (claim(storageClassName="fast"), IMMEDIATE, 0, "is Pending"),
+        (claim(storageClassName="fast"), {}, 0, "is Pending"),
+        (claim(storageClassName="fast"), WAITS, 0, None),
+        (claim(storageClassName="fast"), WAITS, 1, "is Pending"),
+        (claim(storageClassName="fast"), FORBIDDEN, 0, None),
+        (claim(storageClassName="fast"), FORBIDDEN, 1, "is Pending"),
+        (claim("Lost"), None, 0, "is Lost"),
+        ({}, None, 0, "does not exist"),
+    ],
+)
+async def test_a_claim_that_keeps_the_archive_from_running_is_a_problem(
+    live: Any, storage_class: Any, started: int, state: str | None
+) -> None:
+    site = await with_claim(live, storage_class, started)
+    message = f"The archive cannot run, because its PersistentVolumeClaim records {state}."
+    assert [each.message for each in site.problems] == [message] * bool(state)
+    assert site.to_json()["storage"].keys() == {"requests", "archiveJob"}
+
+
+async def test_a_claim_that_the_user_cannot_read_is_not_a_problem() -> None:
+    site = await with_claim(FORBIDDEN)
+    assert (site.healthy, site.unseen) == (True, ("You may not read the archive's claim.",))

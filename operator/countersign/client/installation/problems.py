@@ -136,7 +136,15 @@ def _of_store(found: Inventory, namespace: str) -> Iterator[Problem]:
 
 
 def _of_archive(found: Inventory, namespace: str) -> Iterator[Problem]:
-    if found.storage.archive_job == "failing":
+    if (claim := found.storage.unusable_claim) and found.storage.archive_job != "suspended":
+        state = f"is {claim.phase}" if claim.phase else "does not exist"
+        describe = f"kubectl describe pvc {claim.name} -n {namespace}"
+        yield Problem(
+            message=f"The archive cannot run, because its PersistentVolumeClaim {claim.name} "
+            f"{state}.",
+            command=describe if claim.phase else _archive_settings(namespace),
+        )
+    elif found.storage.archive_job == "failing":
         yield Problem(
             message="The last run of the archive did not succeed, so old requests stay in etcd.",
             command=_archive_jobs(namespace),

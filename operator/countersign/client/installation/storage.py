@@ -5,9 +5,10 @@ from __future__ import annotations
 from contextlib import suppress
 from datetime import date, datetime, timedelta
 from http import HTTPStatus
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from pydantic import Field
+from pydantic.json_schema import SkipJsonSchema
 
 from countersign.client.api import gather
 from countersign.client.namespaces import read_index
@@ -15,7 +16,7 @@ from countersign.client.permitted import PermittedReader
 from countersign.client.records.archive_report import ArchiveReport, Success, read_report
 from countersign.cluster.connection import count
 from countersign.cluster.interface import JsonObject, ObjectPath
-from countersign.cluster.objects import part
+from countersign.cluster.objects import listed, part
 from countersign.errors import ApiError
 from countersign.schema.models import LeanModel
 from countersign.schema.resources import (
@@ -33,7 +34,16 @@ At up to 15 KB each, they take about a fifth of etcd's default quota of 2 GiB.
 """
 _LONGEST_RUN = timedelta(hours=6)
 """The ``activeDeadlineSeconds`` of the archive's Job."""
+_PROVISIONING = timedelta(minutes=5)
+"""How long a claim may be pending while its volume is created."""
 Job = Literal["absent", "scheduled", "suspended", "failing", "unreported", "unknown"]
+
+
+class UnusableClaim(NamedTuple):
+    """A claim that keeps the archive's pod from starting. Without a phase, it does not exist."""
+
+    name: str
+    phase: str | None
 
 
 class Storage(LeanModel):
@@ -45,6 +55,8 @@ class Storage(LeanModel):
     knowledge_since: date | None = Field(default=None, description="Its oldest execution.")
     archive_job: Job = Field(default="unknown", description="The state of the archive's CronJob.")
     last_archived: Success | None = Field(default=None, description="The last successful run.")
+    unusable_claim: SkipJsonSchema[UnusableClaim | None] = Field(default=None, exclude=True)
+    """Programs get it as a problem."""
 
 
 async def read_storage(reader: PermittedReader, scope: str | None, namespace: str) -> Storage:
@@ -71,7 +83,48 @@ async def read_storage(reader: PermittedReader, scope: str | None, namespace: st
         knowledge_since=since,
         archive_job=_job(cron_job, report, client.now()),
         last_archived=report.last_success if report else None,
+        unusable_claim=await _unusable_claim(reader, cron_job, namespace),
     )
+
+
+async def _unusable_claim(
+    reader: PermittedReader, cron_job: JsonObject | None, namespace: str
+) -> UnusableClaim | None:
+    """Return a claim of the archive's pod that is missing, lost, or pending for too long."""
+    pod = part(cron_job, "spec", "jobTemplate", "spec", "template", "spec")
+    names = (
+        part(each, "persistentVolumeClaim").get("claimName") for each in listed(pod, "volumes")
+    )
+    for name in filter(None, names):
+        path = ObjectPath("v1", "persistentvolumeclaims", namespace, name)
+        if (claim := await reader.get(path, "the archive's claim")) is None:
+            continue
+        phase = part(claim, "status").get("phase", "Pending") if claim else None
+        is_starting = phase == "Pending" and not await _is_overdue(reader, claim, cron_job)
+        if phase != "Bound" and not is_starting:
+            return UnusableClaim(name, phase)
+    return None
+
+
+async def _is_overdue(
+    reader: PermittedReader, claim: JsonObject, cron_job: JsonObject | None
+) -> bool:
+    """Whether a pending claim should have got its volume by now."""
+    needed_at = datetime.fromisoformat(claim["metadata"]["creationTimestamp"])
+    if await _may_wait_for_pod(reader, claim):
+        started = part(cron_job, "status").get("lastScheduleTime")
+        if not started or datetime.fromisoformat(started) < needed_at:
+            return False
+        needed_at = datetime.fromisoformat(started)
+    return reader.client.now() - needed_at > _PROVISIONING
+
+
+async def _may_wait_for_pod(reader: PermittedReader, claim: JsonObject) -> bool:
+    """Whether a claim's storage class binds it only for its first pod, or cannot be read."""
+    if not (name := part(claim, "spec").get("storageClassName")):
+        return False
+    found = await reader.get(ObjectPath("storage.k8s.io/v1", "storageclasses", None, name))
+    return found is None or found.get("volumeBindingMode") == "WaitForFirstConsumer"
 
 
 async def _count(reader: PermittedReader, scope: str | None) -> int | None:
