@@ -46,6 +46,13 @@ class ClientError(CountersignError):
         self.problem = problem
 
 
+class DeclinedError(ClientError):
+    """The user has answered no. Scripts get the status of a rejection, but nothing is wrong."""
+
+    def __init__(self, *, hint: str = "") -> None:
+        super().__init__("Nothing was submitted.", hint=hint)
+
+
 class NotFoundError(ClientError):
     """The object does not exist, or Countersign is not installed."""
 

@@ -16,6 +16,7 @@ from countersign.client.records import recent
 from countersign.client.signing import outdated
 from countersign.client.targets import old_values, origins
 from countersign.client.undo_preview import UndoPreview, preview_undo
+from countersign.client.waiting import is_unseen
 from countersign.cluster.interface import JsonObject
 from countersign.evidence.outcome import outcome_of
 from countersign.evidence.readings import readings_of
@@ -31,6 +32,7 @@ from countersign.server.pages import Menu, User
 from countersign.server.result_card import object_states, rows_of, symbol_of
 from countersign.server.rollout import rollout
 from countersign.server.words import page_text
+from countersign.view.approvals import has_approved
 from countersign.view.blocks import block_sentences
 from countersign.view.checks import urls_section
 from countersign.view.headline import headline, is_only_planned
@@ -89,6 +91,8 @@ async def request(
         can_withdraw=found.phase is Phase.PENDING and signature_of(found, own.user) is not None,
         usual_account=EXECUTOR,
         objection=own.explanation,
+        has_approved=has_approved(found, own.user),
+        is_unseen=is_unseen(found),
         review=review_sentence(found, words.current()),
         notice=own.notice,
         approval_effect=_approval_effect(found, explained.explanation, own, me),

@@ -38,6 +38,12 @@ def approvals(request: ApprovalRequest, language: Language) -> Iterator[Approval
         )
 
 
+def has_approved(request: ApprovalRequest, user: str | None) -> bool:
+    """Whether a user has approved the current plan, even if no operator has counted that yet."""
+    own = (each for each in request.spec.signatures if each.signer == user)
+    return any(each.decision == "Approve" and not request.why_ignored(each) for each in own)
+
+
 def counted_approvals(request: ApprovalRequest) -> int:
     """How many approvals the operator has counted toward all thresholds."""
     counted = (request.status.signed or "").partition("/")[0]

@@ -29,7 +29,7 @@ from countersign.view.sections import sections_of
 from countersign.view.steps import OldValues, step_views
 from countersign.view.title import reason_of, title
 
-__all__ = ["OldValues", "restart_commands", "restart_warnings", "view_of"]
+__all__ = ["OldValues", "restart_commands", "view_of"]
 
 _NAMED_WORKLOADS = 2
 _RESTARTABLE = ("Deployment", "StatefulSet", "DaemonSet")
@@ -156,7 +156,7 @@ def _warnings(plan: Plan, radius: MeasuredRadius, language: Language) -> Iterato
             "Violates the PodDisruptionBudget {names}.",
             "Violates the PodDisruptionBudgets {names}.",
         ).of(count=len(budgets), names=language.listed(budgets))
-    yield from restart_warnings(plan, language)
+    yield from _restart_warnings(plan, language)
     if mounting := _observed_too_briefly(plan):
         yield Phrase(
             "The pods of {names} can need {delay} to see a change to a mounted file, which is "
@@ -164,7 +164,7 @@ def _warnings(plan: Plan, radius: MeasuredRadius, language: Language) -> Iterato
         ).of(names=language.listed(mounting), delay=format_duration(MOUNT_DELAY))
 
 
-def restart_warnings(plan: Plan, language: Language = ENGLISH) -> Iterator[Phrase]:
+def _restart_warnings(plan: Plan, language: Language) -> Iterator[Phrase]:
     """Warn of pods that need a restart, and show the line that adds one to this request."""
     affected = plan.blast_radius.affected if plan.blast_radius else ()
     if stale := [each.name for each in affected if each.needs_restart]:

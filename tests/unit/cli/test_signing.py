@@ -82,8 +82,9 @@ def test_the_plan_is_shown_and_approved_only_after_confirmation(
     ):
         patch.setenv("TERM", "dumb")
         patch.setattr("sys.stdin", typed)
+        deny = " To deny it: kubectl countersign deny scale-web -n shop" * (command[0] != "deny")
         for key, status, result, said in (
-            ("n", Exit.REFUSED, "", "error: Nothing was submitted.\n"),
+            ("n", Exit.REFUSED, "", f"Nothing was submitted.{deny}\n"),
             ("y", Exit.DONE, out, err),
         ):
             assert api.patches == []

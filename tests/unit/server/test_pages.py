@@ -244,3 +244,11 @@ async def test_a_scheduled_start_is_reported_in_a_sentence() -> None:
     scheduled = item(spec={"notBefore": "2099-01-01T00:00:00Z"})
     page = await request_page.request(user_who_sees(scheduled), "scale-web")
     assert re.search(r">Waits until <time.*</time> \(spec\.notBefore\)\.<", page)
+
+
+async def test_an_approval_that_is_not_counted_yet_is_not_called_missing(browser: Browser) -> None:
+    signed = item(spec={"signatures": [signed_by("alice")]}, metadata={"generation": 9})
+    browser.api.put("approvalrequests", signed)
+    page = await browser.page()
+    assert "You have approved it. The operator has not counted the latest approvals yet." in page
+    assert ("You cannot approve it" in page, "Needs 1" in page) == (False, False)

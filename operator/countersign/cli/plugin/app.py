@@ -22,7 +22,7 @@ from countersign.cli import version_option
 from countersign.cli.pflag import PROGRAM_OPTIONS, PflagCommand, PflagGroup
 from countersign.cli.plugin.exits import MEANINGS, Exit, exit_status
 from countersign.cli.plugin.output.screen import Screen
-from countersign.client.errors import ClientError, UnknownClusterError
+from countersign.client.errors import ClientError, DeclinedError, UnknownClusterError
 from countersign.errors import ConfigError
 from countersign.schema.resources import INDEX_READER
 from countersign.text.suggestions import CLUSTER_OPTION, inert_word, suggested
@@ -149,6 +149,9 @@ def invoke(arguments: list[str]) -> int:
     except UnknownClusterError as error:
         Screen().error(f"{error} {_with_context_instead(arguments)}")
         return exit_status(error)
+    except DeclinedError as answer:
+        Screen().info(str(answer))
+        return exit_status(answer)
     except (ClientError, ConfigError) as error:
         Screen().error(str(error))
         return exit_status(error)

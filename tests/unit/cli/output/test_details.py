@@ -14,6 +14,7 @@ from countersign.client import waiting
 from countersign.client.approvers import OwnSignature
 from countersign.policy.assessment import PolicyContext
 from countersign.policy.explain import explain
+from countersign.view.offers import Permissions
 from tests.support.fakes.api_over_http import StoringApi
 from tests.support.for_each import for_each
 from tests.support.harnesses.terminals import HOSTILE, dangerous, plain
@@ -340,3 +341,17 @@ def test_hostile_texts_are_escaped_in_every_view() -> None:
         ),
     ):
         assert dangerous(plain(lines)) == set()
+
+
+@for_each(("generation", "is_counted"), [(1, True), (9, False)])
+def test_an_approver_is_not_told_that_they_cannot_approve(
+    generation: int, is_counted: bool
+) -> None:
+    request = pending(
+        spec={"signatures": [signed_by("alice")]}, metadata={"generation": generation}
+    )
+    objection = "you have already approved it"
+    shown = plain(details(request, NOW, objection=objection, may=Permissions("alice")))
+    assert "You have approved it." in shown
+    assert "You cannot" not in shown
+    assert ("Needs 1" in shown, "has not counted" in shown) == (is_counted, not is_counted)

@@ -174,3 +174,18 @@ def test_an_operation_can_be_given_by_options(api: StoringApi) -> None:
     target = {"kind": "Deployment", "name": "web"}
     operation = {"type": "Scale", "target": target, "scale": {"replicas": 5}}
     assert sent["spec"] == {"operation": operation}
+
+
+def test_the_requester_gets_the_warnings_of_the_plan(
+    api: StoringApi, capsys: pytest.CaptureFixture[str]
+) -> None:
+    reverted = "Argo CD manages spec.replicas of Deployment shop/web and will change it back."
+    notices = [
+        {"reason": "GitOps", "text": reverted},
+        {"reason": "Other", "text": "To see more", "command": "kubectl get applications"},
+    ]
+    api.status = item()["status"]
+    api.status["plan"] = api.status["plan"] | {"notices": notices}
+    assert invoke([*SCALE]) == Exit.DONE
+    warnings = f"warning: {reverted}\nwarning: To see more: kubectl get applications\n"
+    assert capsys.readouterr().err.startswith(warnings)

@@ -57,7 +57,7 @@ async def show_plan(
     approvers = request.status.approvers
     if approvers is not None and (why := approvers.missing_right(str(request.status.risk_level))):
         screen.info(("warning:", "bold yellow"), f" {why}")
-    _warn_of_missing_restart(screen, request)
+    _show_warnings(screen, request)
     _suggest_show(screen, request)
     await advise_on_call(client, request, screen)
     return request
@@ -99,16 +99,17 @@ def check_not_denied(request: ApprovalRequest) -> None:
         raise UnsuccessfulError(f"{request.key} is {request.phase}: {request.status.message}")
 
 
-def _warn_of_missing_restart(screen: Screen, request: ApprovalRequest) -> None:
-    """Tell the requester too, because approvers cannot add a step."""
-    plan = request.status.plan
-    affected = plan.blast_radius.affected if plan and plan.blast_radius else ()
-    if plan and any(workload.needs_restart for workload in affected):
-        from countersign.i18n.language import ENGLISH
-        from countersign.view.request import restart_warnings
+def _show_warnings(screen: Screen, request: ApprovalRequest) -> None:
+    """Print the warnings of the plan, as ``show`` does.
 
-        text = ENGLISH.sentences(map(ENGLISH.word, restart_warnings(plan)))
-        screen.info(("warning:", "bold yellow"), f" {text}")
+    Only the requester can act on most of them, for example by adding a hold or a restart, and if a
+    policy approves the request, no one else reads them.
+    """
+    from countersign.view.request import view_of
+
+    for notice in view_of(request).notices:
+        text = f" {notice.text}: " if notice.command else f" {notice.text}"
+        screen.info(("warning:", "bold yellow"), text, (notice.command, "cyan"))
 
 
 def _suggest_show(screen: Screen, request: ApprovalRequest) -> None:

@@ -15,7 +15,7 @@ from countersign.cli.plugin.commands.wait import write_latest
 from countersign.cli.plugin.options import ClusterOptions, Name, OutputOptions, command
 from countersign.cli.plugin.output.lines import line
 from countersign.cli.plugin.output.screen import Screen
-from countersign.client.errors import ClientError
+from countersign.client.errors import ClientError, DeclinedError
 from countersign.client.transport.gather import gather, send
 from countersign.text.suggestions import in_cluster, suggested
 
@@ -138,7 +138,7 @@ async def _sign(
         if request.is_proposed_by(me.name):
             await warn_of_delays(client, request, screen)
         if not options.yes:
-            await _confirm(screen, request, _question(request, me, decision, comment))
+            await _confirm(screen, request, me, decision, comment)
         signed = await signing.sign(client, request, me, decision, digest, comment)
         if not output.for_programs:
             done = "Denied" if decision is signing.Decision.DENY else "Approval submitted"
@@ -243,7 +243,9 @@ async def _show_for_confirmation(
     Screen(sys.stderr).print_lines(confirmation(request, datetime.now(UTC), old, changed))
 
 
-async def _confirm(screen: Screen, request: ApprovalRequest, question: str) -> None:
+async def _confirm(
+    screen: Screen, request: ApprovalRequest, me: Person, decision: Decision, comment: str | None
+) -> None:
     """Ask the user. Raises ``ClientError`` if the answer is not yes."""
     if not screen.is_terminal:
         digest = request.status.plan.digest if request.status.plan else "DIGEST"
@@ -252,8 +254,18 @@ async def _confirm(screen: Screen, request: ApprovalRequest, question: str) -> N
             f"-y --plan {digest}"
         )
     screen.info()
-    if not await screen.ask(question):
-        raise ClientError("Nothing was submitted.")
+    if not await screen.ask(_question(request, me, decision, comment)):
+        raise DeclinedError(hint=_instead(request, me, decision))
+
+
+def _instead(request: ApprovalRequest, me: Person, decision: Decision) -> str:
+    """Return how to end a request that the user does not approve, because it stays open."""
+    from countersign.client.api import command_on
+
+    if decision == "Deny":
+        return ""
+    verb = "cancel" if request.is_proposed_by(me.name) else "deny"
+    return f"To {verb} it: {command_on(request, verb)}"
 
 
 @command

@@ -12,7 +12,7 @@ from countersign.cli.plugin.commands.proposed import show_plan, show_proposed, w
 from countersign.cli.plugin.inputs.request_options import read_link
 from countersign.cli.plugin.options import ClusterOptions, Name, OutputOptions, command
 from countersign.cli.plugin.output.screen import Screen
-from countersign.client.errors import ClientError
+from countersign.client.errors import DeclinedError
 
 if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
@@ -82,8 +82,6 @@ async def undo(
             show_proposed(screen, each.item, output, created=each.created)
             warn_of_others(screen, each)
         planned = [await show_plan(client, each.item, screen, output) for each in proposed]
-        for new in filter(None, planned):
-            _warn_of_missing_config_maps(screen, new)
         waiting = [new for new in planned if new is None or new.phase == "Pending"]
         for new in filter(None, waiting):  # Explain why undoAlone does not apply.
             found = await explain_request(client, new, client.now())
@@ -95,7 +93,7 @@ async def undo(
 
 
 async def _confirm(screen: Screen, client: Client, request: ApprovalRequest) -> None:
-    """Show the preview and ask. Raises ``ClientError`` if the answer is not yes."""
+    """Show the preview and ask. Raises ``DeclinedError`` if the answer is not yes."""
     from countersign.cli.plugin.output.plans import net_lines
     from countersign.client.undo_preview import preview_undo
     from countersign.i18n.language import ENGLISH
@@ -106,13 +104,4 @@ async def _confirm(screen: Screen, client: Client, request: ApprovalRequest) -> 
         screen.info(("warning: ", "bold yellow"), warning)
     screen.info(preview.when)
     if not await screen.ask(f"Undo {request.key}?"):
-        raise ClientError("Nothing was submitted.")
-
-
-def _warn_of_missing_config_maps(screen: Screen, undo: ApprovalRequest) -> None:
-    """Print these warnings of the plan, because no approver may ever read it."""
-    from countersign.schema.notices import MISSING_CONFIG_MAP
-
-    for notice in undo.status.plan.all_notices if undo.status.plan else ():
-        if notice.reason == MISSING_CONFIG_MAP:
-            screen.info(("warning: ", "bold yellow"), notice.text)
+        raise DeclinedError

@@ -38,7 +38,7 @@ from countersign.parsing.render import action_text, manifest_text
 from countersign.schema.resources import SIGNATURES_MISSING
 from countersign.text.suggestions import in_cluster, suggested
 from countersign.text.untrusted import clip
-from countersign.view.approvals import approvals, missing
+from countersign.view.approvals import approvals, has_approved, missing
 from countersign.view.blocks import block_sentences, message_repeats_blocks
 from countersign.view.headline import headline, is_only_planned
 from countersign.view.model import ApprovalView, RequestView
@@ -101,7 +101,11 @@ def details(  # noqa: PLR0913 - what was read with the user's permissions
         yield from _conditions(request)
     needs = needed_approvals(request)
     if needs and objection is not None:
-        needs.append(sentences(f"You cannot approve it: {objection}."))
+        if has_approved(request, may.user):
+            # Until the operator has counted it, the status lists that very approval as missing.
+            needs = [*(() if is_unseen(request) else needs), sentences("You have approved it.")]
+        else:
+            needs.append(sentences(f"You cannot approve it: {objection}."))
         may = replace(may, approve=False)
     if request.phase is Phase.PENDING and APPROVE not in offers(request, may):
         command = command_on(request, "explain")
@@ -135,7 +139,7 @@ def short_plan(request: ApprovalRequest) -> Iterator[Line]:
         yield sentences(request.status.message or "")
         return
     advice = "" if plan.changes_anything else _NO_CHANGE_NOW
-    yield sentences(ENGLISH.sentences((plan.flapping or "", advice, approved.message)))
+    yield sentences(ENGLISH.sentences((advice, approved.message)))
 
 
 def confirmation(
