@@ -59,6 +59,12 @@ def step_views(
         if len(steps) == 1 and step.planned.is_deletion and view.target in step.planned.deletes:
             view = replace(view, summary=view.target)  # The title and the net change have the rest.
         status = step_status(shown, language, has_failed=has_failed, has_own_verdict=own_verdicts)
+        if status and is_unknown and (code := _exit_code(request, step)):
+            # It certainly ran, which "unknown whether applied" would seem to doubt.
+            note = Phrase("exit code {code}").of(code=code)
+            status = replace(
+                status, label=language.word(_BOTH.of(state=_LABELS["Failed"], note=note))
+            )
         has_notes = step.errors or step.planned.waits or step.planned.waits_before
         is_left_over = has_failed and step.applied is not False  # The result names its number.
         yield replace(
@@ -78,6 +84,17 @@ def step_views(
             described.add(view.target)
         for change in step.planned.in_full:  # Later steps do not start from the present value.
             values.pop(change.field, None)
+
+
+def _exit_code(request: ApprovalRequest, step: Step) -> int | None:
+    """Return the exit code of the Job or the command of a step, if that has failed the request."""
+    if (failure := request.progress.failure if request.progress else None) is None:
+        return None
+    if failure.symptom and failure.symptom.workload == step.planned.described:
+        return failure.symptom.exit_code if step.planned.runs_program else None
+    output = request.command_output
+    is_command = failure.step == step.index and step.planned.operation.argv
+    return output.exit_code if output and is_command else None
 
 
 def _other_errors(

@@ -4,6 +4,7 @@ import io
 
 import pytest
 
+from countersign.api.causes import Symptom
 from countersign.api.outcome import ChangeState
 from countersign.cli.plugin.output.details import details
 from countersign.cli.plugin.output.progress import ProgressLog
@@ -19,8 +20,9 @@ from countersign.view.state import label_of
 from tests.support.for_each import for_each
 from tests.support.harnesses.pages import user_who_sees
 from tests.support.harnesses.terminals import plain
-from tests.support.objects.builders import item
+from tests.support.objects.builders import item, with_status
 from tests.support.objects.messages import slack_text
+from tests.support.objects.plans import creation
 from tests.support.objects.sequences import (
     EXEC,
     NOW,
@@ -228,3 +230,17 @@ async def test_the_page_explains_a_failed_step_and_offers_to_undo_the_rest():
     page = await request_page.request(user_who_sees(item() | ended.to_json()), "scale-web")
     assert page.count("<p>It broke</p>") == 2
     assert 'id="ask-undo"' in page
+
+
+@for_each(
+    ("code", "label"), [(22, "Failed, exit code 22"), (None, "Failed, unknown whether applied")]
+)
+def test_a_failed_job_has_its_exit_code_and_still_counts_as_unknown(code, label):
+    job = creation("migrate", kind="Job", pod={"containers": [{"name": "main", "image": "a:1"}]})
+    request = failed([entry(0), entry(1, "Failed")], steps=(setting(), job), roll_back=False)
+    symptom = Symptom.model_construct(workload="Job shop/migrate", exit_code=code)
+    failure = request.progress.failure.model_copy(update={"symptom": symptom})
+    progress = request.progress.model_copy(update={"failure": failure})
+    request = with_status(request, request.status.model_copy(update={"progress": progress}))
+    status = view_of(request).steps[1].status
+    assert (status.label, status.applied) == (label, None)
