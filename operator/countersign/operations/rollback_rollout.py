@@ -195,14 +195,8 @@ class RollbackRollout(PatchOperation):
         informed = self._knowing(kept_in(self.one.kind, live, keepers))
         informed.check(live)
         changes = informed.changes(live)
-        # The first change names the revision that is replaced.
-        then, now = (own[0].before if own else None for own in (planned.changes, changes))
-        if self.depends_on_present and then != now and not planned.is_signed(changes):
-            raise RejectedError(
-                "Conflict",
-                f"{planned.described} has had another rollout since the plan, and this would now "
-                "go back to another revision.",
-            )
+        if not planned.is_signed(changes):
+            self.check_same_revision(planned.described, planned.changes, changes)
         informed.check_as_planned(planned, live)
 
     async def _with_revisions(self, api: Api, live: JsonObject) -> Self:

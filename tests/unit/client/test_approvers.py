@@ -223,7 +223,8 @@ async def test_approvers_learn_that_a_rollback_is_outdated(kind: str) -> None:
     assert await notice_of_rollback(kind, None) == ""
     assert await notice_of_rollback(kind, None, template("web:4")) == (
         f"{kind} shop/web has had another rollout since the plan, and this would now go back to "
-        "another revision. If the request is approved now, it will fail."
+        "another revision. Propose it again if it is still needed. If the request is approved now, "
+        "it will fail."
     )
 
 

@@ -29,7 +29,7 @@ from countersign.lifecycle.planning.self_protection import (
 )
 from countersign.lifecycle.ports import Followups
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
 from countersign.operations.model.risk import Risk
 from countersign.policy.approval_policy import earliest
 from countersign.policy.assessment import PolicyContext, assess
@@ -125,7 +125,7 @@ class ApprovalStage:
                 request = request.with_status(status)
             wanted = list(zip(operations, undone, strict=True))
             plan, risk, context = await self._permitted_plan(request, wanted, revision, now)
-            _check_same_revision(request.status.plan, plan)
+            _check_same_revisions(request.status.plan, plan)
         except RejectedError as error:
             return self._reject(request, error.reason, str(error), operation)
         except ApiError as error:
@@ -290,26 +290,9 @@ class ApprovalStage:
         )
 
 
-def _check_same_revision(before: Plan | None, plan: Plan) -> None:
-    """Raise ``RejectedError`` if a new plan of ``rollout undo`` would go to another revision.
-
-    After another user's rollback, it would restore the revision that they have just removed.
-    """
+def _check_same_revisions(before: Plan | None, plan: Plan) -> None:
     for old, new in zip(before.steps if before is not None else (), plan.steps, strict=False):
-        if not new.operation.depends_on_present:
-            continue
-        has_moved = new.operation.delegates and old.changes[0].after != new.changes[0].after
-        if has_moved or _present_revision(old) != _present_revision(new):
-            message = (
-                f"{new.described} has had another rollout since the plan, and this would now go "
-                "back to another revision. Propose it again if it is still needed."
-            )
-            raise RejectedError("Conflict", message)
-
-
-def _present_revision(step: PlanStep) -> str | None:
-    """Return the revision that a ``rollout undo`` step replaces; None if it is unknown."""
-    return step.changes[0].before if step.changes and not step.operation.delegates else None
+        new.operation.check_same_revision(new.described, old.changes, new.changes)
 
 
 def _lacks_approvers(approvers: Approvers | None) -> bool:

@@ -31,6 +31,7 @@ from pydantic import (
 from pydantic_core import CoreSchema
 
 from countersign.cluster.interface import Api, JsonObject
+from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations import Registry
 from countersign.operations.model import phrases
@@ -283,6 +284,27 @@ class Operation(Definition, ABC):
     def depends_on_present(self) -> bool:
         """Whether repeating it has a different effect, as with ``kubectl rollout undo``."""
         return False
+
+    def check_same_revision(
+        self, target: str, planned: Sequence[Change], changes: Sequence[Change]
+    ) -> None:
+        """Raise ``RejectedError`` if ``rollout undo`` would now go to another revision.
+
+        After another user's rollback, it would restore the revision that they have just removed.
+        """
+        if not self.depends_on_present:
+            return
+        # The first change names the revision that is replaced, or the one that a controller gets.
+        then, now = (
+            next((each.after if self.delegates else each.before for each in own), None)
+            for own in (planned, changes)
+        )
+        if then != now:
+            message = (
+                f"{target} has had another rollout since the plan, and this would now go back to "
+                "another revision. Propose it again if it is still needed."
+            )
+            raise RejectedError("Conflict", message)
 
     def check_replanned(self, planned: PlannedChange, changes: tuple[Change, ...]) -> None:
         """Raise ``StaleError`` unless the changes of a new dry run are the approved ones."""
