@@ -64,6 +64,7 @@ READ_BY_PEOPLE = (
 )
 """What is written here gets into chat messages, timelines and knowledge entries."""
 READ_ELSEWHERE = {
+    "lifecycle/execution/watch/stages.py",  # Its texts are for the table in the manual.
     "operations/model/operation.py",  # These are errors of the API server's validation.
     "operations/model/operation_schema.py",
     "operations/model/target.py",

@@ -78,8 +78,12 @@ async def test_requests_can_be_filtered_by_user_time_outcome_and_text(site: Site
     assert await site.names(q="SALE 20:00", person="bob") == {"one"}
     assert await site.names(namespace="elsewhere") == set()
     assert await site.names(utm_source="mail") == {"one", "two", "three"}
+    site.api.lists.clear()
     await site.names(outcome="failed")
-    assert any("status.phase!=Succeeded" in selector for selector in site.api.lists[-2:])
+    assert any(
+        "status.phase!=Succeeded" in selector and "!=Failed" not in selector
+        for selector in site.api.lists
+    )
     page = await history(site.alice, Filter())
     offered = set(re.findall(r'"/requests\?(namespace|person)=(\w+)"', page))
     assert offered == {
