@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.causes import CANCELLATIONS
 from countersign.api.outcome import ChangeState, Health
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode
@@ -87,14 +88,16 @@ def _course(facts: Facts) -> Iterator[str]:
     request, change = facts.request, facts.outcome.change
     if not facts.has_ended:
         yield page_text("Rolling back") if request.is_rolling_back else phase_text(request)
-    elif facts.is_rolled_back_but_for_jobs or change == ChangeState.ROLLED_BACK:
-        yield change_text(ChangeState.ROLLED_BACK)
-    elif request.phase is Phase.SUCCEEDED and change == ChangeState.NONE:
+        return
+    is_rolled_back = facts.is_rolled_back_but_for_jobs or change == ChangeState.ROLLED_BACK
+    if facts.failure is not None and facts.failure.may_be(*CANCELLATIONS):
+        yield page_text("Cancelled")  # Its phase is Failed, even if the change was right.
+    elif request.phase is Phase.FAILED and not (is_rolled_back or request.later_request):
+        yield phase_text(request)
+    if request.phase is Phase.SUCCEEDED and change == ChangeState.NONE:
         yield page_text("Nothing to change")
     else:
-        if request.phase is not Phase.SUCCEEDED and request.later_request is None:
-            yield phase_text(request)
-        yield _change(facts)
+        yield change_text(ChangeState.ROLLED_BACK) if is_rolled_back else _change(facts)
 
 
 def _change(facts: Facts) -> str:

@@ -211,6 +211,14 @@ async def test_only_a_success_has_the_green_check():
 
 @pytest.mark.slow
 @in_virtual_time
+async def test_a_canceled_request_does_not_look_like_a_bad_release():
+    item = await ended(Workload(2, OK, CRASHING))
+    item["status"]["progress"]["failure"]["cause"] = "RollbackRequested"
+    assert await in_the_history(item) == ("back", "Cancelled, rolled back, healthy")
+
+
+@pytest.mark.slow
+@in_virtual_time
 async def test_a_change_that_has_worked_is_remembered_after_its_undo():
     item = await ended(Workload(2), url=lambda _: 200)
     at_the_end = cells(between(await page_of(item), 'class="result"'))
