@@ -20,7 +20,8 @@ from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.operations.objects.revisions import where_kept
-from countersign.schema.resources import GROUP, OWN_REQUESTS_ROLE, PLURAL
+from countersign.policy.requirements.undo import changed_since
+from countersign.schema.resources import API_VERSION, GROUP, OWN_REQUESTS_ROLE, PLURAL
 from countersign.view.offers import UNDO, Permissions, offers
 
 TARGET_DELETED = "its target was deleted"
@@ -252,12 +253,30 @@ async def targets_and_notice(
     if request.phase is not Phase.PENDING:
         return Targets(), None
     body = {"metadata": {"namespace": request.metadata.namespace}, "spec": request.spec.to_json()}
-    targets, denied = await gather(look_at_targets(client, request), denied_like(client, body))
+    targets, denied, overwritten = await gather(
+        look_at_targets(client, request), denied_like(client, body), _later_changes(client, request)
+    )
     consequence = _WILL_FAIL if targets.fails else _PLANNED_AGAIN
     texts = [f"{targets.change} {consequence}"] if targets.change is not None else []
+    texts += (
+        f"{name} has changed since request {request.spec.undoes}. This undo overwrites that too."
+        for name in overwritten
+    )
     if denied is not None:
         texts.append(f"{denied.key} proposed the same. {denied.status.message}")
     return targets, " ".join(texts) or None
+
+
+async def _later_changes(client: Client, request: ApprovalRequest) -> list[str]:
+    """Return the targets in which an undo reverses more than the request that it names."""
+    if (name := request.spec.undoes) is None or (plan := request.current_plan) is None:
+        return []
+    path = ObjectPath(API_VERSION, PLURAL, request.metadata.namespace, name)
+    try:
+        undone = read_or_none(await client.connection.request(Call("GET", path.url)))
+    except ApiError:
+        return []
+    return changed_since(plan, undone) if undone else []
 
 
 async def look_at_targets(client: Client, request: ApprovalRequest) -> Targets:

@@ -230,6 +230,30 @@ def changes_back(plan: Plan, other: ApprovalRequest) -> bool:
     return True
 
 
+def changed_since(plan: Plan, other: ApprovalRequest) -> list[str]:
+    """Return the targets in which the plan of an undo is seen to overwrite a later change."""
+    made = {
+        (step.planned.described, change.field, change.after)
+        for step in other.changed_steps
+        for change in step.planned.in_full
+    }
+    fields = {(target, field) for target, field, _ in made}
+    later = (
+        step.described
+        for step in plan.steps
+        for change in step.in_full
+        if not (step.operation.is_restart or step.operation.in_words(change))
+        and _is_shown(change.before)
+        and (step.described, change.field) in fields
+        and (step.described, change.field, change.before) not in made
+    )
+    return list(dict.fromkeys(later))
+
+
+def _is_shown(value: str | None) -> bool:
+    return value != EMPTIED and not (value or "").startswith(HIDDEN)
+
+
 def _fits(step: PlanStep, done: PlanStep) -> bool:
     """Whether a step changes only fields that still have the values that ``done`` has set."""
     operation, made = step.operation, {change.field: change for change in done.in_full}

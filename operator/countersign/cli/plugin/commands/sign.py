@@ -207,6 +207,8 @@ async def _show_signed(
         show(f"{signed.key} has your decision. Waiting for the operator to count it")
         request = await waiting.reaction(client, signed)
     objection, approved = signing.outdated(request, me), waiting.counted(request, signed)
+    # Its plan was stale, and no new one could be made.
+    has_failed = request.phase == "Failed" and request.current_plan is None
     if output.for_programs:
         await write_latest(client, item, screen, output)
     elif objection is not None:
@@ -216,8 +218,10 @@ async def _show_signed(
     elif approved is None:
         look = suggested("status")
         screen.info("No operator has counted it. To see why: ", (look, "cyan"))
-    else:
+    elif not has_failed:
         screen.print(approved.message)
+    if has_failed:
+        raise ClientError(f"{request.key} has failed: {request.status.message}")
     if objection is not None:
         again = api.command_on(request, "approve")
         raise ClientError(f"{objection} To approve it: {again}.")
