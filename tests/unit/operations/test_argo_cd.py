@@ -10,7 +10,7 @@ import pytest
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import Resource
 from countersign.errors import ApiError, RejectedError, StaleError, is_transient
-from countersign.lifecycle.approval.stage import _check_same_revision
+from countersign.lifecycle.approval.stage import _check_same_revisions
 from countersign.operations.bases.simulation import Simulation
 from countersign.operations.bases.sync_operation import user_of
 from countersign.operations.model.operation import Operation
@@ -213,7 +213,7 @@ async def test_a_new_plan_of_a_rollback_does_not_undo_another_rollback() -> None
     second = with_steps((await made.plan()).to_json()).status.plan
     assert second is not None
     with pytest.raises(RejectedError, match="another revision"):
-        _check_same_revision(first, second)
+        _check_same_revisions(first, second)
 
 
 async def test_another_sync_is_waited_for() -> None:
