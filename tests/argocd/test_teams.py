@@ -64,6 +64,7 @@ def test_teams_are_rolled_out_changed_and_removed_from_git(bare: Cluster, tmp_pa
     values, more, _, manifest, policy = map(yaml.safe_load, blocks)
     values |= policy
     values["teams"] |= more["teams"]
+    values["teams"]["shop"]["protection"]["mode"] = "refuse"  # The last step of the installation.
     shop, payments = (Team(bare, name) for name in values["teams"])
     repository = Repository(tmp_path / "repository")
     shutil.copytree(CHART, repository.folder / "charts/countersign")
