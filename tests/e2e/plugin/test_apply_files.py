@@ -241,12 +241,14 @@ def test_the_defaults_of_a_new_pod_do_not_raise_its_risk(people: People) -> None
     team.kubectl("create", "role", "pods", "--verb=get,create,patch", "--resource=pods")
     account = f"--serviceaccount={team.namespace}:countersign-executor"
     team.kubectl("create", "rolebinding", "pods", "--role=pods", account)
-    for name, fields in {"plain": {}, "named": {"serviceAccountName": "default"}}.items():
+    team.kubectl("create", "serviceaccount", "other")
+    for name in ("plain", "default", "other"):
+        fields = {} if name == "plain" else {"serviceAccountName": name}
         spec = {"containers": [{"name": "a", "image": "a"}], **fields}
         pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "spec": spec}
         team.propose(name, operation={"type": "Apply", "apply": {"manifest": json.dumps(pod)}})
         reasons = team.planned(name)["plan"]["riskReasons"]
-        assert any("service account" in reason for reason in reasons) == bool(fields)
+        assert any("service account" in reason for reason in reasons) == (name == "other")
 
 
 def test_only_users_who_may_read_an_object_see_what_a_plan_deletes(people: People) -> None:

@@ -84,7 +84,7 @@ def test_a_rollback_deletes_a_job_only_to_stop_it(web: Team, has_ended: bool) ->
 
     assert (web.find("Job", "migrate") is not None) is has_ended
     assert web.find("ConfigMap", "migration") is None, message
-    assert ("Step 2 is still in place." if has_ended else "what it did is not undone") in message
+    assert ("and what it did stays" if has_ended else "what it did is not undone") in message
     assert "countersign undo" not in People(web).run("agent", "show", "fix").out
 
 

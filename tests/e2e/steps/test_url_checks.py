@@ -49,7 +49,7 @@ def test_a_repair_is_proven_and_its_undo_is_rolled_back_because_the_url_gets_wor
         shop.propose("fix", **steps(FIX))
         assert [step["format"] for step in planned_steps(shop.planned("fix"))] == [7]
         assert "Checks the URL cart." in shown(shop, "fix")
-        assert "(HTTP status 502). If it still fails" in shown(shop, "fix")
+        assert "(HTTP status 502). If it stays down" in shown(shop, "fix")
         assert len(page.requests) == 1  # Only an approval causes rounds.
         shop.approve("fix")
         status = shop.ended("fix")
