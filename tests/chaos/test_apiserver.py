@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 
 import pytest
 
@@ -26,6 +26,13 @@ PATIENT = {"limit": 10, "delay": "2s"}
 SHORT = 5.0
 """Seconds without an API server that a Lease of 15 s must outlive: it is given up 10 s after the
 last renewal, which may be 3 s old when the server goes, and a last try may just have begun."""
+
+
+@pytest.fixture(autouse=True)
+def _ready_for_the_next_test(cluster: Cluster) -> Iterator[None]:
+    """A new API server rejects requests until its mutating policies know our schemas."""
+    yield
+    cluster.install(cluster.project_manifests)
 
 
 @pytest.mark.parametrize("end", [Cluster.stop_apiserver, Cluster.kill_apiserver])
