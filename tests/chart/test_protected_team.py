@@ -89,6 +89,7 @@ def install_crds_of_others(cluster):
 def test_every_feature_can_be_turned_on_and_off_in_a_release_that_helm_3_has_installed(tmp_path):
     everything = yaml.safe_load(BLOCKS[0]) | FEATURES
     team = everything["teams"]["shop"] = everything["teams"]["shop"] | MORE_FOR_THE_TEAM
+    team["protection"]["mode"] = "refuse"  # The last step of the installation.
     nothing = {"teams": {"shop": {"protection": team["protection"]}}}
     with start(Options(install=False, controllers=False)) as cluster:
         helm, admin = Helm(tmp_path, cluster.env), Caller(cluster)
