@@ -1,5 +1,7 @@
 """The table of a result has what kubectl and the pages have shown, also in between."""
 
+import gc
+import weakref
 from datetime import timedelta
 
 import pytest
@@ -109,3 +111,16 @@ async def test_a_change_that_has_worked_keeps_its_table_after_an_overwrite(write
     exported = dict(zip(audit.COLUMNS, audit.row(request), strict=True))
     assert (exported["Health"], exported["Health at the end"]) == ("Unknown", "Healthy")
     assert exported["Counts at the end"].endswith("; URL cart: before OK, at the end OK")
+
+
+@in_virtual_time
+async def test_the_export_frees_a_request_without_the_garbage_collector():
+    request = (await executed(named("old pods stop slowly"))).request.model_copy()
+    is_alive = weakref.ref(request)
+    gc.disable()
+    try:
+        audit.row(request)
+        del request
+        assert is_alive() is None
+    finally:
+        gc.enable()

@@ -57,7 +57,7 @@ class Facts:
     def readings(self) -> Readings:
         return (readings_at_the_end if self.ignores_later_news else readings_of)(self.request)
 
-    @cached_property
+    @property  # If it cached itself, only the garbage collector could free its request.
     def at_the_end(self) -> Facts | None:
         """The same facts with the health and the counts at the end; None if those are not known.
 
@@ -65,7 +65,11 @@ class Facts:
         """
         if not self.has_ended or (self.is_stored_as_text and self.has_later_news):
             return None
-        return replace(self, ignores_later_news=True) if self.has_later_news else self
+        return self._without_later_news if self.has_later_news else self
+
+    @cached_property
+    def _without_later_news(self) -> Facts:
+        return replace(self, ignores_later_news=True)
 
     @property
     def last_measured(self) -> Facts:
