@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from contextlib import AbstractAsyncContextManager, nullcontext
 from dataclasses import dataclass
+from datetime import timedelta
 from typing import Any
 
 import structlog
@@ -146,6 +147,8 @@ class RequestController:
             async with entry.lock:
                 entry.ready.clear()
                 if entry.latest is None and entry.removed is None:
+                    if (seconds := self._seconds_until_removal(entry)) > 0:
+                        return seconds
                     await self._read(entry)
                 if entry.removed is not None:
                     await self._remove(entry, entry.removed)
@@ -161,6 +164,7 @@ class RequestController:
             return _RETRY_SECONDS if is_transient(error) else self._sweep
 
     async def _reconcile(self, entry: TrackedRequest, request: ApprovalRequest) -> float | None:
+        entry.removal_due = None
         self.requeue(self._policy_cache.add_request(request))
         self.unanswered.update(request)
         stop = interruption(request)
@@ -172,7 +176,8 @@ class RequestController:
             self._queue.add(entry.uid)
             return None
         if request.status.completed_on is not None:
-            return self._sweep  # A DELETED event will come before that.
+            entry.removal_due = self._clock.now() + timedelta(seconds=self._sweep)
+            return self._sweep
         return result.seconds_until_next(self._clock.now(), self._sweep)
 
     def _limit(self, entry: TrackedRequest) -> AbstractAsyncContextManager[None]:
@@ -228,6 +233,16 @@ class RequestController:
             entry.latest = entry.latest or live
 
     # --- Complete and deleted requests --------------------------------------------------------
+
+    def _seconds_until_removal(self, entry: TrackedRequest) -> float:
+        """How long to wait for the DELETED event of a complete request; 0 for any other request.
+
+        Events that came during the execution wake the work queue afterward. Reading the request
+        then would find nothing new.
+        """
+        if entry.removal_due is None:
+            return 0
+        return (entry.removal_due - self._clock.now()).total_seconds()
 
     async def _remove(self, entry: TrackedRequest, last: Mapping[str, Any]) -> None:
         """Forget a request that is complete or was deleted; ``last`` is its last known version."""

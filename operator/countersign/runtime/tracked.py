@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from datetime import datetime
 from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest
@@ -25,6 +26,8 @@ class TrackedRequest:
     """The newest version, until it is reconciled or executed."""
     removed: Mapping[str, Any] | None = None
     """The object of a DELETED event; empty if it is not known."""
+    removal_due: datetime | None = None
+    """By when the DELETED event of a request that we know to be complete should have come."""
     unwritten: Unwritten | None = None
     lock: asyncio.Lock = field(default_factory=asyncio.Lock)
     """Held during a transition, so that the work queue and the daemon never act together."""

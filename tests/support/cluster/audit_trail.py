@@ -78,13 +78,8 @@ def assert_cost(asked: Sequence[Asked], most: int) -> None:
     shard_was_new = [a for a in asked if a.verb == "create" and "/configmaps" in a.uri]
     took = _time_between(asked[0], asked[-1])
     progress = took // timedelta(seconds=2)  # A busy machine adds progress updates.
-    # After a progress update, the operator reads the request once more, unless its watch has
-    # already reported the end.
-    reread = progress > 0 and any(
-        (a.verb, a.resource) == ("get", "approvalrequests") for a in asked
-    )
     # A shard is created once in the life of an installation.
-    allowed = most + len(shard_was_new) + progress + reread + len(health_polls(asked))
+    allowed = most + len(shard_was_new) + progress + len(health_polls(asked))
     assert len(asked) <= allowed, "\n".join(f"{a.at} {a.verb} {a.uri} {a.code}" for a in asked)
 
 

@@ -46,6 +46,35 @@ async def test_a_request_is_completed_without_reading_it_again() -> None:
 
 
 @in_virtual_time
+@pytest.mark.parametrize(("delay", "reads"), [(1, 0), (10 * SWEEP, 1)], ids=["late", "lost"])
+async def test_a_complete_request_is_only_read_again_if_the_event_of_its_completion_is_lost(
+    delay: float, reads: int
+) -> None:
+    harness = OperatorHarness(**UNWATCHED)
+    patch = harness.cluster.patch
+
+    async def woken_meanwhile(*args: Any, **options: Any) -> JsonObject:
+        for _ in range(2):  # The events of progress updates do this during a long rollout.
+            harness.controller.requeue([UID])
+            await settle()
+        return await patch(*args, **options)
+
+    def late_at_the_end(kind: str | None, body: JsonObject) -> None:
+        seconds = delay if kind == "DELETED" else 0
+        asyncio.get_running_loop().call_later(seconds, harness.kopf.deliver, kind, body)
+
+    await harness.propose()
+    harness.cluster.patch = woken_meanwhile  # type: ignore[method-assign]
+    harness.status_writer.watchers = [late_at_the_end]
+    await harness.sign_it()
+    await asyncio.sleep(SWEEP - 1)
+    assert (harness.phase, harness.status_writer.reads) == (Phase.SUCCEEDED, [])
+    await asyncio.sleep(2)
+    assert len(harness.status_writer.reads) == reads
+    assert harness.controller._entries == {}
+
+
+@in_virtual_time
 async def test_events_older_than_our_last_write_are_ignored() -> None:
     harness = OperatorHarness(**UNWATCHED)
     seen: list[tuple[str | None, JsonObject]] = []
