@@ -8,9 +8,10 @@ from datetime import UTC, datetime
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.client.api import Client, Person, gather
-from countersign.client.approvers import METADATA_ONLY, approvable
+from countersign.client.approvers import approvable
 from countersign.client.permitted import PermittedReader
 from countersign.client.playbooks import incident_of
+from countersign.client.transport.listing import METADATA_OF_ONE
 from countersign.cluster.interface import ObjectPath
 from countersign.cluster.objects import part
 from countersign.errors import ApiError, is_transient
@@ -48,7 +49,7 @@ async def _with_incident(reader: PermittedReader, requests: Sequence[ApprovalReq
 
     async def exists(path: ObjectPath) -> bool:
         try:
-            incident = await reader.get(path, accept=METADATA_ONLY)
+            incident = await reader.get(path, accept=METADATA_OF_ONE)
         except ApiError as error:
             if is_transient(error):
                 raise

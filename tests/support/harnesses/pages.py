@@ -8,7 +8,7 @@ from http import HTTPStatus
 from typing import Any
 
 from countersign.client.api import Client, Person
-from countersign.client.approvers import METADATA_ONLY
+from countersign.client.transport.listing import METADATA_OF_ONE
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
@@ -29,7 +29,7 @@ class _OneRequest:
             return self._item
         if call.path.endswith("/approvalrequests"):
             return {"items": [self._item]}
-        if call.path.endswith("/incidents/inc-1") and call.accept == METADATA_ONLY:
+        if call.path.endswith("/incidents/inc-1") and call.accept == METADATA_OF_ONE:
             return {"metadata": {"name": "inc-1"}}
         if call.path.endswith("/approvalpolicies"):
             return {"items": []}

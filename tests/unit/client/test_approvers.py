@@ -6,15 +6,13 @@ from typing import Any
 
 from countersign.client.api import Person, Tier
 from countersign.client.approvers import (
-    METADATA_ONLY,
-    Targets,
     is_target_deleted,
-    look_at_targets,
     missing_role,
     objection,
     own_signature,
-    targets_and_notice,
 )
+from countersign.client.since_planned import Targets, look_at_targets, targets_and_notice
+from countersign.client.transport.listing import METADATA_OF_ONE
 from countersign.cluster.connection import Call
 from tests.support.fakes.api_server import forbidden, not_found
 from tests.support.fakes.connection import Server
@@ -163,7 +161,7 @@ async def test_a_target_is_not_compared_if_its_plan_depends_on_other_objects() -
     plan = {**item()["status"]["plan"], "steps": [step]}
     server = Server({})
     assert (await look_at_targets(server.client, pending(status={"plan": plan}))) == Targets()
-    assert server.calls[0].accept == METADATA_ONLY
+    assert server.calls[0].accept == METADATA_OF_ONE
 
 
 @for_each("target", [{"kind": "Canary", "apiVersion": "flagger.app/v1beta1"}, {"uid": None}])

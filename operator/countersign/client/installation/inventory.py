@@ -13,7 +13,6 @@ from countersign.api.approval_request_status import COMPLETED_ON
 from countersign.api.phase import OPEN, Phase
 from countersign.api.tasks import KNOWLEDGE, TaskState
 from countersign.client.api import Client, gather, in_phases, read_or_none
-from countersign.client.approvers import METADATA_ONLY
 from countersign.client.installation.bindings import ApproverBindings, read_approvers
 from countersign.client.installation.enforcement import (
     MODES,
@@ -31,6 +30,7 @@ from countersign.client.installation.thresholds import (
 from countersign.client.installation.workloads import InstalledDeployment, read_workloads
 from countersign.client.permitted import PermittedReader
 from countersign.client.times import age
+from countersign.client.transport.listing import METADATA_OF_ONE
 from countersign.client.waiting import PATIENCE, is_unseen
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.leader_election import (
@@ -261,7 +261,9 @@ class _InventoryReader(PermittedReader):
     async def manifests(self) -> str | None:
         """Return the installed manifests' version, from a CRD's label; None if it is unknown."""
         crd = ObjectPath("apiextensions.k8s.io/v1", "customresourcedefinitions", None, _CRD)
-        found = await self.get(crd, "CRDs, which have the version of the manifests", METADATA_ONLY)
+        found = await self.get(
+            crd, "CRDs, which have the version of the manifests", METADATA_OF_ONE
+        )
         return strings(found, "metadata", "labels").get("app.kubernetes.io/version")
 
     async def accounts(self) -> Accounts | None:

@@ -16,6 +16,7 @@ from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL, PLAYBOOK_
 from countersign.text.suggestions import connection_options, in_cluster, suggested
 
 METADATA_ONLY = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"
+METADATA_OF_ONE = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
 _LIMIT = (("limit", "500"),)
 """The most objects in a response, as kubectl requests them."""
 _SUGGESTIONS = 3

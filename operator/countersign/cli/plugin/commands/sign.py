@@ -183,7 +183,8 @@ async def _check_permission(
 async def _check_target(client: Client, request: ApprovalRequest, decision: Decision) -> str | None:
     """Return a notice for approvers, if any. Raises ``ClientError`` if the target is gone."""
     from countersign.client.api import command_on
-    from countersign.client.approvers import TARGET_DELETED, targets_and_notice
+    from countersign.client.approvers import TARGET_DELETED
+    from countersign.client.since_planned import targets_and_notice
 
     if decision == "Deny":
         return None
