@@ -74,6 +74,13 @@ def entry_of(request: ApprovalRequest) -> Entry:
     return Entry(request, text, symbol_of(request, result), note, outcome.health, outcome.change)
 
 
+def is_cancelled(request: ApprovalRequest) -> bool:
+    """Whether a user has ended a request. If it was already running, its phase is Failed."""
+    failure = request.progress.failure if request.progress else None
+    was_stopped = failure is not None and failure.may_be(*CANCELLATIONS)
+    return request.phase is Phase.CANCELLED or (request.phase.terminal and was_stopped)
+
+
 def _not_started(request: ApprovalRequest) -> Entry:
     deniers = [each.signer for each in request.spec.signatures if each.decision == "Deny"]
     if request.phase is Phase.DENIED and deniers:
@@ -90,8 +97,8 @@ def _course(facts: Facts) -> Iterator[str]:
         yield page_text("Rolling back") if request.is_rolling_back else phase_text(request)
         return
     is_rolled_back = facts.is_rolled_back_but_for_jobs or change == ChangeState.ROLLED_BACK
-    if facts.failure is not None and facts.failure.may_be(*CANCELLATIONS):
-        yield page_text("Cancelled")  # Its phase is Failed, even if the change was right.
+    if is_cancelled(request):
+        yield page_text("Cancelled")
     elif request.phase is Phase.FAILED and not (is_rolled_back or request.later_request):
         yield phase_text(request)
     if request.phase is Phase.SUCCEEDED and change == ChangeState.NONE:
@@ -111,6 +118,8 @@ def _change(facts: Facts) -> str:
 
 def _health(facts: Facts) -> str:
     """Return the last health that was measured for this change, even if it has been replaced."""
+    if facts.was_failing_until_undone:
+        return page_text("was failing")
     health, is_past = facts.last_measured.outcome.health, facts.readings.is_superseded
     match health:
         case Health.HEALTHY if not facts.has_ended:

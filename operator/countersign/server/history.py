@@ -10,6 +10,7 @@ from dataclasses import dataclass, field, replace
 from datetime import UTC, date, datetime, timedelta
 from urllib.parse import urlencode
 
+from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import ENDED, MOVING, Phase
 from countersign.client.api import gather, read_or_none
 from countersign.client.errors import ClientError
@@ -20,11 +21,11 @@ from countersign.client.records.text_search import mentions
 from countersign.client.transport.decoding import is_listed_command
 from countersign.cluster.interface import JsonObject
 from countersign.server import pages
-from countersign.server.entries import entry_of
+from countersign.server.entries import entry_of, is_cancelled
 from countersign.server.pages import User
 from countersign.view.approvals import actor
 
-_DRY_RUNS = "dry-runs"
+_CANCELLED, _DRY_RUNS = "cancelled", "dry-runs"
 OUTCOMES: dict[str, tuple[Phase, ...]] = {
     "waiting": (Phase.PENDING,),
     "running": MOVING,
@@ -32,7 +33,7 @@ OUTCOMES: dict[str, tuple[Phase, ...]] = {
     "failed": (Phase.FAILED,),
     "denied": (Phase.DENIED,),
     "expired": (Phase.EXPIRED,),
-    "cancelled": (Phase.CANCELLED,),
+    _CANCELLED: (Phase.CANCELLED, Phase.FAILED),
     _DRY_RUNS: (Phase.SUCCEEDED, Phase.FAILED),
 }
 DAYS = ("1", "7", "30", "90")
@@ -83,6 +84,15 @@ class Filter:
 
     def wants(self, item: JsonObject, now: datetime) -> bool:
         """Whether a request is wanted. The API server has already looked at its phase."""
+        if not self.may_want(item, now):
+            return False
+        if not self.q and self.outcome != _CANCELLED:
+            return True
+        request = read_or_none(item)
+        return request is not None and self.wants_parsed(request)
+
+    def may_want(self, item: JsonObject, now: datetime) -> bool:
+        """Whether a request meets the conditions for which it need not be parsed."""
         metadata, spec = item["metadata"], item["spec"]
         if self.namespace not in ("", metadata["namespace"]):
             return False
@@ -92,12 +102,13 @@ class Filter:
         people += [each.get("signer") for each in spec.get("signatures") or ()]
         if self.person and self.person not in people:
             return False
-        if datetime.fromisoformat(metadata["creationTimestamp"]) < self.start(now):
+        return datetime.fromisoformat(metadata["creationTimestamp"]) >= self.start(now)
+
+    def wants_parsed(self, request: ApprovalRequest) -> bool:
+        """Whether a request meets the conditions for which it has to be parsed, which is slow."""
+        if self.outcome == _CANCELLED and not is_cancelled(request):
             return False
-        if not self.q:
-            return True
-        request = read_or_none(item)
-        return request is not None and mentions(request, self.q)
+        return not self.q or mentions(request, self.q)
 
 
 @dataclass
@@ -213,11 +224,11 @@ async def spreadsheet(user: User, chosen: Filter) -> Spreadsheet:
 
     def add(item: JsonObject) -> bool:
         """Keep the row, and not the request, which takes ten times as much memory."""
-        if not replace(chosen, q="").wants(item, now):
+        if not chosen.may_want(item, now):
             return False
         if (request := read_or_none(item)) is None:
             unreadable.append(item["metadata"]["uid"])
-        elif not chosen.q or mentions(request, chosen.q):
+        elif chosen.wants_parsed(request):
             rows.append(audit.row(request, cluster))
         return False
 

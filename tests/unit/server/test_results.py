@@ -2,23 +2,30 @@
 
 from __future__ import annotations
 
+import csv
+import io
 import re
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
+from math import inf
 
 import pytest
 
 from countersign.schema.models import format_time
 from countersign.server import request_page, words
-from countersign.server.history import Filter, history
+from countersign.server.history import Filter, history, spreadsheet
 from countersign.server.result_card import rows_of, worst_count
 from countersign.view.result.model import Cell, Measure, ObservationPeriod, ResultView
 from tests.support.fakes.api_server.clients import body_of
+from tests.support.fakes.incident_pods import Behavior
 from tests.support.for_each import for_each
 from tests.support.harnesses.pages import text_of, user_who_sees
 from tests.support.harnesses.timelines import OK, Timeline, Workload, result_of
+from tests.support.objects import builders
 from tests.support.objects.builders import signed_by
 from tests.support.objects.observed_requests import observed, workload
+from tests.support.objects.plans import creation
+from tests.support.objects.sequences import entry, failed, setting
 from tests.support.virtual_time import START, in_virtual_time
 from tests.unit.evidence.timelines import CRASHING
 
@@ -215,6 +222,55 @@ async def test_a_canceled_request_does_not_look_like_a_bad_release():
     item = await ended(Workload(2, OK, CRASHING))
     item["status"]["progress"]["failure"]["cause"] = "RollbackRequested"
     assert await in_the_history(item) == ("back", "Cancelled, rolled back, healthy")
+
+
+@pytest.mark.slow
+@in_virtual_time
+async def test_the_filter_for_canceled_requests_finds_those_that_were_running(monkeypatch):
+    monkeypatch.setenv("COUNTERSIGN_CLUSTER_NAME", "prod")
+    stopped, bad = await ended(Workload(2), canceled_at=5), await ended(Workload(2, OK, CRASHING))
+    assert stopped["status"]["phase"] == bad["status"]["phase"] == "Failed"
+    for item, count in ((stopped, 1), (bad, 0)):
+        user, chosen = user_who_sees(item), Filter(outcome="cancelled")
+        assert (await history(user, chosen)).count('<a id="shop/') == count
+        file = await spreadsheet(user, chosen)
+        assert len(list(csv.DictReader(io.StringIO(file.text)))) == count
+
+
+async def test_the_history_names_who_has_denied_a_request():
+    signatures = [signed_by("alice"), signed_by("bob") | {"decision": "Deny"}]
+    item = builders.item(phase="Denied", spec={"signatures": signatures})
+    assert await in_the_history(item) == ("none", "Denied by bob")
+
+
+async def test_the_history_says_that_a_rollback_has_left_the_work_of_a_job():
+    job = creation("migrate", kind="Job", pod={"containers": [{"name": "main", "image": "a:1"}]})
+    ran = [entry(0) | {"jobEnded": True}, entry(1, "Failed")]
+    request = failed(ran, rollback=[entry(1)], steps=(job, setting()))
+    _, text = await in_the_history(body_of(request))
+    assert text == "Rolled back the work of its Job stays"
+
+
+@pytest.mark.slow
+@in_virtual_time
+async def test_a_success_without_a_change_is_not_called_applied():
+    item = await ended(Workload(2, change="scale", to=2))
+    assert await in_the_history(item) == ("", "Nothing to change")
+
+
+@pytest.mark.slow
+@in_virtual_time
+async def test_a_change_that_did_not_help_is_not_remembered_as_healthy_after_its_undo():
+    late = Behavior(unready=((200, inf),))
+    _, harness = await result_of(Timeline("", (), Workload(2, OK, late)))
+    await harness.follow_up()
+    item = body_of(harness.request)
+    assert await in_the_history(item) == ("bad", "Applied, failing did not help · Ready pods 0/2")
+    item["status"]["undoneBy"] = "back"
+    page = await page_of(item)
+    assert "Its pods were failing after this request had ended." in page
+    assert "was healthy" not in page
+    assert await in_the_history(item) == ("", "Undone by back, was failing")
 
 
 @pytest.mark.slow

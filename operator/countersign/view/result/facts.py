@@ -145,6 +145,12 @@ class Facts:
         """Whether the health Failing is from before an undo or another writer."""
         return self.has_later_news and self.request.ended_failing
 
+    @property
+    def was_failing_until_undone(self) -> bool:
+        """Whether the later check had found failing pods, although the health is Unknown by now."""
+        is_undone = bool(self.request.undone_by) and self.has_later_news
+        return is_undone and not self.readings.is_superseded
+
     @cached_property
     def pods(self) -> list[Pods]:
         """The pods of each workload that was counted at the time of the outcome."""
