@@ -136,7 +136,8 @@ def test_a_server_that_does_not_answer_does_not_delay_the_build(
     releases.answers.clear()
     started = time.monotonic()
     build(root=tmp_path, find=find_fake_go)
-    assert time.monotonic() - started < FIRST_ANSWER + 10
+    # A slow network gets about five seconds, because a build takes many minutes.
+    assert 4 < time.monotonic() - started < FIRST_ANSWER + 10
     assert (fake_go_folder / "built").exists()
 
 
