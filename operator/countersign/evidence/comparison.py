@@ -200,6 +200,8 @@ def _message(result: Result, count: _Count, record: WorkloadRecord) -> str:
         return f"No pod of {record.name} runs the change."
     if pod := count.looping_pod:
         return f"Pod {pod.name} keeps restarting. {counts}"
+    if result == "down" and count.snapshot.ready:
+        return f"{counts} None has been ready for long."
     if result == "whole" and stay_up_time(record.baseline, timedelta.max) > period.limit:
         watched = format_duration(timedelta(seconds=(period.now - period.began).seconds))
         counts += f" It was watched for {watched}, and its earlier fault can take longer to return."
