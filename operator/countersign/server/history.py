@@ -76,6 +76,11 @@ class Filter:
     def phases(self) -> tuple[str, ...]:
         return tuple(map(str, OUTCOMES.get(self.outcome, ())))
 
+    @property
+    def ended_phases(self) -> list[str]:
+        """The wanted phases that an export can contain."""
+        return [str(each) for each in ENDED if not self.outcome or each in OUTCOMES[self.outcome]]
+
     def start(self, now: datetime) -> datetime:
         """The earliest time at which a wanted request was created."""
         return (
@@ -215,8 +220,7 @@ def _offered(names: set[str], chosen: str) -> list[str]:
 async def spreadsheet(user: User, chosen: Filter) -> Spreadsheet:
     """The wanted requests that have ended as CSV, with a UTF-8 byte order mark for Excel."""
     now = datetime.now(UTC)
-    phases = [each for each in ENDED if not chosen.outcome or each in OUTCOMES[chosen.outcome]]
-    if not phases:
+    if not chosen.ended_phases:
         raise ClientError("The export contains only finished requests.")
     cluster = await audit.cluster_name(user.client)
     rows: list[list[str]] = []
@@ -232,7 +236,7 @@ async def spreadsheet(user: User, chosen: Filter) -> Spreadsheet:
             rows.append(audit.row(request, cluster))
         return False
 
-    if not (await pages.listed(user, add, phases=[str(each) for each in phases])).results:
+    if not (await pages.listed(user, add, phases=chosen.ended_phases)).results:
         raise ClientError(NONE_READABLE)
     rows.sort(key=lambda cells: cells[0], reverse=True)  # When it was proposed.
     file = io.StringIO(newline="")

@@ -141,6 +141,13 @@ async def test_the_file_for_auditors_has_no_formulas(site: Site) -> None:
         await spreadsheet(site.alice, Filter(outcome="waiting"))
 
 
+@for_each(("outcome", "is_offered"), [("", True), ("failed", True), ("waiting", False)])
+async def test_the_export_is_offered_only_for_finished_requests(
+    site: Site, outcome: str, is_offered: bool
+) -> None:
+    assert ("/requests.csv" in await history(site.alice, Filter(outcome=outcome))) == is_offered
+
+
 async def test_the_file_for_auditors_names_the_cluster(
     site: Site, monkeypatch: pytest.MonkeyPatch
 ) -> None:
