@@ -11,6 +11,7 @@ from math import inf
 
 import pytest
 
+from countersign.cli.plugin.output.result import result_lines
 from countersign.schema.models import format_time
 from countersign.server import request_page, words
 from countersign.server.history import Filter, history, spreadsheet
@@ -76,6 +77,15 @@ def page_with(monkeypatch):
         return await page_of(observed(workload({20: 1, 80: 4, 90: 3}), phase=phase))
 
     return render
+
+
+@pytest.mark.parametrize(("minutes", "is_old"), [(5, False), (185, True)])
+async def test_an_old_result_says_that_it_may_no_longer_hold(page_with, minutes, is_old):
+    now = datetime.now(UTC)
+    result = replace(DOWN, observed_at=now - timedelta(minutes=minutes))
+    assert ("and may no longer hold." in await page_with(result)) == is_old
+    printed = " ".join(line.plain for line in result_lines(result, now))
+    assert ("This result is 3h5m old, and may no longer hold." in printed) == is_old
 
 
 async def test_the_result_comes_first_and_the_change_before_the_chart(page_with):

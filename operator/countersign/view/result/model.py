@@ -11,6 +11,8 @@ from datetime import datetime, timedelta
 from countersign.schema.notices import Notice
 from countersign.view.model import Tone
 
+_CURRENT_FOR = timedelta(minutes=10)
+
 
 @dataclass(frozen=True)
 class Cell:
@@ -110,3 +112,7 @@ class ResultView:
     def has_worst(self) -> bool:
         """Whether the table needs its middle column."""
         return any(row.worst for row in self.table)
+
+    def is_old(self, now: datetime) -> bool:
+        """Whether readers must be told that its sentences in the present tense are not live."""
+        return self.observed_at is not None and now - self.observed_at > _CURRENT_FOR

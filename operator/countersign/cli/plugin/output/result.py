@@ -16,6 +16,7 @@ from countersign.cli.plugin.output.lines import (
     line,
     sentences,
 )
+from countersign.client.times import age
 from countersign.view.result.model import Cell, ObservationPeriod, ResultView
 
 _WIDTH = 80
@@ -33,7 +34,8 @@ def result_lines(result: ResultView, now: datetime) -> Iterator[Line]:
         heading, next_step = f"{heading} {next_step}", ""
     yield sentences((heading, f"bold {TONES[result.tone]}".strip()))
     left = time_left(result.observation, now) if result.observation else ""
-    if account := " ".join(filter(None, (result.account, left, next_step, *result.caveats))):
+    parts = (result.account, left, next_step, *result.caveats, _age(result, now))
+    if account := " ".join(filter(None, parts)):
         yield sentences(account)
     for notice in result.advice:
         yield sentences(notice.text, notice.command and ": ", (notice.command, "cyan"))
@@ -54,6 +56,12 @@ def time_left(period: ObservationPeriod, now: datetime) -> str:
 def meter(period: ObservationPeriod, now: datetime) -> str:
     """Draw how much of the observation has passed, with characters that every terminal has."""
     return f"[{'#' * round(_METER * period.elapsed_share(now)):-<{_METER}}]"
+
+
+def _age(result: ResultView, now: datetime) -> str:
+    if result.observed_at is None or not result.is_old(now):
+        return ""
+    return f"This result is {age(result.observed_at, now)} old, and may no longer hold."
 
 
 def _table(result: ResultView, now: datetime) -> Iterator[Line]:
