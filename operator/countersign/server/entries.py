@@ -118,7 +118,7 @@ def _change(facts: Facts) -> str:
 
 def _health(facts: Facts) -> str:
     """Return the last health that was measured for this change, even if it has been replaced."""
-    if facts.was_failing_until_undone:
+    if facts.was_undone_after_failing_check:
         return page_text("was failing")
     health, is_past = facts.last_measured.outcome.health, facts.readings.is_superseded
     match health:

@@ -64,7 +64,7 @@ async def test_a_complete_request_is_only_read_again_if_the_event_of_its_complet
         asyncio.get_running_loop().call_later(seconds, harness.kopf.deliver, kind, body)
 
     await harness.propose()
-    harness.cluster.patch = woken_meanwhile  # type: ignore[method-assign]
+    harness.cluster.patch = woken_meanwhile
     harness.status_writer.watchers = [late_at_the_end]
     await harness.sign_it()
     await asyncio.sleep(SWEEP - 1)
@@ -72,6 +72,21 @@ async def test_a_complete_request_is_only_read_again_if_the_event_of_its_complet
     await asyncio.sleep(2)
     assert len(harness.status_writer.reads) == reads
     assert harness.controller._entries == {}
+
+
+@in_virtual_time
+async def test_a_request_that_is_no_longer_complete_is_read_again_without_delay() -> None:
+    harness = OperatorHarness(**UNWATCHED)
+    await harness.propose()
+    incomplete, deliver = harness.request, harness.kopf.deliver
+    harness.status_writer.watchers = [lambda kind, body: kind == "DELETED" or deliver(kind, body)]
+    await harness.sign_it()
+    assert harness.request.status.completed_on is not None
+    harness.request = incomplete
+    await settle()
+    harness.controller.requeue([UID])
+    await settle()
+    assert len(harness.status_writer.reads) == 1
 
 
 @in_virtual_time

@@ -92,6 +92,15 @@ async def test_requests_can_be_filtered_by_user_time_outcome_and_text(site: Site
     }
 
 
+async def test_canceled_requests_are_sought_in_both_phases_that_they_can_have(site: Site) -> None:
+    site.put("one", phase="Cancelled")
+    site.put("two", phase="Failed")
+    assert await site.names(outcome="cancelled") == {"one"}
+    [selector] = {each for each in site.api.lists if "status.phase!=Succeeded" in each}
+    assert "!=Cancelled" not in selector
+    assert "!=Failed" not in selector
+
+
 async def test_dry_runs_are_listed_only_on_request(site: Site) -> None:
     site.put("one")
     site.put("two", spec={"dryRun": True})

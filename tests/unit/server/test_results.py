@@ -278,7 +278,7 @@ async def test_a_change_that_did_not_help_is_not_remembered_as_healthy_after_its
     assert await in_the_history(item) == ("bad", "Applied, failing did not help · Ready pods 0/2")
     item["status"]["undoneBy"] = "back"
     page = await page_of(item)
-    assert "Its pods were failing after this request had ended." in page
+    assert "The later check found that it was failing." in page
     assert "was healthy" not in page
     assert await in_the_history(item) == ("", "Undone by back, was failing")
 

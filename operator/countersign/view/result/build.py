@@ -263,8 +263,8 @@ def _later_news(facts: Facts) -> Iterator[str]:
     request, status = facts.request, facts.request.status
     if (worked := health_at_the_end(facts)) is not None:
         yield facts.language.word(worked)
-    if facts.was_failing_until_undone:
-        yield facts.language.word(Phrase("Its pods were failing after this request had ended."))
+    if facts.was_undone_after_failing_check:
+        yield facts.language.word(Phrase("The later check found that it was failing."))
     if request.undone_by:
         if facts.outcome.health is not None:
             pointer = Phrase("The result of request {name} has the health since then.")

@@ -146,8 +146,8 @@ class Facts:
         return self.has_later_news and self.request.ended_failing
 
     @property
-    def was_failing_until_undone(self) -> bool:
-        """Whether the later check had found failing pods, although the health is Unknown by now."""
+    def was_undone_after_failing_check(self) -> bool:
+        """Whether the later check found it failing, although an undo made its health Unknown."""
         is_undone = bool(self.request.undone_by) and self.has_later_news
         return is_undone and not self.readings.is_superseded
 
