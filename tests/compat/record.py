@@ -59,6 +59,7 @@ _NAMESPACES = (
     "reviews",
     "later",
     "reports",
+    "pipeline",
 )
 _KINDS = (
     "ServiceAccount",
@@ -119,6 +120,7 @@ def record(release: str, folder: Path, scratch: Path) -> None:
             scenario.url_checks_with_headers(users)
             scenario.second_attempt(users)
             scenario.controller_reports(users)
+            scenario.pipeline_runs(users, scratch)
             scenario.interrupted_waits(users)
             scenario.copies_of_config_maps(users)
             scenario.interrupted_checks(users)

@@ -354,6 +354,27 @@ def controller_reports(users: Users) -> None:
     team.when("ended", lambda status: status.get("completedOn"), "to be complete")
 
 
+def pipeline_runs(users: Users, scratch: Path) -> None:
+    """The dry run of an unchanged release, and the pending request of a run with a new image.
+
+    That request also has a variable which a colleague has already set, and its file did not have.
+    """
+    team = users.namespace("pipeline")
+    users.run(team, "admin", "setup", "--allow", "objects")
+    file, web = scratch / "web.json", workload("Deployment")
+    file.write_text(json.dumps(web))
+    team.kubectl("apply", "-f", str(file))
+    team.settled()
+    run = ("propose", "-f", str(file), "--if-changed", "--wait")
+    users.run(team, "agent", *run, "--for=healthy")
+    team.kubectl("set", "env", "deployment/web", "HOTFIX=on")
+    team.settled()
+    [container] = web["spec"]["template"]["spec"]["containers"]
+    container |= {"image": "example/web:2", "env": [{"name": "HOTFIX", "value": "on"}]}
+    file.write_text(json.dumps(web))
+    users.run(team, "agent", *run, "--name=release")
+
+
 async def _never_sent(_exchange: Exchange) -> Answer:
     await asyncio.Event().wait()
     raise AssertionError("no one sets this event")

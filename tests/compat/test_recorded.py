@@ -15,6 +15,7 @@ from pathlib import Path
 
 import pytest
 
+from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.admission import ACTIVATION_TIME
 from devcluster import Cluster, Options, start
 from tests.compat.scenario import install_relay
@@ -37,6 +38,7 @@ from tests.support.releases.released import (
     BEFORE_FORMAT_6,
     BEFORE_FORMAT_7,
     BEFORE_FORMAT_8,
+    BEFORE_PIPELINES,
     BEFORE_REPORTS,
     BEFORE_STEPS,
     ROOT,
@@ -131,6 +133,9 @@ with_format_8 = pytest.mark.parametrize(
 )
 with_reports = pytest.mark.parametrize(
     "upgrade", [release for release in RECORDED if release not in BEFORE_REPORTS], indirect=True
+)
+with_pipelines = pytest.mark.parametrize(
+    "upgrade", [release for release in RECORDED if release not in BEFORE_PIPELINES], indirect=True
 )
 
 
@@ -684,6 +689,27 @@ def test_the_report_of_a_controller_still_counts_toward_the_health(
     assert (status["phase"], status["outcome"]["health"]) == ("Succeeded", "Healthy")
     assert People(team).run("alice", "wait", name, "--for=healthy").status == 0
     assert upgrade.changes("reports", name) == 0
+
+
+# --- Pipelines ------------------------------------------------------------------------------------
+
+
+@with_pipelines
+def test_the_dry_run_of_an_unchanged_release_keeps_its_health(upgrade: Upgrade) -> None:
+    requests = upgrade.team("pipeline").requests().values()
+    plans = [ApprovalRequest.model_validate(item).status.plan for item in requests]
+    [seen] = (plan.present_health for plan in plans if not plan.does_anything)
+    assert seen.health == "Healthy"
+    assert seen.message == "Deployment pipeline/web has 1 of 1 pods ready."
+
+
+@with_pipelines
+def test_the_pending_request_of_a_run_is_executed_on_its_first_plan(upgrade: Upgrade) -> None:
+    team = upgrade.team("pipeline")
+    assert People(team).run("alice", "approve", "release", "-y").status == 0
+    status = team.ended("release")
+    assert (status["phase"], status["plan"]["revision"]) == ("Succeeded", 1)
+    assert upgrade.changes("pipeline", "web") == 1
 
 
 # --- Holds and chat links -------------------------------------------------------------------------

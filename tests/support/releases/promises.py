@@ -38,7 +38,10 @@ from tests.support.objects.manifests import MANIFESTS, documents
 JsonObject = dict[str, Any]
 ROOT = Path(__file__).parents[3]
 FOLDER = ROOT / "tests" / "compat" / "promises"
-RELEASES = sorted(each.name for each in FOLDER.iterdir() if each.is_dir())
+RELEASES = sorted(
+    (each.name for each in FOLDER.iterdir() if each.is_dir()),
+    key=lambda version: [int(number) for number in version.split(".")],
+)
 _FIELD = re.compile(r"has\(self\.(\w+)\)")
 INTERFACES: dict[str, Callable[[], JsonObject]] = {}
 

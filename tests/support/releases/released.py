@@ -31,6 +31,7 @@ RELEASES = {
     "0.7.0": "23921b9c2f3fb992415d0fd40645d075613b5879",
     "0.8.0": "b6c0a774d7bd72dbba593d1dfc74647b29bfbf59",
     "0.9.0": "f64b74f52a068e8936f14aabd5a6dd083b5e85b8",
+    "0.10.0": "a424e7d9baf442b27c3c1c12ce10834d03c07cef",
 }
 """The commit of each release, oldest first."""
 FIRST, *_, LATEST = RELEASES
@@ -48,6 +49,8 @@ BEFORE_FORMAT_8 = (*BEFORE_FORMAT_7, "0.7.0")
 """The releases without headers in URL checks, own approvals, reviews and the archive's report."""
 BEFORE_REPORTS = (*BEFORE_FORMAT_8, "0.8.0")
 """The releases without reports of controllers, and without waits for later requests."""
+BEFORE_PIPELINES = (*BEFORE_REPORTS, "0.9.0")
+"""The releases without ``propose --if-changed``, and without the health of a dry run."""
 ROOT = Path(__file__).parents[3]
 
 
