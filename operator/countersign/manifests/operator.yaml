@@ -56,7 +56,7 @@ spec:
               fieldPath: metadata.namespace
         - name: COUNTERSIGN_PROBE_PORT
           value: "8080"
-        image: countersign:0.10.0
+        image: countersign:0.11.0
         livenessProbe:
           failureThreshold: 6
           httpGet:
