@@ -382,6 +382,7 @@ def compare(cluster, seed) -> tuple[Counter, str]:
     return sequence.counts + Counter(counts), "" if details is None else report
 
 
+@pytest.mark.extended
 @pytest.mark.timeout(300 + 20 * COUNT)
 def test_random_writes_keep_the_rules_of_holds(cluster, operator, capsys):
     serve_widgets(cluster)

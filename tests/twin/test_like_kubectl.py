@@ -82,7 +82,7 @@ def _differences_of_objects(status):
     on_existing = [step for step in steps if "uid" in step["target"]]
     return [
         (
-            "a manifest that changes no field is not recorded",
+            "a manifest that changes no field, and records no other ones, is not recorded",
             any(not step.get("changes") for step in on_existing),
             partial(without, [LAST_APPLIED]),
         ),
@@ -132,6 +132,7 @@ def _named(differences: dict[str, str], message: str | None) -> str | None:
     return next(names, None)
 
 
+@pytest.mark.extended
 @pytest.mark.timeout(300 + 10 * COUNT)
 def test_random_repairs_agree_with_kubectl(cluster, operator, tmp_path, capsys):
     compare_all(compare, cluster, tmp_path, capsys)

@@ -173,6 +173,7 @@ def _comparable(state, named):
     return without_marks(kept, also=[*ROLLOUT_COUNTERS, RESTARTED_AT])
 
 
+@pytest.mark.extended
 @pytest.mark.timeout(300 + 10 * COUNT)
 def test_random_repairs_are_restored(cluster, operator, tmp_path, capsys):
     compare_all(compare, cluster, tmp_path, capsys)

@@ -159,6 +159,7 @@ def _report(result: Result) -> str:
     return f"Seed {result.seed}: {result.fault}\n{text}\n{result.details}"
 
 
+@pytest.mark.extended
 @pytest.mark.timeout(300 + 10 * COUNT)
 def test_random_runbooks_agree_with_bash(cluster, operator, tmp_path, capsys):
     serve_widgets(cluster)

@@ -1,4 +1,4 @@
-"""Runs the pipeline of the plugin's guide, as it is printed there."""
+"""Runs the command of the guide on pipelines, as it is printed there."""
 
 from __future__ import annotations
 
@@ -13,7 +13,14 @@ from tests.support.cluster.plugin import People, Said
 from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import eventually
 
-GUIDE = Path(__file__).parents[3] / "docs/guides/plugin.md"
+GUIDE = Path(__file__).parents[3] / "docs/guides/pipelines.md"
+
+
+def guide_command(expires: str = "1h") -> list[str]:
+    """Return the words of the guide's command, which releases the files in `release/`."""
+    blocks = re.findall(r"```sh\n(.*?)```", GUIDE.read_text("utf-8"), re.DOTALL)
+    [command] = (block for block in blocks if "--if-changed" in block)
+    return command.replace("--expires 1h", f"--expires {expires}").split()
 
 
 def run_pipeline(
@@ -32,8 +39,6 @@ def started_pipeline(
     team: Team, folder: Path, *objects: JsonObject, expires: str = "1h"
 ) -> Iterator[subprocess.Popen[str]]:
     """Add the objects to the release's files, and run the command until the block ends."""
-    blocks = re.findall(r"```sh\n(.*?)```", GUIDE.read_text("utf-8"), re.DOTALL)
-    [command] = (block for block in blocks if "--if-changed" in block)
     (folder / "release").mkdir(exist_ok=True)
     for each in objects:
         (folder / "release" / f"{each['kind']}.json").write_text(json.dumps(each))
@@ -42,7 +47,7 @@ def started_pipeline(
     kubeconfig["contexts"][0]["context"]["namespace"] = team.namespace
     (folder / "kubeconfig").write_text(json.dumps(kubeconfig))
     with subprocess.Popen(
-        command.replace("--expires 1h", f"--expires {expires}").split(),
+        guide_command(expires),
         cwd=folder,
         env=People(team, folder / "kubeconfig").env,
         text=True,
