@@ -21,7 +21,7 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import has_condition, listed, part
 from countersign.errors import ApiError, RejectedError, is_denial
 from countersign.i18n.phrase import Phrase
-from countersign.operations.bases.dry_run_changes import without_record
+from countersign.operations.bases.dry_run_changes import RECORD_RISK, is_only_record, without_record
 from countersign.operations.bases.dry_run_operation import DryRunOperation, name_fields
 from countersign.operations.bases.hold_marks import write
 from countersign.operations.bases.manifest import is_test, read_manifest, target_of
@@ -33,6 +33,7 @@ from countersign.operations.model.operation import OPERATIONS, Draft, Operation,
 from countersign.operations.model.outcome import StepContext
 from countersign.operations.model.parameters import MANIFEST_LIMIT, Parameters
 from countersign.operations.model.planned_change import PlannedChange
+from countersign.operations.model.risk import Reason
 from countersign.operations.model.roles import OBJECTS
 from countersign.operations.model.target import Target
 from countersign.operations.objects.differences import LAST_APPLIED, differences
@@ -43,8 +44,9 @@ from countersign.operations.objects.managed_fields import (
     is_kubectl,
     omits_any,
     taken_fields,
+    without_possible_defaults,
 )
-from countersign.operations.objects.three_way_merge import apply_patch
+from countersign.operations.objects.three_way_merge import apply_patch, records_other_fields
 from countersign.operations.reverse.secret_owners import is_known_to_delete_secret
 from countersign.schema.models import SEVERAL_LINES
 from countersign.text.untrusted import clip
@@ -55,6 +57,10 @@ _CONTENT = ("f:spec", "f:data")
 """Deployment tools add labels and annotations of their own, which no file has."""
 _SCHEMA_ERROR = "failed to create typed patch object"
 _FIXED = re.compile(r"spec\.template: Invalid value: .*field is immutable", re.DOTALL)
+_WITHOUT_AUTOSCALER = (
+    " If your files no longer have the autoscaler, it still exists, so first propose kubectl "
+    "delete hpa/NAME."
+)
 _MESSAGE, _MANAGER_LIMIT = 512, 128
 
 
@@ -227,7 +233,9 @@ class Apply(DryRunOperation):
         if taken and not self.parameters.force_conflicts:
             # Leaving a field out of the file removes it, unless an autoscaler has set it.
             is_autoscaler = all(field.endswith(": .spec.replicas") for field in taken)
-            raise self._conflict(", ".join(taken), may_omit=is_autoscaler and is_autoscaled(live))
+            if is_autoscaler and is_autoscaled(live):
+                raise self._conflict(", ".join(taken), advice=_WITHOUT_AUTOSCALER)
+            raise self._conflict(", ".join(taken), may_omit=False)
         return after
 
     async def plan(self, api: Api) -> Draft:
@@ -257,30 +265,32 @@ class Apply(DryRunOperation):
     def _staying_fields(self, live: JsonObject) -> str:
         """Return a warning if the manifest omits fields that a deployment tool has applied.
 
-        Like kubectl, it removes only what the last applied manifest had, and a tool that applies
-        server-side stores none. The fields are not named, because the requester may not read them.
+        Like kubectl, it removes only what the last applied manifest had, and Helm and tools that
+        apply server-side store none. The fields are not named, because the requester may not read
+        them.
         """
         if LAST_APPLIED in part(live, "metadata", "annotations"):
             return ""
         for entry in entries_of(live):
             manager = str(entry.get("manager"))
-            is_tool = manager in (HELM, *GITOPS_MANAGERS) and entry.get("operation") == "Apply"
             content = {k: v for k, v in part(entry, "fieldsV1").items() if k in _CONTENT}
-            if is_tool and omits_any(_manifest(self), content):
+            if entry.get("operation") != "Apply":
+                content = without_possible_defaults(content)
+            if manager in (HELM, *GITOPS_MANAGERS) and omits_any(_manifest(self), content):
                 return (
                     f"The file omits fields of {self.one.described} that {manager} has applied, "
                     "and they stay. To remove them, propose kubectl patch."
                 )
         return ""
 
-    def _conflict(self, owners: str, *, may_omit: bool = True) -> RejectedError:
+    def _conflict(self, owners: str, *, may_omit: bool = True, advice: str = "") -> RejectedError:
         edit = "remove them from" if may_omit else "give them their present values in"
         return RejectedError(
             "Conflict",
             f"{self.one.described} has fields owned by other field managers: "
             f"{clip(owners, _MESSAGE)}. Change them through their manager, {edit} "
             "the manifest, or set apply.forceConflicts to take ownership. With the plugin, add "
-            "--force-conflicts. To change only other fields, propose kubectl patch.",
+            f"--force-conflicts. To change only other fields, propose kubectl patch.{advice}",
         )
 
     def forces(self, live: JsonObject | None) -> bool:
@@ -331,7 +341,10 @@ class Apply(DryRunOperation):
         """The fields that the dry run has changed; for a new object, those of the manifest."""
         if live is not None:
             changes = super().changes(live, after)
-            return without_record(changes) if self._is_client_side else changes
+            if not self._is_client_side:
+                return changes
+            # Any other change writes the record too, and the plan shows that change instead.
+            return without_record(changes) or (changes if records_other_fields(live, after) else ())
         manifest = _without_nulls(_manifest(self))
         fields = {k: v for k, v in manifest.items() if k not in {"apiVersion", "kind"}}
         metadata = fields.pop("metadata")
@@ -340,6 +353,17 @@ class Apply(DryRunOperation):
             fields["metadata"] = metadata
         new = Change(field=NEW_OBJECT, after=clip(self.one.described), signed=("new",))
         return (new, *differences({}, fields, written=fields))
+
+    def as_far_as_planned(
+        self, planned: PlannedChange, changes: tuple[Change, ...]
+    ) -> tuple[Change, ...]:
+        """Leave out a change of only the record that the plan lacks, as those of 0.10.0 do."""
+        is_unplanned = self._is_client_side and not is_only_record(planned.changes)
+        return without_record(changes) if is_unplanned else changes
+
+    def risk_of(self, draft: Draft) -> Reason:
+        is_record = self._is_client_side and is_only_record(draft.changes)
+        return RECORD_RISK if is_record else super().risk_of(draft)
 
     def undo(self, live: JsonObject | None, after: JsonObject) -> Operation | None:
         """Delete a new object, or restore the fields of an existing one."""
@@ -364,6 +388,8 @@ class Apply(DryRunOperation):
             )
         if not changes:
             return f"Applying the manifest does not change {where}"
+        if self._is_client_side and is_only_record(changes):
+            return f"Update the last-applied record of {where}"
         taking = ", taking ownership of fields from other managers" if self.takes_ownership else ""
         return f"Apply {where}: {name_fields(changes)}{taking}"
 

@@ -6,10 +6,12 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.risk import Reason, Risk
 from countersign.operations.objects.differences import LAST_APPLIED, differences
 from countersign.operations.objects.fields import SET_BY_SERVER, is_allocated, is_generated
 
 _ALLOCATED = "what the API server allocates"
+RECORD_RISK: Reason = (Risk.LOW, "only the record of the applied fields changes")
 
 
 def changes_between(
@@ -28,6 +30,11 @@ def changes_between(
 def without_record(changes: tuple[Change, ...]) -> tuple[Change, ...]:
     """Leave out kubectl's copy of the manifest, because a plan shows the changes themselves."""
     return tuple(change for change in changes if LAST_APPLIED not in keys_of(change.field))
+
+
+def is_only_record(changes: tuple[Change, ...]) -> bool:
+    """Whether kubectl's copy of the manifest changes, and nothing else."""
+    return bool(changes) and not without_record(changes)
 
 
 def without_placeholders(changes: tuple[Change, ...], requested: str) -> tuple[Change, ...]:

@@ -22,7 +22,9 @@ from countersign.cluster.metadata import name_of
 from countersign.errors import ApiError, RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.dry_run_changes import (
+    RECORD_RISK,
     changes_between,
+    is_only_record,
     without_placeholders,
     without_record,
 )
@@ -120,6 +122,12 @@ class DryRunOperation(Operation):
             return changes
         return without_placeholders(changes, self._requested)
 
+    def as_far_as_planned(
+        self, planned: PlannedChange, changes: tuple[Change, ...]
+    ) -> tuple[Change, ...]:
+        """Return those of the present changes that have to agree with an earlier plan."""
+        return changes
+
     def undo(self, live: JsonObject | None, after: JsonObject) -> Operation | None:
         """The operation that restores ``live``; only called if something changes."""
         return reverse_of(self, live or {}, after)
@@ -137,6 +145,8 @@ class DryRunOperation(Operation):
         """
         # The reverse of a file also restores kubectl's copy of the previous file.
         is_reverse = draft.is_rollback or draft.is_reverse
+        if is_reverse and is_only_record(draft.changes):
+            return RECORD_RISK
         changes = without_record(draft.changes) if is_reverse else draft.changes
         if draft.live is not None and _are_labels(changes):
             return risk.of_labels(self.one, draft.live)
@@ -144,7 +154,7 @@ class DryRunOperation(Operation):
 
     def affected_pods(self, changes: Sequence[Change], live: JsonObject) -> AffectedPods:
         kind, found = self.one.kind, NO_PODS
-        if kind != "Pod" and _are_labels(changes):
+        if is_only_record(tuple(changes)) or (kind != "Pod" and _are_labels(changes)):
             return NO_PODS
         if built_in(kind, self.one.api_version) is None:
             found = affected.of_unknown_kind(self.one)
@@ -192,6 +202,7 @@ class DryRunOperation(Operation):
                 with planned.stale_if_rejected():
                     after = await self._write(api, path, live, DRY_RUN, dry_run=True)
                     changes = self.changes(_at_planned_version(live, planned, context), after)
+                    changes = self.as_far_as_planned(planned, changes)
                     # A controller may have made the change of a later step.
                     if changes or not context.position:
                         self.check_replanned(planned, changes)
@@ -224,8 +235,9 @@ class DryRunOperation(Operation):
             return is_time(change.after) and self.is_generated(change)
 
         approved = {(c.field, c.before): c for c in planned.changes if is_stamp(c)}
+        compared = self.as_far_as_planned(planned, changes)
         planned.check_same_changes(
-            tuple(approved.get((c.field, c.before), c) if is_stamp(c) else c for c in changes)
+            tuple(approved.get((c.field, c.before), c) if is_stamp(c) else c for c in compared)
         )
 
     @property
@@ -281,6 +293,8 @@ class DryRunOperation(Operation):
         changes = without_version_marks(planned.changes)
         if planned.target.uid is None:
             return Phrase("Create {kind} {name}").of(kind=planned.target.kind)
+        if is_only_record(changes):
+            return Phrase("Update the last-applied record of {name}")
         if planned.changes and not changes:
             return Phrase("Change the version labels or checksums of {name}")
         if title := quantities_title(changes):

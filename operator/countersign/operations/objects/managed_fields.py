@@ -56,6 +56,20 @@ def omits_any(value: Any, fields: JsonObject) -> bool:
     return any(name not in own or omits_any(own[name], below) for name, below in named.items())
 
 
+def without_possible_defaults(fields: JsonObject) -> JsonObject:
+    """Reduce a set of fields to the elements of lists and the keys of ``data``.
+
+    A manager that does not apply server-side, such as Helm 3, also owns the defaults that the API
+    server has added. Those are never such elements or keys.
+    """
+    kept: JsonObject = {}
+    for key, below in fields.items():
+        inner = below if key == "f:data" else without_possible_defaults(below)
+        if inner or key.startswith("k:"):
+            kept[key] = inner
+    return kept
+
+
 def is_kubectl(manager: str) -> bool:
     """Whether a field manager is a command of kubectl, such as ``kubectl-edit``."""
     return manager.partition("-")[0] == "kubectl"

@@ -15,7 +15,7 @@ from __future__ import annotations
 
 import json
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import Any
 
 from countersign.cluster.interface import JsonObject
@@ -51,6 +51,31 @@ def apply_patch(manifest: JsonObject, live: JsonObject) -> JsonObject:
     if live.get("kind") == "Deployment" and strategy:
         patch["spec"]["strategy"] = _exclusive(strategy, part(live, "spec", "strategy"))
     return patch
+
+
+def records_other_fields(live: JsonObject, after: JsonObject) -> bool:
+    """Whether the last-applied record gains or loses a field, which a later manifest can remove.
+
+    Its values do not matter for that. An object that has no record yet does not count.
+    """
+    if LAST_APPLIED not in strings(live, "metadata", "annotations"):
+        return False
+    owned = all_fields(live)
+    old, new = (set(_fields(_previous(version, owned), owned)) for version in (live, after))
+    return old != new
+
+
+def _fields(value: Any, owned: JsonObject) -> Iterator[tuple[str, ...]]:
+    """Yield the path of each value in a manifest, apart from nulls, empty maps and empty lists."""
+    if isinstance(value, dict):
+        for key, each in value.items():
+            yield from ((key, *path) for path in _fields(each, part(owned, f"f:{key}")))
+    elif isinstance(value, list) and (keys := list_keys(owned)) is not None:
+        below = element_fields(owned)
+        for (key, _), each in _by_identity(value, keys).items():
+            yield from ((key, *path) for path in _fields(each, below.get(key, {})))
+    elif value not in (None, []):
+        yield ()
 
 
 def _previous(live: JsonObject, owned: JsonObject) -> JsonObject:

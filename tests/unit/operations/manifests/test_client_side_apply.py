@@ -7,8 +7,11 @@ import json
 from countersign.cluster.interface import JsonObject
 from countersign.operations.apply import ApplyParameters
 from countersign.operations.objects.differences import LAST_APPLIED
-from countersign.operations.objects.three_way_merge import apply_patch
+from countersign.operations.objects.three_way_merge import apply_patch, records_other_fields
+from tests.support.cases.objects import apply
 from tests.support.for_each import for_each
+from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.objects.workloads import config_map
 
 
 def applied(previous: JsonObject, spec: JsonObject, fields: JsonObject) -> JsonObject:
@@ -63,3 +66,52 @@ def test_the_label_by_which_argo_cd_tracks_an_object_stays(manager: str, is_remo
     }
     removed = apply_patch({"metadata": {}}, {"metadata": metadata})["metadata"]["labels"]
     assert removed == dict.fromkeys(labels if is_removed else ["old"])
+
+
+@for_each(
+    ("old", "new", "matters"),
+    [
+        ({"a": 1}, {"a": 2}, False),
+        ({"a": 1}, {"a": 1, "b": None, "c": {"d": {}}, "e": []}, False),
+        ({"a": 1}, {"a": 1, "b": False}, True),
+        ({"a": 1, "b": {"c": ""}}, {"a": 1}, True),
+        ({"ports": [{"port": 80}, {"port": 81}]}, {"ports": [{"port": 81}, {"port": 80}]}, False),
+        ({"ports": [{"port": 80}]}, {"ports": [{"port": 81}]}, True),
+        ({"args": ["a"]}, {"args": ["a", "b"]}, False),
+    ],
+)
+def test_only_a_field_that_the_record_gains_or_loses_matters(old, new, matters):
+    fields = {"f:ports": {'k:{"port":81,"protocol":"TCP"}': {}}, "f:args": {}}
+    assert records_other_fields(applied(old, new, fields), applied(new, new, fields)) is matters
+
+
+def with_record(data, recorded):
+    body = config_map(**data)
+    annotations = {LAST_APPLIED: json.dumps(config_map(**recorded))} if recorded else {}
+    body["metadata"] |= {"namespace": "shop", "uid": "uid-of-settings", "annotations": annotations}
+    return body
+
+
+@for_each(
+    ("recorded", "is_change"), [({"a": "1"}, True), ({"a": "0", "b": "0"}, False), ({}, False)]
+)
+async def test_a_copied_hotfix_is_a_change_of_low_risk_if_there_is_a_record(recorded, is_change):
+    data = {"a": "1", "b": "2"}
+    steps = [{"operation": apply(config_map(**data), clientSide=True)}]
+    harness = ReconcilerHarness(action=None, steps=steps, rollback_on_failure=True)
+    harness.cluster.put(with_record(data, recorded))
+    await harness.reconcile()
+    status = harness.request.status
+    assert status.plan.changes_anything is is_change
+    assert not is_change or status.risk_level == "low"
+
+
+async def test_a_plan_without_the_record_does_not_become_stale_for_it():
+    """Release 0.10.0 has made such plans, even if the record differed from the start."""
+    data = {"a": "1", "b": "2"}
+    harness = ReconcilerHarness(action=None, operation=apply(config_map(**data), clientSide=True))
+    harness.cluster.put(with_record(data, data))
+    await harness.approve()
+    harness.cluster.put(with_record(data, {"a": "1"}))
+    await harness.reconcile()
+    assert (harness.phase, harness.request.status.plan.revision) == ("Succeeded", 1)
