@@ -210,6 +210,8 @@ def _of_replicas(step: PlanStep, change: Change, live: JsonObject, otherwise: Ef
     is_ordinary_scaling = by_autoscaler or is_further
     if now and len(step.in_full) > 1 and is_ordinary_scaling:
         return IN_EFFECT  # The other fields are what the step is about.
+    if now and by_autoscaler and _leaves_replicas_to_autoscaler(step):
+        return IN_EFFECT
     has_no_direction = by_autoscaler and before == after
     if now and (is_further or has_no_direction):
         return Effect("scaled-further", change, otherwise.manager, now)
@@ -217,3 +219,11 @@ def _of_replicas(step: PlanStep, change: Change, live: JsonObject, otherwise: Ef
         state: State = "autoscaled" if otherwise.state == "changed" else "autoscaled-back"
         return Effect(state, change, otherwise.manager, now)
     return otherwise
+
+
+def _leaves_replicas_to_autoscaler(step: PlanStep) -> bool:
+    """Whether a file omits the replicas, or a later step sets up the autoscaler that takes them."""
+    written = step.operation.written() if step.operation.manifest else None
+    if not isinstance(written, dict):
+        return False
+    return step.owner_step is not None or part(written, "spec").get("replicas") is None
