@@ -127,7 +127,7 @@ class UrlRounds:
         self._turn = asyncio.Lock()
         self._next_start = 0.0
         self._callers: list[_Caller] = []
-        self._preview: tuple[float, asyncio.Task[FailedRequest | None]] | None = None
+        self._preview: tuple[float, asyncio.Future[FailedRequest | None]] | None = None
 
     async def next_round(
         self, *, needs_all: bool = True, ignores_rate_limit: bool = False
@@ -149,7 +149,8 @@ class UrlRounds:
         """Send one request, and return how it failed and how many seconds ago it was sent.
 
         Returns None if it succeeded, or may still do so after two seconds. Callers share the answer
-        for a minute, because anyone who can propose a change causes this call.
+        for a minute, because anyone who can propose a change causes this call. A later round
+        replaces it.
         """
         now = asyncio.get_running_loop().time
         if self._preview is None or now() >= self._preview[0] + _PREVIEW_LIFETIME:
@@ -183,7 +184,16 @@ class UrlRounds:
         answers = Answers(started, len(known), tuple(filter(None, known)), known != results)
         for caller in callers:
             caller.answers = answers
+        self._replace_preview(answers)
         return answers
+
+    def _replace_preview(self, answers: Answers) -> None:
+        """Let a round answer later previews, so that a page that was just repaired passes them."""
+        if answers.requests:
+            result = asyncio.get_running_loop().create_future()
+            is_down = 2 * len(answers.failed) > answers.requests
+            result.set_result(answers.commonest if is_down else None)
+            self._preview = (answers.started, result)
 
     async def _send(
         self,

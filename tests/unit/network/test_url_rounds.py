@@ -157,6 +157,19 @@ async def test_previews_share_one_request_for_a_minute_and_take_two_seconds(seco
 
 
 @in_virtual_time
+async def test_a_round_replaces_the_answer_that_previews_share():
+    statuses = [503]
+    rounds = pages.pages(lambda _: statuses[-1])("http://web/", 2, 20)
+    assert (await rounds.preview())[0].status == 503
+    statuses.append(200)
+    await rounds.next_round()
+    assert await rounds.preview() is None
+    statuses.append(502)
+    await rounds.next_round()
+    assert (await rounds.preview())[0].status == 502
+
+
+@in_virtual_time
 async def test_a_url_gets_one_round_in_five_seconds_however_many_requests_check_it():
     now, sent = asyncio.get_running_loop().time, []
     rounds = pages.pages(lambda _: sent.append(now()) or 200)("http://web/", 2, 20)
