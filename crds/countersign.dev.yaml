@@ -4132,8 +4132,8 @@ spec:
                       - desired
                   presentHealth:
                     type: object
-                    description: 'For a dry run that would neither change nor run anything: whether its
-                      objects and URLs worked when it was planned. Not part of the digest.'
+                    description: 'For a dry run: whether its existing objects and its URLs worked when
+                      it was planned, without its changes. Not part of the digest.'
                     properties:
                       health:
                         type: string
@@ -4146,6 +4146,30 @@ spec:
                     required:
                     - health
                     - message
+                  configMapUsers:
+                    type: array
+                    description: 'For a dry run: the workloads whose pods use its ConfigMaps. Not part
+                      of the digest.'
+                    maxItems: 32
+                    items:
+                      type: object
+                      description: A workload whose pods use a ConfigMap of a dry run.
+                      properties:
+                        name:
+                          type: string
+                          description: For example, Deployment shop/web.
+                          maxLength: 400
+                        oldestPodAt:
+                          type: string
+                          description: When the oldest of those pods was created.
+                          format: date-time
+                        restartable:
+                          type: boolean
+                          description: True if it is one of the plan's Deployments, has an unpaused rolling
+                            update, and the executor service account may restart it.
+                      required:
+                      - name
+                      - oldestPodAt
                   flapping:
                     type: string
                     description: A warning that the targets were changed frequently in the recent past,

@@ -4403,6 +4403,32 @@ spec:
                         maxItems: 32
                         type: array
                     type: object
+                  configMapUsers:
+                    description: 'For a dry run: the workloads whose pods use its
+                      ConfigMaps. Not part of the digest.'
+                    items:
+                      description: A workload whose pods use a ConfigMap of a dry
+                        run.
+                      properties:
+                        name:
+                          description: For example, Deployment shop/web.
+                          maxLength: 400
+                          type: string
+                        oldestPodAt:
+                          description: When the oldest of those pods was created.
+                          format: date-time
+                          type: string
+                        restartable:
+                          description: True if it is one of the plan's Deployments,
+                            has an unpaused rolling update, and the executor service
+                            account may restart it.
+                          type: boolean
+                      required:
+                      - name
+                      - oldestPodAt
+                      type: object
+                    maxItems: 32
+                    type: array
                   criticalForReadingFiles:
                     description: True if the risk is critical only because the pod
                       of a command has read-only mounts of its node. A policy's approvedCommands
@@ -4484,9 +4510,9 @@ spec:
                     format: date-time
                     type: string
                   presentHealth:
-                    description: 'For a dry run that would neither change nor run
-                      anything: whether its objects and URLs worked when it was planned.
-                      Not part of the digest.'
+                    description: 'For a dry run: whether its existing objects and
+                      its URLs worked when it was planned, without its changes. Not
+                      part of the digest.'
                     properties:
                       health:
                         description: Healthy, Progressing, Failing or Unknown. Accept

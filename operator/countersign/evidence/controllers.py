@@ -13,6 +13,7 @@ from dataclasses import replace
 from datetime import datetime
 from http import HTTPStatus
 
+from countersign.api.outcome import Health
 from countersign.api.progress import ExecutionProgress
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.metadata import Workload, name_of
@@ -36,6 +37,8 @@ from countersign.operations.objects.argo_rollout import ArgoRollout
 from countersign.operations.objects.conventions import lack_of_readiness
 from countersign.operations.reverse.dependencies import is_created
 
+_HEALTH = {"done": Health.HEALTHY, "degraded": Health.FAILING, "underway": Health.PROGRESSING}
+
 
 class MissingPermissionError(CountersignError):
     """The executor may not read an object. The text is the permission, like ``get jobs.batch``."""
@@ -49,6 +52,11 @@ def controlled_steps(
     ran = [e.step for e in progress.steps if e.may_have_changed or e.state == "Succeeded"]
     wanted = [at for at in ran if is_wanted(plan.steps[at]) and at not in removed]
     return sorted({plan.steps[at].described: at for at in wanted}.values())
+
+
+def health_of(report: Progress) -> Health:
+    """Return the health that the report of a controller stands for."""
+    return _HEALTH.get(report.state, Health.UNKNOWN)
 
 
 async def read_report(api: Api, plan: Plan, step: PlanStep, now: datetime) -> Progress | None:

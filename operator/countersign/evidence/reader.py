@@ -110,26 +110,43 @@ class Evidence:
         also lists the workloads there that have no ready pods, so that a later outage of another
         one can be noticed. A drain is exempt, because it has too many namespaces.
         """
-        is_required, listed = bool(plan.safeguards.rollback_required), set[str]()
+        listed = set[str]()
         for workload, entries in list(existing_workloads(plan).items())[:MAX_NAMES]:
             try:
-                snapshot = await self.snapshot(workload, entries, now)
-                has_canaries = limit and snapshot and await is_template(self.api, snapshot)
+                record = await self.first_record(plan, workload, entries, now, limit)
             except ApiError as error:
                 self.errors.append(error)
                 continue
-            if snapshot is None:
+            if record is None or record.baseline is None:
                 continue
-            baseline = baseline_of(snapshot, limit or DEFAULT_TIMEOUT, is_required=is_required)
-            if has_canaries:
-                baseline = baseline.model_copy(update={"has_canaries": True})
             is_drained = all(entry.how == "Eviction" for entry in entries)
             if limit and not is_drained and workload.namespace not in listed:
                 listed.add(workload.namespace)
                 idle = await idle_neighbors(self.api, workload.namespace)
-                baseline = baseline.model_copy(update={"idle_neighbors": idle})
-            record = WorkloadRecord(**dict(snapshot.state), baseline=baseline)
+                baseline = record.baseline.model_copy(update={"idle_neighbors": idle})
+                record = record.model_copy(update={"baseline": baseline})
             self.records[workload.described] = record
+
+    async def first_record(
+        self,
+        plan: Plan,
+        workload: Workload,
+        entries: Sequence[Affected],
+        now: datetime,
+        limit: timedelta | None,
+    ) -> WorkloadRecord | None:
+        """Return a record whose baseline is a workload's present state; None if it does not exist.
+
+        With a ``limit``, it also finds out whether the workload is only the template of a canary.
+        Raises ``ApiError``.
+        """
+        if (snapshot := await self.snapshot(workload, entries, now)) is None:
+            return None
+        is_required = bool(plan.safeguards.rollback_required)
+        baseline = baseline_of(snapshot, limit or DEFAULT_TIMEOUT, is_required=is_required)
+        if limit and await is_template(self.api, snapshot):
+            baseline = baseline.model_copy(update={"has_canaries": True})
+        return WorkloadRecord(**dict(snapshot.state), baseline=baseline)
 
     async def workloads_to_evict(self, plan: Plan) -> list[str]:
         """Return the workloads with pods on the nodes that a plan drains. Raises ``ApiError``."""

@@ -5,6 +5,7 @@ It makes no difference here whether a workload was failing before the request to
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
@@ -14,7 +15,7 @@ from countersign.api.outcome import Health
 from countersign.api.phase import Phase
 from countersign.api.progress import ExecutionProgress, Recovery
 from countersign.api.workloads import Baseline, FinalPodCounts, ReadyChange, WorkloadRecord
-from countersign.evidence.baseline import stay_up_time
+from countersign.evidence.baseline import stay_up_time, with_starting_pods
 from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads
 from countersign.evidence.comparison import needed_pods
 from countersign.evidence.leftovers import stopped_workloads
@@ -65,6 +66,42 @@ def workload_readings(
     return _Workloads(request, plan, progress).readings()
 
 
+def present_healths(records: Sequence[WorkloadRecord], plan: Plan) -> dict[str, Health]:
+    """Judge workloads by one count of their pods, as in a dry run. Idle ones are left out."""
+    counted = (with_starting_pods(record) for record in records if not _is_idle(record, records))
+    return {record.name: _unless_canary(_of_count(record, plan), record) for record in counted}
+
+
+def _of_count(record: WorkloadRecord, plan: Plan) -> Health:
+    """Judge counted pods: ``Progressing`` if the missing ones still have time to start."""
+    needed = _needed(record, plan)
+    if record.ready + (record.starting or 0) < needed:
+        return Health.FAILING
+    if record.ready < needed:
+        return Health.PROGRESSING
+    return Health.UNKNOWN if record.untried or not record.desired else Health.HEALTHY
+
+
+def _unless_canary(health: Health, record: WorkloadRecord | None) -> Health:
+    """Ready pods do not show whether a canary is promoted."""
+    return Health.UNKNOWN if health is Health.HEALTHY and record and record.has_canaries else health
+
+
+def _is_idle(record: WorkloadRecord, others: Iterable[WorkloadRecord]) -> bool:
+    """Whether a workload has had no pods all along, while one of the others has some."""
+    if record.baseline is None or record.has_canaries:
+        return False
+    has_had_pods = not record.baseline.was_stopped or bool(record.ready_changes)
+    return not (record.desired or has_had_pods) and any(other.ready for other in others)
+
+
+def _needed(record: WorkloadRecord, plan: Plan) -> int:
+    """Return how many pods a workload needs. A Service needs one, even if it selects none."""
+    is_required = plan.has_rollback and bool(plan.safeguards.rollback_required)
+    desired = record.desired or int(record.fault is not None or record.trouble is not None)
+    return needed_pods(desired, has_unready_pod=record.fault == NOT_READY, is_required=is_required)
+
+
 class _Workloads:
     """Finds the record, the steps and the recovery of each workload, and judges them."""
 
@@ -86,8 +123,7 @@ class _Workloads:
     def _reading(self, name: str) -> WorkloadReading:
         record, change = self._records.get(name), self._changes.get(name)
         health = self._health(name)
-        if health is Health.HEALTHY and record and record.has_canaries:
-            health = Health.UNKNOWN  # Ready pods do not show whether the canary is promoted.
+        health = health and _unless_canary(health, record)
         reading = WorkloadReading(name, health, is_idle=self._is_idle(name))
         if record is not None:
             is_shown = not self._has_ended or self._is_current(record)
@@ -145,13 +181,8 @@ class _Workloads:
 
     def _is_idle(self, name: str) -> bool:
         """Whether a workload has had no pods all along, while another changed one has some."""
-        record = self._records.get(name)
-        if record is None or record.baseline is None or record.has_canaries:
-            return False
-        has_had_pods = not record.baseline.was_stopped or bool(record.ready_changes)
-        if record.desired or has_had_pods:
-            return False
-        return any(self._records[other].ready for other in self._changes if other in self._records)
+        changed = (self._records[other] for other in self._changes if other in self._records)
+        return name in self._records and _is_idle(self._records[name], changed)
 
     def _left_stopped(self) -> list[str]:
         """Return the workloads that a failure has left stopped, although a step starts them."""
@@ -186,31 +217,26 @@ class _Workloads:
             return Health.HEALTHY
         if recovery.recovered is None or record is None:
             return Health.UNKNOWN
-        return Health.FAILING if record.ready < self._needed(record) else Health.HEALTHY
+        return Health.FAILING if record.ready < _needed(record, self._plan) else Health.HEALTHY
 
     def _of_changed_workload(self, name: str, record: WorkloadRecord | None) -> Health:
         if record is not None and self._is_current(record):
             if record.starting is not None:
-                return self._of_counted_pods(record, record.starting)
-            if record.ready < self._needed(record) and not record.untried:
+                return self._of_counted_pods(record)
+            if record.ready < _needed(record, self._plan) and not record.untried:
                 return Health.FAILING
         if self._request.phase is Phase.SUCCEEDED and self._is_verified(name):
             return Health.HEALTHY  # Its verification has seen all pods ready.
         return self._unmeasured
 
-    def _of_counted_pods(self, record: WorkloadRecord, starting: int) -> Health:
+    def _of_counted_pods(self, record: WorkloadRecord) -> Health:
         """Judge a workload by a poll after its last step."""
-        needed = self._needed(record)
-        if record.ready + starting < needed:
-            return Health.FAILING
-        if record.ready < needed:
-            return self._of_starting_pods(record)
-        return Health.UNKNOWN if record.untried or not record.desired else Health.HEALTHY
+        health = _of_count(record, self._plan)
+        is_still_starting = health is Health.PROGRESSING and self._has_ended
+        return self._of_starting_pods(record) if is_still_starting else health
 
     def _of_starting_pods(self, record: WorkloadRecord) -> Health:
-        """Judge a workload that lacks only pods that still have time to start."""
-        if not self._has_ended:
-            return Health.PROGRESSING
+        """Judge a workload that lacks only pods that were still starting when the request ended."""
         if not record.ready and not self._request.status.overwritten_steps:
             return Health.FAILING
         if record.fault and self._has_failed_for_pods:
@@ -219,11 +245,3 @@ class _Workloads:
         had = max(1, record.baseline.desired) if record.baseline else record.desired
         has_only_grown = record.ready >= had and self._request.phase is Phase.SUCCEEDED
         return Health.HEALTHY if has_only_grown and not record.untried else Health.UNKNOWN
-
-    def _needed(self, record: WorkloadRecord) -> int:
-        """Return how many pods a workload needs. A Service needs one, even if it selects none."""
-        is_required = self._plan.has_rollback and bool(self._plan.safeguards.rollback_required)
-        desired = record.desired or int(record.fault is not None or record.trouble is not None)
-        return needed_pods(
-            desired, has_unready_pod=record.fault == NOT_READY, is_required=is_required
-        )

@@ -16,6 +16,8 @@ NEXT_STEP, CHECK_URL = "NextStep", "CheckUrl"
 """The reasons under which a result stores its next step. Clients word it again from the facts."""
 CHECK_TARGET = "CheckTarget"
 """The reason of the advice after another writer's change, or after a command without a result."""
+AUTOSCALED = "Autoscaled"
+"""The reason of the warning that an autoscaler sets the replicas that a step changes."""
 NOT_HELD = "NotHeld"
 """The reason of the warning that a hold leaves out a field."""
 NOT_A_PASSWORD = "NotAPassword"  # noqa: S105 - it is the reason of a warning

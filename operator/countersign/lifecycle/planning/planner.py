@@ -18,6 +18,7 @@ from countersign.cluster.interface import Cluster, ServiceAccount
 from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.lifecycle.planning.actions import in_action, parse_actions
 from countersign.lifecycle.planning.affected_workloads import with_affected
+from countersign.lifecycle.planning.config_map_users import with_config_map_users
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.lifecycle.planning.dry_runs import explained, split
 from countersign.lifecycle.planning.file_warnings import file_warnings
@@ -162,9 +163,10 @@ class Planner:
         if needs_sequence and not is_sequence:
             # These features need a format that only a sequence can have. See ``formats.py``.
             return await self.plan(request, wanted, revision, now, safeguards, is_sequence=True)
-        if request.spec.dry_run and not plan.does_anything:
+        if request.spec.dry_run:
             async with self._measurements:
                 plan = await with_present_health(plan, api, drafts)
+                plan = await with_config_map_users(plan, self._cluster, request, drafts)
         plan = with_format(plan, builder, needs_format_6=needs_format_6, has_statement=bool(stated))
         return _within_size_limit(plan), risk
 

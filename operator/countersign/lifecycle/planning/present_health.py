@@ -1,22 +1,29 @@
-"""Finds out whether the objects of a dry run work, if it has nothing to change in them.
+"""Finds out whether the existing objects of a dry run work, with the code that judges an execution.
 
-``propose --if-changed`` answers with this instead of asking an approver. No one has approved a dry
-run, so the result has no message of a controller, which the requester may be unable to read.
+``propose --if-changed`` answers with this. No one has approved a dry run, so the result has no
+message of a controller, which the requester may be unable to read.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 
+from countersign.api.approval_request_spec import DEFAULT_TIMEOUT
 from countersign.api.outcome import Health
 from countersign.cluster.interface import Api, JsonObject
 from countersign.cluster.metadata import Workload
+from countersign.cluster.objects import part, selects, strings
+from countersign.cluster.pods import selected_pods
 from countersign.errors import ApiError, RejectedError, is_transient
-from countersign.evidence.controllers import MissingPermissionError, read_report
+from countersign.evidence.controllers import MissingPermissionError, health_of, read_report
 from countersign.evidence.reader import Evidence
+from countersign.evidence.services import has_selector
+from countersign.evidence.workload_readings import present_healths
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.operations.impact.affected_workloads import workload_of
-from countersign.operations.impact.controlled_objects import needs_report
+from countersign.operations.impact.controlled_objects import reports_its_health
+from countersign.operations.impact.pods.templates import PodTemplate
 from countersign.operations.model.plan import VALUE_LIMIT, Plan, PlanStep, PresentHealth
 from countersign.operations.model.workloads import Affected
 from countersign.operations.objects.conventions import job_progress
@@ -25,63 +32,107 @@ from countersign.operations.objects.rollout_status import (
     keeps_pods,
     rollout_progress,
 )
+from countersign.operations.reverse.dependencies import is_created
 from countersign.schema.notices import URL_FAILING
 from countersign.text.untrusted import clip_words
 
 _WORST_FIRST = (Health.FAILING, Health.PROGRESSING, Health.UNKNOWN, Health.HEALTHY)
-_HEALTH = {"done": Health.HEALTHY, "degraded": Health.FAILING, "underway": Health.PROGRESSING}
-"""The health for each state of a ``Progress``. Any other state is unknown."""
 _Finding = tuple[Health, str]
 
 
 async def with_present_health(plan: Plan, api: Api, drafts: Sequence[Drafted]) -> Plan:
-    """Return the plan with the worst that its pods, Jobs, controllers and URLs show.
+    """Return the plan with the worst that its pods, Jobs, controllers, Services and URLs show.
 
     Raises ``ApiError`` if a retry may help.
     """
     urls = (notice for notice in plan.notices or () if notice.reason == URL_FAILING)
     findings: list[_Finding] = [(Health.FAILING, notice.text) for notice in urls]
-    for step, (_, draft) in zip(plan.steps, drafts, strict=True):
+    reader = _Reader(plan, Evidence(api), list(_labels_of_templates(drafts)))
+    for step, live in _existing_objects(plan, drafts):
         try:
-            findings += filter(None, [await _finding(api, plan, step, draft.live or {})])
+            findings += filter(None, [await reader.finding(step, live)])
         except (ApiError, RejectedError, MissingPermissionError) as error:
             if is_transient(error):
                 raise
             findings.append((Health.UNKNOWN, f"The state of {step.described} cannot be read."))
+    records = reader.evidence.records
+    counted = present_healths(list(records.values()), plan)
+    findings = [*((own, f"{records[name].described}.") for name, own in counted.items()), *findings]
+    findings += [
+        (Health.UNKNOWN, f"{name} is the template of a canary, whose result it does not show.")
+        for name, record in records.items()
+        if record.has_canaries
+    ]
+    if plan.does_anything and not findings:  # As before an installation, nothing has a health yet.
+        return plan
     health = min((own for own, _ in findings), key=_WORST_FIRST.index, default=Health.HEALTHY)
     message = " ".join(dict.fromkeys(text for own, text in findings if own is health))
     present = PresentHealth(health=health, message=clip_words(message, VALUE_LIMIT))
     return plan.model_copy(update={"present_health": present})
 
 
-async def _finding(api: Api, plan: Plan, step: PlanStep, live: JsonObject) -> _Finding | None:
-    """Judge one unchanged object; None if objects of its kind show nothing."""
-    name = step.described
-    if step.operation.one.group_kind == "Job":
-        health = _HEALTH[job_progress(live).state]
-        is_complete = health is Health.HEALTHY
-        return health, f"{name} is complete." if is_complete else f"{name} is not complete."
-    if needs_report(step) and (report := await read_report(api, plan, step, plan.planned_at)):
-        health = _HEALTH.get(report.state, Health.UNKNOWN)
-        if health is Health.HEALTHY:
-            return health, f"The controller of {name} reports that it is healthy."
-        return health, f"The controller of {name} does not report that it is healthy."
-    workload = workload_of(step)
-    return await _of_workload(api, plan, workload, live) if workload else None
+def _existing_objects(plan: Plan, drafts: Sequence[Drafted]) -> list[tuple[PlanStep, JsonObject]]:
+    """Return the first step on each object that exists, because later ones see a prediction."""
+    first: dict[object, tuple[PlanStep, JsonObject]] = {}
+    for step, (_, draft) in zip(plan.steps, drafts, strict=True):
+        first.setdefault(step.target.key, (step, draft.live or {}))
+    return [(step, live) for step, live in first.values() if live and not is_created(step)]
 
 
-async def _of_workload(api: Api, plan: Plan, workload: Workload, live: JsonObject) -> _Finding:
-    name, evidence = workload.described, Evidence(api)
-    evidence.add_read(workload, live)
-    snapshot = await evidence.snapshot(workload, [Affected(name=name, how="Spec")], plan.planned_at)
-    if snapshot is None:
-        return Health.UNKNOWN, f"The state of {name} cannot be read."
-    counts, rollout = f"{snapshot.state.described}.", rollout_progress(workload.kind, live)
-    if snapshot.state.fault and snapshot.ready < snapshot.desired:
-        return Health.FAILING, counts
-    if rollout.state != "done":
-        health = _HEALTH.get(rollout.state, Health.UNKNOWN)
-        return health, f"The rollout of {name} is not complete: {rollout.message}."
-    if snapshot.desired and keeps_pods(workload.kind, live) and not has_only_updated_pods(live):
-        return Health.UNKNOWN, f"Not all pods of {name} have its present template."
-    return Health.HEALTHY, counts
+def _labels_of_templates(drafts: Sequence[Drafted]) -> Iterator[Mapping[str, str]]:
+    """Yield the labels of the pods that each object starts. A Rollout is like a Deployment."""
+    for operation, draft in drafts:
+        template = PodTemplate.of(operation.one) or PodTemplate(("spec", "template"))
+        yield strings(part(draft.live, *template.path), "metadata", "labels")
+
+
+@dataclass(frozen=True)
+class _Reader:
+    """Judges single objects. The pods of workloads go into ``evidence``, to be judged together."""
+
+    plan: Plan
+    evidence: Evidence
+    templates: Sequence[Mapping[str, str]]
+
+    async def finding(self, step: PlanStep, live: JsonObject) -> _Finding | None:
+        """Return what an object shows; None if that is nothing, or only the number of its pods."""
+        name, kind = step.described, step.operation.one.group_kind
+        if workload := workload_of(step):
+            return await self._of_workload(workload, live)
+        if kind == "Job":
+            health = health_of(job_progress(live))
+            is_complete = health is Health.HEALTHY
+            return health, f"{name} is complete." if is_complete else f"{name} is not complete."
+        if kind == "Service" and await self._selects_nothing(live):
+            return Health.UNKNOWN, f"The selector of {name} matches no pod."
+        return await self._of_controller(step) if reports_its_health(step) else None
+
+    async def _of_workload(self, workload: Workload, live: JsonObject) -> _Finding | None:
+        name, now = workload.described, self.plan.planned_at
+        self.evidence.add_read(workload, live)
+        entries = [Affected(name=name, how="Spec")]
+        record = await self.evidence.first_record(
+            self.plan, workload, entries, now, DEFAULT_TIMEOUT
+        )
+        if record is None:
+            return Health.UNKNOWN, f"The state of {name} cannot be read."
+        self.evidence.records[name] = record
+        if (rollout := rollout_progress(workload.kind, live)).state != "done":
+            return health_of(rollout), f"The rollout of {name} is not complete: {rollout.message}."
+        if record.desired and keeps_pods(workload.kind, live) and not has_only_updated_pods(live):
+            return Health.UNKNOWN, f"Not all pods of {name} have its present template."
+        return None
+
+    async def _selects_nothing(self, service: JsonObject) -> bool:
+        """Whether a Service has no pods, and is not that of an idle workload in the same plan."""
+        if not has_selector(service) or any(selects(service, own) for own in self.templates):
+            return False
+        return not any(pod.is_active for pod in await selected_pods(self.evidence.api, service))
+
+    async def _of_controller(self, step: PlanStep) -> _Finding | None:
+        report = await read_report(self.evidence.api, self.plan, step, self.plan.planned_at)
+        if report is None:
+            return None
+        if (health := health_of(report)) is Health.HEALTHY:
+            return health, f"The controller of {step.described} reports that it is healthy."
+        return health, f"The controller of {step.described} does not report that it is healthy."

@@ -6,6 +6,7 @@ from collections.abc import Iterable
 
 from countersign.operations.model.plan import MAX_WARNINGS, Plan
 from countersign.schema.notices import (
+    AUTOSCALED,
     CONFIG_MAP_UNKNOWN,
     HOOK,
     MAX_NOTICES,
@@ -28,7 +29,7 @@ _REASONS = (
     *(RUNS_TOGETHER, HOOK),  # It runs in another order than its files suggest.
     MISSING_CONFIG_MAP,
     *("WillFail", "UrlsIgnored", URL_FAILING, "DoubtfulCheck", "EndsHold", "ReplicasNotRestored"),
-    *("Autoscaled", "GitOps", NOT_HELD, "GitValueUnknown", "Owned"),  # It may not last.
+    *(AUTOSCALED, "GitOps", NOT_HELD, "GitValueUnknown", "Owned"),  # It may not last.
     *("IncompleteRollback", "TakesOverHold", "NotValidated", "AutoscalerUnknown"),
     CONFIG_MAP_UNKNOWN,
     *("Helm", MERGE_UNSEEN, "HandedBack", VERIFIED_TOGETHER),

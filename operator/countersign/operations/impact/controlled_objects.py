@@ -31,8 +31,19 @@ def only_reports_failure(step: PlanStep) -> bool:
 
 def can_have_report(step: PlanStep) -> bool:
     """Whether a step needs a report, or changes a custom resource, which may not be ready then."""
-    is_custom = built_in(step.target.kind, step.target.api_version) is None
-    return needs_report(step) or (is_custom and not step.is_deletion and _gives_work(step))
+    return needs_report(step) or (_is_custom(step) and not step.is_deletion and _gives_work(step))
+
+
+def reports_its_health(step: PlanStep) -> bool:
+    """Whether a controller may report on a step's object even if the step does not change it.
+
+    An autoscaler reports only on the pods of its workload, which are counted anyway.
+    """
+    return _is_custom(step) and step.operation.one.group_kind != AUTOSCALER
+
+
+def _is_custom(step: PlanStep) -> bool:
+    return built_in(step.target.kind, step.target.api_version) is None
 
 
 def _gives_work(step: PlanStep) -> bool:

@@ -25,7 +25,7 @@ from countersign.operations.objects.gitops import (
     may_restore,
 )
 from countersign.operations.objects.managed_fields import entries_of
-from countersign.schema.notices import Notice
+from countersign.schema.notices import AUTOSCALED, Notice
 
 _REPLACED = ("Pod", "Job")
 """Kinds whose owners create new objects, but do not change existing ones."""
@@ -124,7 +124,7 @@ async def _autoscalers(
         return [Caution(Notice.of("AutoscalerUnknown", text, target.described), "unknown")]
     return [
         Caution(
-            Notice.of("Autoscaled", _autoscaler(autoscaler, wanted, changed), target.described),
+            Notice.of(AUTOSCALED, _autoscaler(autoscaler, wanted, changed), target.described),
             f"HorizontalPodAutoscaler {name_of(autoscaler)[1]}",
             owner=owner_of(autoscaler)
             or Workload(target.namespace or "", "HorizontalPodAutoscaler", name_of(autoscaler)[1]),

@@ -396,13 +396,25 @@ class MeasuredRadius(Model):
 
 
 class PresentHealth(Model):
-    """Whether the objects of a plan that changes nothing work."""
+    """Whether the existing objects of a dry run work."""
 
     health: str = Field(
         description="Healthy, Progressing, Failing or Unknown. Accept other values too.",
         max_length=63,
     )
     message: str = Field(description="What was seen.", max_length=VALUE_LIMIT)
+
+
+class ConfigMapUser(Model):
+    """A workload whose pods use a ConfigMap of a dry run."""
+
+    name: str = Field(description="For example, Deployment shop/web.", max_length=400)
+    oldest_pod_at: Time = Field(description="When the oldest of those pods was created.")
+    restartable: bool | None = Field(
+        default=None,
+        description="True if it is one of the plan's Deployments, has an unpaused rolling update, "
+        "and the executor service account may restart it.",
+    )
 
 
 class Plan(Model):
@@ -436,8 +448,14 @@ class Plan(Model):
     )
     present_health: PresentHealth | None = Field(
         default=None,
-        description="For a dry run that would neither change nor run anything: whether its "
-        "objects and URLs worked when it was planned. Not part of the digest.",
+        description="For a dry run: whether its existing objects and its URLs worked when it was "
+        "planned, without its changes. Not part of the digest.",
+    )
+    config_map_users: tuple[ConfigMapUser, ...] | None = Field(
+        default=None,
+        description="For a dry run: the workloads whose pods use its ConfigMaps. Not part of the "
+        "digest.",
+        max_length=MAX_NAMES,
     )
     flapping: str | None = Field(
         default=None,

@@ -11,6 +11,8 @@ from countersign.cluster.metadata import Workload
 from countersign.schema.models import LeanModel, Model
 
 WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet")
+OF_RELEASES = (*WORKLOADS, "CronJob", "Rollout")
+"""The kinds that count as the workloads of a release. The name of a Job usually has its version."""
 FAULT_LIMIT = 128
 MAX_LISTED = 32
 LABELS_LIMIT = 1024

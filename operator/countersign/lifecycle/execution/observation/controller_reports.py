@@ -11,7 +11,12 @@ from datetime import datetime, timedelta
 from countersign.api.controller_report import REPORT_LIMIT, ControllerReport
 from countersign.api.outcome import Health
 from countersign.errors import ApiError, RejectedError, is_transient
-from countersign.evidence.controllers import MissingPermissionError, controlled_steps, read_report
+from countersign.evidence.controllers import (
+    MissingPermissionError,
+    controlled_steps,
+    health_of,
+    read_report,
+)
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal
@@ -26,7 +31,6 @@ from countersign.timing.stopping import Stop
 
 _CONFIRMATION = timedelta(seconds=2)
 """A report has to last this long, because the first one can be from before the change."""
-_HEALTH = {"done": Health.HEALTHY, "degraded": Health.FAILING, "underway": Health.PROGRESSING}
 
 
 async def follow_controllers(execution: Execution) -> None:
@@ -94,7 +98,7 @@ async def _read_report(execution: Execution, index: int) -> ControllerReport | N
             step, now = journal.plan.steps[index], execution.clock.now()
             if (seen := await read_report(api, journal.plan, step, now)) is None:
                 return None
-            health, message = _HEALTH.get(seen.state, Health.UNKNOWN), seen.message
+            health, message = health_of(seen), seen.message
     except MissingPermissionError as error:
         permission, message = clip(str(error), REPORT_LIMIT), "it could not be read"
     except (ApiError, RejectedError) as error:
