@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncGenerator, Awaitable, Callable
+from collections.abc import AsyncGenerator, AsyncIterator, Awaitable, Callable
 from contextlib import aclosing, suppress
+from dataclasses import dataclass
 from datetime import timedelta
 from http import HTTPStatus
+from typing import TypeVar
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import Condition, ConditionType
@@ -29,7 +31,9 @@ NO_STATUS = "The operator has not processed it yet."
 """How the message for a request without a status starts."""
 _NOT_COUNTED = "The operator has not counted the latest approvals yet."
 _RECONNECT_SECONDS = 1.0
+_OUTAGE_SECONDS, _RETRY_SECONDS = 60.0, 3.0
 _TASK_SECONDS = 5.0
+T = TypeVar("T")
 
 
 async def wait(
@@ -40,17 +44,20 @@ async def wait(
     show: Callable[[ApprovalRequest], Awaitable[None]] | None = None,
     *,
     until_trouble: bool = False,
+    until: Callable[[ApprovalRequest], bool] = lambda _: False,
+    is_patient: bool = False,
 ) -> ApprovalRequest:
-    """Wait until a request has reached the goal or has ended, and return it.
+    """Wait until a request has reached the goal, has ended, or meets ``until``, and return it.
 
     With ``until_trouble``, it also returns as soon as the request has a ``trouble``.
     Calls ``show`` with each earlier version. Raises ``WaitTimeoutError``; None means no timeout.
+    ``is_patient`` is as for ``versions``.
     """
-    latest = request
+    latest, all_versions = request, versions(client, request, is_patient=is_patient)
     try:
-        async with asyncio.timeout(seconds), aclosing(versions(client, request)) as all_versions:
+        async with asyncio.timeout(seconds), aclosing(all_versions):
             async for latest in all_versions:
-                if latest.phase.terminal or has_reached(latest, goal):
+                if latest.phase.terminal or has_reached(latest, goal) or until(latest):
                     break
                 if until_trouble and latest.trouble is not None:
                     break
@@ -58,10 +65,43 @@ async def wait(
                     await show(latest)
     except TimeoutError:
         raise WaitTimeoutError(
-            f"{request.key} is still {latest.phase}: {state_of(latest)} To keep waiting: "
-            f"{command_on(request, 'wait', f'--for {goal}')}.{how_to_stop(latest)}"
+            f"{request.key} is still {latest.phase}: {state_of(latest)} "
+            f"{how_to_go_on(latest, goal)}"
         ) from None
     return latest
+
+
+def how_to_go_on(request: ApprovalRequest, goal: Goal) -> str:
+    """Return the sentences that end each error which ends a wait, but not its request."""
+    command = command_on(request, "wait", f"--for {goal}")
+    return f"The request continues. To keep waiting: {command}.{how_to_stop(request)}"
+
+
+async def patiently(call: Callable[[], Awaitable[T]]) -> T:
+    """Repeat a call for up to a minute while the login fails or the API server is unavailable."""
+    outage = _Outage()
+    while True:
+        try:
+            return await call()
+        except ApiError as error:
+            if not (is_transient(error) or error.code == HTTPStatus.UNAUTHORIZED):
+                raise
+            await outage.sit_out(error)
+
+
+@dataclass
+class _Outage:
+    """A series of failed calls."""
+
+    ends: float | None = None
+
+    async def sit_out(self, error: ApiError) -> None:
+        """Pause before the next call, or raise the error if the series has lasted too long."""
+        now = asyncio.get_running_loop().time()
+        self.ends = self.ends or now + _OUTAGE_SECONDS
+        if now >= self.ends:
+            raise error
+        await asyncio.sleep(_RETRY_SECONDS)
 
 
 async def reaction(client: Client, signed: ApprovalRequest) -> ApprovalRequest:
@@ -160,37 +200,56 @@ def has_reached(request: ApprovalRequest, goal: Goal) -> bool:
 
 
 async def versions(
-    client: Client, request: ApprovalRequest
+    client: Client, request: ApprovalRequest, *, is_patient: bool = False
 ) -> AsyncGenerator[ApprovalRequest, None]:
-    """Yield the request and each later version. Reconnects if the connection is lost."""
+    """Yield the request and each later version. Reconnects if the connection is lost.
+
+    If it ``is_patient``, it also tries for a minute while the login fails, or while a restarting
+    API server forbids everything. A user who may not watch at all gets the error immediately.
+    """
     yield request
+    outage, is_first = _Outage(), True
     while True:
         try:
             metadata = request.metadata
             async with client.watch(
                 metadata.namespace, metadata.resource_version, metadata.name
             ) as events:
-                async for event in events:
-                    match event.get("type"):
-                        case "ADDED" | "MODIFIED":
-                            request = read(event["object"])
-                            yield request
-                        case "DELETED":
-                            raise _deleted(request)
-                        case "BOOKMARK":
-                            pass
-                        case _:  # For example because the version is too old to watch from.
-                            break
+                outage, is_first = _Outage(), False
+                async with aclosing(_watched(request, events)) as watched:
+                    async for request in watched:  # noqa: PLR1704 - it is the latest version
+                        yield request
             latest = await client.request(request.key)
         except ApiError as error:
-            if not is_transient(error):
+            is_restarting = error.code == HTTPStatus.FORBIDDEN and not is_first
+            is_first = False
+            if is_transient(error):
+                await asyncio.sleep(_RECONNECT_SECONDS)
+            elif is_patient and (is_restarting or error.code == HTTPStatus.UNAUTHORIZED):
+                await outage.sit_out(error)
+            else:
                 raise
-            await asyncio.sleep(_RECONNECT_SECONDS)
             continue
         if latest.metadata.uid != request.metadata.uid:
             raise _deleted(request)
         request = latest
         yield request
+
+
+async def _watched(
+    request: ApprovalRequest, events: AsyncIterator[JsonObject]
+) -> AsyncGenerator[ApprovalRequest, None]:
+    """Yield the versions of a request that one watch reports."""
+    async for event in events:
+        match event.get("type"):
+            case "ADDED" | "MODIFIED":
+                yield read(event["object"])
+            case "DELETED":
+                raise _deleted(request)
+            case "BOOKMARK":
+                pass
+            case _:  # For example because the version is too old to watch from.
+                return
 
 
 async def changes(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 from collections.abc import Callable
 
@@ -9,11 +10,18 @@ import pytest
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cli.plugin.app import invoke
+from countersign.cli.plugin.commands.wait import wait_for
 from countersign.cli.plugin.exits import Exit
+from countersign.cli.plugin.options import OutputOptions
 from countersign.cli.plugin.output.progress import ProgressLog
+from countersign.cli.plugin.output.screen import Screen
+from countersign.client import Goal, waiting
+from countersign.client.errors import WaitTimeoutError
 from tests.support.fakes.api_over_http import AT_ONCE, StoringApi
+from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
 from tests.support.objects.builders import item
+from tests.support.virtual_time import in_virtual_time
 
 UPDATE = ProgressLog.update
 
@@ -71,4 +79,28 @@ def test_a_wait_that_times_out_shows_the_current_state(
     assert invoke(["wait", "scale-web", "--timeout", AT_ONCE]) == Exit.TIMEOUT
     state = "shop/scale-web is still Pending: Waiting for approval (0 of 1)."
     again = "To keep waiting: kubectl countersign wait scale-web -n shop --for end."
-    assert capsys.readouterr() == ("", f"error: {state} {again}\n")
+    assert capsys.readouterr() == ("", f"error: {state} The request continues. {again}\n")
+
+
+@for_each("code", [401, 403])
+def test_an_error_that_ends_a_wait_says_that_the_request_continues(code, api, capsys, monkeypatch):
+    monkeypatch.setattr(waiting, "_OUTAGE_SECONDS", 0.0)
+    monkeypatch.setattr(api, "watch", lambda _: (code, [{"message": "No."}]))
+    api.put("approvalrequests", item())
+    assert invoke(["wait", "scale-web"]) == (Exit.UNREACHABLE if code == 401 else Exit.REFUSED)
+    assert capsys.readouterr().err.endswith(
+        "Stopped waiting for shop/scale-web. The request continues. To keep waiting: kubectl "
+        "countersign wait scale-web -n shop --for end.\n"
+    )
+
+
+@for_each("is_answered", [False, True])
+@in_virtual_time
+async def test_a_wait_says_within_15_seconds_that_no_operator_answers(is_answered, capsys):
+    new = item() | {"status": {}}
+    events = [{"type": "MODIFIED", "object": item()}] if is_answered else []
+    server = Server([*events, asyncio.get_running_loop().create_future()])
+    with pytest.raises(WaitTimeoutError):
+        await wait_for(server.client, new, Goal.END, 15, Screen(), OutputOptions())
+    warning = "warning: shop/scale-web: The operator has not processed it yet."
+    assert capsys.readouterr().err.startswith(warning) is not is_answered

@@ -194,3 +194,31 @@ async def test_permanent_errors_end_the_wait() -> None:
     server = Server(ApiError("you may not watch", code=403))
     with pytest.raises(ApiError, match="you may not watch"):
         await waiting.wait(server.client, pending(), Goal.END, 60)
+
+
+LOGIN = ApiError("the token service timed out", code=401, reason="LoginFailed")
+FORBIDDEN, REFUSED = ApiError("cannot watch", code=403), ApiError("connection refused")
+
+
+@for_each("errors", [[LOGIN], [LOGIN] * 19, [REFUSED, FORBIDDEN, FORBIDDEN]])
+@in_virtual_time
+async def test_a_patient_wait_outlasts_a_failed_login_and_a_restart(errors):
+    server = Server(*errors, [modified(phase="Succeeded")])
+    ended = await waiting.wait(server.client, pending(), Goal.END, None, is_patient=True)
+    assert ended.phase == "Succeeded"
+
+
+@pytest.mark.parametrize(("errors", "seconds"), [([LOGIN] * 30, 60), ([FORBIDDEN], 0)])
+@in_virtual_time
+async def test_it_gives_up_after_a_minute_and_immediately_without_the_permission(errors, seconds):
+    with pytest.raises(ApiError):
+        await waiting.wait(Server(*errors).client, pending(), Goal.END, None, is_patient=True)
+    assert asyncio.get_running_loop().time() == seconds
+
+
+@in_virtual_time
+async def test_a_call_after_a_wait_is_repeated_only_while_that_can_help():
+    server = Server(LOGIN, REFUSED, item(), FORBIDDEN)
+    assert await waiting.patiently(lambda: server.client.get("scale-web")) == item()
+    with pytest.raises(ApiError, match="cannot watch"):
+        await waiting.patiently(lambda: server.client.get("scale-web"))

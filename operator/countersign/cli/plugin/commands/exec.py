@@ -19,6 +19,7 @@ from countersign.cli.plugin.options import ClusterOptions, TimeoutOptions, comma
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError, UnsuccessfulError, WaitTimeoutError
 from countersign.cluster.interface import OUTPUT_LIMIT
+from countersign.errors import ApiError
 from countersign.text.suggestions import suggested
 
 if TYPE_CHECKING:
@@ -144,8 +145,9 @@ async def _wait_for_output(
 
     reported, place = "", ""
     left = f"{request.key} stays open. To cancel it: {api.command_on(request, 'cancel')}"
+    versions = waiting.versions(client, request, is_patient=True)
     try:
-        async with asyncio.timeout(seconds), aclosing(waiting.versions(client, request)) as watch:
+        async with asyncio.timeout(seconds), aclosing(versions) as watch:
             with screen.waiting() as show:
                 async for request in watch:  # noqa: PLR1704 - its latest version
                     # A workload has several pods, and the default container can be a sidecar.
@@ -159,7 +161,7 @@ async def _wait_for_output(
                         reported = cause.reason
     except TimeoutError:
         raise WaitTimeoutError(f"{waiting.message_of(request)} {left}") from None
-    except asyncio.CancelledError:
+    except (asyncio.CancelledError, ApiError):
         screen.info(left)
         raise
     return request

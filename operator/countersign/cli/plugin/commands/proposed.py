@@ -108,8 +108,7 @@ def _show_warnings(screen: Screen, request: ApprovalRequest) -> None:
     from countersign.view.request import view_of
 
     for notice in view_of(request).notices:
-        text = f" {notice.text}: " if notice.command else f" {notice.text}"
-        screen.info(("warning:", "bold yellow"), text, (notice.command, "cyan"))
+        screen.warning(notice.text, notice.command)
 
 
 def _suggest_show(screen: Screen, request: ApprovalRequest) -> None:

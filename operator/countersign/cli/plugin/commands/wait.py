@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import sys
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
@@ -22,7 +23,7 @@ from countersign.cli.plugin.options import (
 )
 from countersign.cli.plugin.output.lines import phase
 from countersign.cli.plugin.output.screen import Screen
-from countersign.client.errors import ClientError, UnsuccessfulError
+from countersign.client.errors import ClientError, UnsuccessfulError, from_api_error
 from countersign.client.goal import Goal
 from countersign.client.transport.gather import send
 from countersign.cluster.interface import JsonObject
@@ -33,6 +34,8 @@ if TYPE_CHECKING:
     from countersign.client.api import Client
 
 _LAST_READ_SECONDS = 5.0
+_OPERATOR_SECONDS = 10.0
+"""How long the operator may ignore a request before the wait warns of that."""
 
 
 @dataclass(frozen=True)
@@ -148,15 +151,13 @@ async def wait_for(
     request = api.read(item)
     log = ProgressLog(screen, request, goal, shows_plan=shows_plan)
 
-    async def progress(request: ApprovalRequest) -> None:
-        log.update(request)
+    def is_in_trouble(latest: ApprovalRequest) -> bool:
+        return fail_fast and latest.trouble is not None
 
     try:
         with screen.waiting() as show:
             show(log.status)
-            request = await waiting.wait(
-                client, request, goal, seconds, progress, until_trouble=fail_fast
-            )
+            request = await _wait(client, request, goal, seconds, screen, is_in_trouble, log.update)
         if request.phase.terminal:
             log.update(request)
     finally:
@@ -171,6 +172,58 @@ async def wait_for(
             "this case, use --for healthy.",
         )
     return request
+
+
+async def wait_while(
+    client: Client,
+    request: ApprovalRequest,
+    is_so: Callable[[ApprovalRequest], bool],
+    seconds: float | None,
+    screen: Screen,
+) -> None:
+    """Wait while something is true of a request, without reporting its progress or its result."""
+    await _wait(client, request, Goal.END, seconds, screen, lambda latest: not is_so(latest))
+
+
+async def _wait(
+    client: Client,
+    request: ApprovalRequest,
+    goal: Goal,
+    seconds: float | None,
+    screen: Screen,
+    until: Callable[[ApprovalRequest], bool],
+    report: Callable[[ApprovalRequest], None] = lambda _: None,
+) -> ApprovalRequest:
+    """Wait, say so if no operator answers, and name the request in whatever ends the wait early."""
+    from countersign.client import waiting
+
+    latest = request
+    alarm: asyncio.TimerHandle | None = None
+
+    async def note(version: ApprovalRequest) -> None:
+        nonlocal latest, alarm
+        latest = version
+        report(version)
+        if alarm is not None:
+            alarm.cancel()
+        if waiting.is_unseen(version):
+            text = f"{version.key}: {waiting.message_of(version)}"
+            alarm = asyncio.get_running_loop().call_later(_OPERATOR_SECONDS, screen.warning, text)
+
+    try:
+        return await waiting.wait(
+            client, request, goal, seconds, note, until=until, is_patient=True
+        )
+    except ApiError as error:
+        explained = from_api_error(error, client.connection.server)
+        stopped = f"Stopped waiting for {request.key}. {waiting.how_to_go_on(latest, goal)}"
+        raise type(explained)(f"{explained} {stopped}") from error
+    except asyncio.CancelledError:
+        screen.info(f"Stopped waiting for {request.key}. {waiting.how_to_go_on(latest, goal)}")
+        raise
+    finally:
+        if alarm is not None:
+            alarm.cancel()
 
 
 async def _report_failure(client: Client, request: ApprovalRequest) -> str:

@@ -54,6 +54,12 @@ class Screen:
         """Write lines to standard error."""
         _write(self._error_console, lines)
 
+    def warning(self, text: str, command: str = "") -> None:
+        """Write a warning to standard error. Its last sentence introduces the ``command``."""
+        self.info(
+            ("warning:", "bold yellow"), f" {text}: " if command else f" {text}", (command, "cyan")
+        )
+
     def example(self, texts: Iterable[str]) -> None:
         """Write lines that a hint shows for copying to standard error, without wrapping them."""
         _write(self._error_console, (line("  ", (text, "cyan")) for text in texts))
