@@ -7,7 +7,6 @@ from dataclasses import replace
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import format_duration
-from countersign.cluster.metadata import Workload
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.affected_workloads import judged_workloads
@@ -24,15 +23,15 @@ from countersign.view.effect import consequences
 from countersign.view.headline import is_only_planned, no_help
 from countersign.view.model import ImpactRow, NetChange, RequestView, StepView
 from countersign.view.origin import Origin, origin_sections
+from countersign.view.restarts import needing_restart, restart_commands
 from countersign.view.rollback import rollback_summary
 from countersign.view.sections import sections_of
 from countersign.view.steps import OldValues, step_views
 from countersign.view.title import reason_of, title
 
-__all__ = ["OldValues", "restart_commands", "view_of"]
+__all__ = ["OldValues", "view_of"]
 
 _NAMED_WORKLOADS = 2
-_RESTARTABLE = ("Deployment", "StatefulSet", "DaemonSet")
 
 
 def view_of(
@@ -166,24 +165,14 @@ def _warnings(plan: Plan, radius: MeasuredRadius, language: Language) -> Iterato
 
 def _restart_warnings(plan: Plan, language: Language) -> Iterator[Phrase]:
     """Warn of pods that need a restart, and show the line that adds one to this request."""
-    affected = plan.blast_radius.affected if plan.blast_radius else ()
-    if stale := [each.name for each in affected if each.needs_restart]:
+    if stale := needing_restart(plan):
         restart = Phrase("The pods of {names} see this change only after a restart.")
         yield restart.of(names=language.listed(stale))
-    if commands := restart_commands(plan):
+    if commands := restart_commands(stale):
         yield Phrase(
             "If they fail after a later restart, this change is not rolled back. To restart them "
             "in this request, add the line: {command}"
         ).of(command=" && ".join(commands))
-
-
-def restart_commands(plan: Plan) -> list[str]:
-    """Return the commands that restart the workloads which would not read a changed ConfigMap."""
-    affected = plan.blast_radius.affected if plan.blast_radius else ()
-    stale = [Workload.parse(each.name) for each in affected if each.needs_restart]
-    names = " ".join(f"{w.kind.lower()}/{w.name}" for w in stale if w.kind in _RESTARTABLE)
-    of_argo = (f"kubectl argo rollouts restart {w.name}" for w in stale if w.kind == "Rollout")
-    return [*([f"kubectl rollout restart {names}"] if names else ()), *of_argo]
 
 
 def _observed_too_briefly(plan: Plan) -> list[str]:
@@ -191,8 +180,7 @@ def _observed_too_briefly(plan: Plan) -> list[str]:
     seconds = plan.safeguards.observe_seconds
     if seconds is None or seconds >= MOUNT_DELAY.total_seconds():
         return []
-    affected = plan.blast_radius.affected if plan.blast_radius else ()
-    starting = {each.name for each in affected if each.needs_restart}
+    starting = set(needing_restart(plan))
     starting |= {step.described for step in plan.steps if step.changes_template}
     users = (entry for _, entry in judged_workloads(plan) if entry.how == "Configuration")
     return list(dict.fromkeys(entry.name for entry in users if entry.name not in starting))

@@ -1,26 +1,45 @@
-"""The guide's pipeline in an ordinary week. `tests/delivery` runs it with a canary."""
+"""The guide's pipeline. `tests/twin` runs it for whole weeks, and `tests/delivery` with a canary."""
 
 from __future__ import annotations
 
+import json
+import re
+from copy import deepcopy
 from itertools import takewhile
 
 import pytest
 
+from countersign.api.approval_request import ApprovalRequest
+from countersign.client import connect
+from countersign.client.releases.other_requests import cancel_superseded
+from tests.support.cases.objects import apply
 from tests.support.cluster.pipeline import approvable, ended, run_pipeline, started_pipeline
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy, delete_policies
+from tests.support.cluster.steps import env_of
 from tests.support.cluster.team import temporary_team
 from tests.support.eventually import eventually
-from tests.support.objects.workloads import config_map, workload
+from tests.support.objects.workloads import autoscaler, config_map, widget, workload
 from tests.support.services.shop_page import shop_page
+from tests.twin.comparisons import serve_widgets
+from tests.twin.twins import grant_nodes_and_widgets
 
 
 @pytest.fixture
-def team(cluster, operator):
+def default_team(cluster, operator):
     with temporary_team(cluster, operator, "all") as team:
-        apply_policy(team, rollbackOnFailure=True, observeFor="1s")  # As in the recommended team.
         yield team
-        delete_policies(team)
+
+
+@pytest.fixture
+def team(default_team):
+    apply_policy(default_team, rollbackOnFailure=True, observeFor="1s")  # As it is recommended.
+    yield default_team
+    delete_policies(default_team)
+
+
+def kubectl_apply(team, *objects):
+    team.kubectl("apply", "-f", "-", input="\n".join(map(json.dumps, objects)))
 
 
 def release(pool):
@@ -69,8 +88,7 @@ def test_a_retry_has_the_result_of_the_request_that_still_runs(team, tmp_path):
         team.approve(name)
         eventually(lambda: team.revisions() == 2, what="the restart")
     with started_pipeline(team, tmp_path) as retry:
-        assert retry.stdout.readline() == "Nothing to change.\n"
-        assert name in retry.stdout.readline()
+        assert f"{name} already proposes these files" in retry.stdout.readline()
         People(team).run("alice", "cancel", name, "--roll-back", "--yes")
         said = ended(retry)
     assert (said.status, approvable(team)) == (1, []), said
@@ -90,7 +108,7 @@ def test_an_unchanged_release_passes_only_while_its_page_works(team, tmp_path):
     assert (down.status, "cart" in down.err, approvable(team)) == (1, True, []), down
 
 
-def test_a_run_warns_of_an_outdated_request_that_can_still_be_approved(team, tmp_path):
+def test_a_newer_run_cancels_the_request_that_a_retry_has_left_open(team, tmp_path):
     team.add(*release("10"))
     team.settled()
     with started_pipeline(team, tmp_path, *release("50")):
@@ -99,8 +117,98 @@ def test_a_run_warns_of_an_outdated_request_that_can_still_be_approved(team, tmp
         log = "".join(takewhile(lambda line: "Approvers can view it" not in line, retry.stderr))
     assert ("warning" in log, approvable(team)) == (False, [name]), log
     reverted = run_pipeline(team, tmp_path, *release("10"), approves=False)
-    assert (reverted.status, f"countersign cancel {name}" in reverted.err) == (0, True), reverted
+    assert (reverted.status, f"Canceled {team.namespace}/{name}" in reverted.err) == (0, True)
+    assert "A newer run has superseded it: dry-run-" in team.ended(name)["message"]
 
     table, names = (People(team).run("agent", "history", *args) for args in ((), ("-o", "name")))
-    assert ("dry-run-" in table.out, "--dry-runs" in table.err) == (False, True)
+    assert (re.findall("ago +dry-run-", table.out), "--dry-runs" in table.err) == ([], True)
     assert names.out.count("dry-run-") == 3
+
+
+async def test_a_cancellation_never_hits_a_request_that_has_just_been_approved(team):
+    team.add(*release("10"))
+    team.propose("earlier", action="kubectl rollout restart deployment/web")
+    team.when("earlier", lambda status: "approvers" in status, "to wait for approvers")
+    as_read = ApprovalRequest.model_validate(team.request("earlier"))
+    team.approve("earlier")
+    async with connect(str(team.cluster.kubeconfig), "agent") as client:
+        assert not await cancel_superseded(client, as_read, as_read)
+    assert team.ended("earlier")["phase"] == "Succeeded"
+
+
+def test_a_hotfix_that_was_copied_into_the_files_can_be_removed_by_them(default_team, tmp_path):
+    team, (settings, web) = default_team, release("10")
+    kubectl_apply(team, settings, web)
+    team.kubectl("set", "env", "deployment/web", "HOTFIX=on")
+    team.settled()
+    copied = deepcopy(web)
+    copied["spec"]["template"]["spec"]["containers"][0]["env"] = [{"name": "HOTFIX", "value": "on"}]
+    said = run_pipeline(team, tmp_path, settings, copied)
+    assert (said.status, team.revisions()) == (0, 2), said
+    assert all(text in said.err for text in ("low risk", "Update the last-applied record of web"))
+
+    assert run_pipeline(team, tmp_path, settings, web).status == 0
+    assert env_of(team.get("Deployment", "web")) == {}
+
+
+def test_a_green_run_names_what_it_has_left(default_team, tmp_path):
+    team, (settings, web) = default_team, release("10")
+    of_helm = deepcopy(web)
+    of_helm["spec"]["template"]["spec"]["containers"][0]["env"] = [{"name": "DEBUG", "value": "1"}]
+    for body in (deepcopy(settings), of_helm, config_map("of-helm")):
+        body["metadata"]["labels"] = {"app.kubernetes.io/managed-by": "Helm", "app": "web"}
+        body["metadata"]["annotations"] = {"meta.helm.sh/release-name": "shop"}
+        team.by("admin").create(body, team.namespace, fieldManager="helm").accepted()  # Helm 3
+    team.settled()
+    first = run_pipeline(team, tmp_path, settings, web, approves=False)
+    assert (first.status, "The file omits fields of Deployment" in first.err) == (0, True), first
+    assert "propose 'kubectl delete configmap/of-helm'" in first.err
+
+    # This release changes no object that the next one has, so no stamp leads to it.
+    service = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "admin"}}
+    service["spec"] = {"selector": {"app": "web"}, "ports": [{"port": 80}]}
+    assert run_pipeline(team, tmp_path, service).status == 0
+    (tmp_path / "release/Service.json").unlink()
+    removed = run_pipeline(team, tmp_path, approves=False)
+    [command] = re.findall(r"which still exists.*kubectl countersign (.*) -n ", removed.err)
+    assert (removed.status, command) == (0, "propose 'kubectl delete service/admin'"), removed
+    team.delete("Service", "admin")
+    assert "warning" not in run_pipeline(team, tmp_path, approves=False).err
+
+
+@pytest.mark.parametrize("can_view", [True, False])
+def test_an_installation_does_not_lose_its_hook(can_view, default_team, tmp_path):
+    team, hook = default_team, config_map("schema")
+    hook["metadata"]["annotations"] = {"helm.sh/hook": "post-install"}
+    if not can_view:
+        team.delete("RoleBinding", "test-users-view")
+        eventually(
+            lambda: not team.by("agent").may("get", "pods", namespace=team.namespace), what="it"
+        )
+    first = run_pipeline(team, tmp_path, hook, release("10")[1], approves=False)
+    assert (first.status, "installation hooks: ConfigMap schema" in first.err) == (2, True), first
+    assert len(team.requests()) == (0 if can_view else 1)
+
+
+def test_an_autoscaler_may_take_the_replicas_that_the_files_leave_to_it(default_team, tmp_path):
+    team, web = default_team, workload("Deployment", replicas=2)
+    kubectl_apply(team, web)
+    team.settled()
+    scaler = autoscaler("web", 2, 4)
+    scaler["spec"]["scaleTargetRef"]["name"] = "web"
+    team.create(scaler)
+    del web["spec"]["replicas"]
+    said = run_pipeline(team, tmp_path, web)
+    assert (said.status, team.get("Deployment", "web")["spec"]["replicas"]) == (0, 2), said
+
+
+@pytest.mark.parametrize(("ready", "health"), [("True", "Healthy"), ("False", "Unknown")])
+def test_a_dry_run_reads_any_custom_resource(ready, health, default_team):
+    team = default_team
+    serve_widgets(team.cluster)
+    grant_nodes_and_widgets(team)
+    condition = {"type": "Ready", "status": ready, "message": "Hidden.", "observedGeneration": 1}
+    team.create(widget() | {"status": {"conditions": [condition]}})
+    team.propose("look", dryRun=True, operation=apply(widget()))
+    seen = team.ended("look", recorded=False)["plan"]["presentHealth"]
+    assert (seen["health"], "Hidden" in seen["message"]) == (health, False)

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
 from countersign.client.errors import ClientError
-from countersign.client.proposing.manifests import ManifestFile, combined, short_name
+from countersign.client.proposing.manifests import ManifestFile, combined
 from countersign.cluster.interface import JsonObject
 from countersign.errors import RejectedError
 from countersign.operations.bases.manifest import read_manifest
@@ -15,10 +15,10 @@ from countersign.parsing.request_secrets import secret_problem
 
 
 class Release(NamedTuple):
-    """The files to apply, and the names of the hooks that are left out of them."""
+    """The files to apply, and the hooks that are left out of them."""
 
     files: list[ManifestFile]
-    hooks: list[str]
+    hooks: list[JsonObject]
 
 
 def release_of(files: Sequence[ManifestFile], not_passwords: Sequence[str]) -> Release:
@@ -27,10 +27,10 @@ def release_of(files: Sequence[ManifestFile], not_passwords: Sequence[str]) -> R
     Raises ``ClientError`` if several things prevent a request, and names them all. A single one is
     reported where the request is built.
     """
-    kept, hooks = list[ManifestFile](), list[str]()
+    kept, hooks = list[ManifestFile](), list[JsonObject]()
     for file in files:
         objects = file.objects()
-        hooks += map(short_name, filter(_is_left_out, objects))
+        hooks += filter(_is_left_out, objects)
         if len(others := [own for own in objects if not _is_left_out(own)]) == len(objects):
             kept.append(file)
         elif others:

@@ -21,6 +21,7 @@ from countersign.client.transport.gather import gather
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.errors import ApiError
+from countersign.operations.objects.gitops import HELM_RELEASE
 from countersign.policy.requirement import MAX_HISTORY
 from countersign.schema.resources import API_VERSION, PLURAL
 from countersign.stores.archive import CLUSTER, Archive
@@ -29,7 +30,6 @@ from countersign.timing.clock import Clock
 MIN_AGE = MAX_HISTORY
 """Policies look this far back at earlier requests."""
 _LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
-_HELM = "meta.helm.sh/release-name"
 _PROGRAMS = frozenset({"argocd-controller", "helm", "helm-controller", "kustomize-controller"})
 """Field managers that recreate deleted objects, even if they do not use server-side apply."""
 
@@ -155,7 +155,7 @@ def is_managed(metadata: JsonObject) -> bool:
     """
     annotations = metadata.get("annotations") or {}
     generated = metadata.get("generateName")  # A hook of Argo CD has another name at each sync.
-    if _HELM in annotations:
+    if HELM_RELEASE in annotations:
         return True
     if _LAST_APPLIED in annotations and (not generated or _has_name(annotations[_LAST_APPLIED])):
         return True

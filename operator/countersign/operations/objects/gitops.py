@@ -17,6 +17,8 @@ from countersign.schema.models import is_our_key
 
 ARGO_CD, ARGO_CD_REPLACING = "argocd-controller", "argocd-application-controller"
 HELM = "helm"
+HELM_RELEASE = "meta.helm.sh/release-name"
+"""The annotation with which Helm marks the objects of a release."""
 _BOOKKEEPING = ("kubectl.kubernetes.io/", "deployment.kubernetes.io/")
 TRACKING_ID = "argocd.argoproj.io/tracking-id"
 _TRACKING = {

@@ -26,6 +26,10 @@ def is_skipped_in_upgrades(manifest: JsonObject) -> bool:
     return is_hook(manifest) and is_for_others
 
 
+def is_for_installations(manifest: JsonObject) -> bool:
+    return not _occasions(manifest, _HELM).isdisjoint(("pre-install", "post-install"))
+
+
 def _occasions(manifest: JsonObject, key: str) -> set[str]:
     listed = str(part(manifest, "metadata", "annotations").get(key) or "")
     return {word.strip().lower() for word in listed.split(",")} - {""}

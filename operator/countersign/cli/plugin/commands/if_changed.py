@@ -1,116 +1,221 @@
-"""The option ``--if-changed`` of ``propose``: a release asks approvers only if it has news."""
+"""The option ``--if-changed`` of ``propose``: carries out the answers of ``answer_for``."""
 
 from __future__ import annotations
 
 import asyncio
-from dataclasses import dataclass
+from collections.abc import Sequence
+from copy import deepcopy
+from dataclasses import dataclass, field
+from functools import partial
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.outcome import Health
-from countersign.cli.plugin.commands.wait import print_result, wait_for, write_latest
+from countersign.cli.plugin.commands.wait import print_result, wait_for, wait_while, write_latest
 from countersign.cli.plugin.inputs.request_options import PlanWaitOptions
 from countersign.cli.plugin.options import OutputOptions
+from countersign.cli.plugin.output.run_log import RunLog, failure_message
 from countersign.cli.plugin.output.screen import Screen
-from countersign.client import proposals, releases
-from countersign.client.api import Client, command_on
-from countersign.client.errors import UnsuccessfulError
+from countersign.client import proposals
+from countersign.client.api import Client
+from countersign.client.errors import UnsuccessfulError, WaitTimeoutError
 from countersign.client.goal import Goal
+from countersign.client.proposing import installation_hooks
+from countersign.client.proposing.manifests import short_name
+from countersign.client.releases import bodies, other_requests
+from countersign.client.releases.answer import (
+    Answer,
+    Await,
+    Blocked,
+    Cancel,
+    EndedBadly,
+    Follow,
+    NotHealthy,
+    Pass,
+    Propose,
+    Repeat,
+    Situation,
+    answer_for,
+    is_under_way,
+    rivals_in,
+)
+from countersign.client.releases.leftovers import leftovers_of
+from countersign.client.releases.runs import Run
+from countersign.client.waiting import patiently
 from countersign.cluster.interface import JsonObject
 from countersign.operations.model.plan import Plan
-from countersign.view.title import title
 
 _PAUSES = (5, 10, 15)
 """Seconds before each further dry run while pods are starting, as they do after autoscaling."""
 _QUIET = OutputOptions()
 
 
-@dataclass(frozen=True)
+@dataclass
 class IfChanged:
-    """Makes dry runs of a request's ``body``, and answers if it has nothing to change."""
+    """One run. ``hooks`` and the names of ``unchanged`` objects are left out of its ``body``.
+
+    Its methods raise ``UnsuccessfulError`` if the release has not reached the goal.
+    """
 
     client: Client
     body: JsonObject
     until: PlanWaitOptions
     screen: Screen
     output: OutputOptions
+    hooks: Sequence[JsonObject] = ()
+    unchanged: Sequence[str] = ()
+    _given: JsonObject = field(init=False)
+    """The body without the restarts that the run adds."""
+    _run: Run = field(init=False)
+    _dry_run: ApprovalRequest = field(init=False)
+    _older: list[ApprovalRequest] | None = None
+    _own: list[ApprovalRequest] = field(default_factory=list)
+    _reported: JsonObject | None = None
+    """The request that a program gets as the output, unless the run proposes one."""
+
+    def __post_init__(self) -> None:
+        self._given = deepcopy(self.body)
+        self._log = RunLog(self.screen, is_for_programs=self.output.for_programs)
 
     async def has_answered(self) -> bool:
-        """Answer if nothing would change. Otherwise, complete ``body``, and return False.
-
-        Raises ``UnsuccessfulError`` if the unchanged release has not reached the goal.
-        """
-        dry_run, plan = await self._dry_run()
-        for command in releases.add_restarts(self.body, plan):
-            self.screen.info("Added, so that pods read their new settings: ", (command, "cyan"))
-        await self._warn_of_rivals(dry_run)
-        if plan.does_anything:
-            return False
-        self._say("Nothing to change.")
-        answer = dry_run
+        """Answer without a new request if possible, or else complete ``body`` and return False."""
         try:
-            earlier = await self._earlier_requests(dry_run)
-            for answer in earlier:
-                await self._follow(answer)
-            # A result that is an hour old does not show whether the release still works.
-            is_fresh = any(not request.phase.terminal for request in earlier)
-            if self.until.goal is Goal.HEALTHY and not is_fresh:
-                await self._check_present_health(plan)
+            await self._begin()
+            answer = await self._final_answer()
+            if isinstance(answer, Propose):
+                self._reported = None
+                self._log.restarts(answer.restarts)
+                self.body |= bodies.with_restarts(self._given, answer.restarts)
+            return not isinstance(answer, Propose)
         finally:
-            if self.output.for_programs:
-                await write_latest(self.client, answer.to_json(), self.screen, self.output)
-        return True
+            if self._reported is not None and self.output.for_programs:
+                await write_latest(self.client, self._reported, self.screen, self.output)
 
-    async def _dry_run(self) -> tuple[ApprovalRequest, Plan]:
-        item = await proposals.propose(self.client, releases.as_dry_run(self.body))
+    async def confirm(self, request: ApprovalRequest) -> None:
+        """Check the release again, after the request for ``body`` has reached the goal."""
+        if await self._goes_on_after(request):
+            await self._final_answer()
+
+    async def _begin(self) -> None:
+        body = bodies.as_dry_run(bodies.marked(self._given, None))
+        self._reported = await proposals.propose(self.client, body)
+        self._dry_run = await self._ended(self._reported)
+        self._run = Run.starting_with(self._dry_run, self._plan)
+        self._given = bodies.marked(self._given, self._run)
+        installation_hooks.check_with_plan(self.hooks, self._plan)
+
+    async def _final_answer(self) -> Propose | Pass:
+        """Carry out answers until the run passes, fails, or needs its first request."""
+        pauses = iter(_PAUSES)
+        while True:
+            situation = await patiently(self._situation)
+            answer = answer_for(situation)
+            if _is_progressing(answer) and (pause := next(pauses, None)):
+                await asyncio.sleep(pause)
+                answer = Repeat()
+            if not isinstance(answer, Cancel | Await | Repeat):
+                await self._report(situation, answer)
+            if final := await self._carry_out(answer):
+                return final
+
+    async def _carry_out(self, answer: Answer) -> Propose | Pass | None:
+        """Return None if the run has to ask again."""
+        match answer:
+            case Cancel(requests):
+                await self._cancel(requests)
+            case Await(request):
+                await self._await(request)
+                await self._repeat_dry_run()
+            case Repeat():
+                await self._repeat_dry_run()
+            case Follow(request) | EndedBadly(request):  # Following the latter reports its failure.
+                self._log.following(request)
+                return None if await self._follow(request.to_json()) else Pass()
+            case Propose(restarts) if self._own:
+                self._log.restarts(restarts)
+                body = bodies.only_restarts(self._given, restarts)
+                await self._follow((await proposals.propose_once(self.client, body)).item)
+            case Propose() | Pass():
+                return answer
+            case _:
+                raise UnsuccessfulError(failure_message(answer, self._own))
+        return None
+
+    async def _situation(self) -> Situation:
+        client, run, dry_run = self.client, self._run, self._dry_run
+        recent = await other_requests.recent_requests(client, run, dry_run)
+        if self._older is None:
+            known = {request.metadata.uid for request in recent}
+            self._older = await other_requests.older_requests(client, run, dry_run, known)
+        own = {request.metadata.uid for request in self._own}
+        others = [request for request in (*recent, *self._older) if request.metadata.uid not in own]
+        goal = self.until.goal if self.until.wait else None
+        return Situation(run, self._plan, goal, others, self._own)
+
+    async def _report(self, situation: Situation, answer: Answer) -> None:
+        """Log what the run leaves as it is, before it proposes, follows a request, or ends."""
+        if not isinstance(answer, Blocked):  # Its error says the same.
+            self._log.rivals(rivals_in(situation))
+        if not self._own:
+            left_out = [*map(short_name, self.hooks), *self.unchanged]
+            run, plan, others = situation.run, situation.plan, situation.others
+            self._log.leftovers(await leftovers_of(self.client, run, plan, others, left_out))
+            if not (situation.plan.does_anything or isinstance(answer, Propose | Follow)):
+                self._log.unchanged(self._dry_run)
+        if isinstance(answer, Pass) and answer.seen is not None:
+            self._log.healthy(answer.seen, is_after_request=bool(self._own))
+
+    async def _cancel(self, requests: Sequence[ApprovalRequest]) -> None:
+        for request in requests:
+            cancel = partial(other_requests.cancel_superseded, self.client, request, self._dry_run)
+            if await patiently(cancel):
+                self._log.canceled(request)
+
+    async def _await(self, request: ApprovalRequest) -> None:
+        self._log.awaiting(request)
         try:
-            request = await wait_for(
-                self.client, item, Goal.END, self.until.seconds, self.screen, _QUIET
-            )
-        except UnsuccessfulError:
-            if self.output.for_programs:
-                await write_latest(self.client, item, self.screen, self.output)
-            raise
-        if request.status.plan is None:
-            raise UnsuccessfulError(f"{request.key} has ended without a plan.")
-        return request, request.status.plan
+            await wait_while(self.client, request, is_under_way, self.until.seconds, self.screen)
+        except WaitTimeoutError as error:
+            raise WaitTimeoutError(f"{error} Run this command again after it has ended.") from None
 
-    async def _warn_of_rivals(self, dry_run: ApprovalRequest) -> None:
-        for other in await releases.waiting_rivals(self.client, self.body, dry_run):
-            self.screen.info(
-                ("warning:", "bold yellow"),
-                f" {other.key} is {other.phase}, and can still change these objects: "
-                f"{title(other)}. If it is outdated: ",
-                (command_on(other, "cancel"), "cyan"),
-            )
-
-    async def _earlier_requests(self, dry_run: ApprovalRequest) -> list[ApprovalRequest]:
-        wants_result = self.until.wait and self.until.goal in (Goal.END, Goal.HEALTHY)
-        return await releases.requests_in_place(self.client, dry_run) if wants_result else []
-
-    async def _follow(self, request: ApprovalRequest) -> None:
-        """Wait for a request that has made the change, and print its result."""
-        self._say(f"{request.key} has changed these objects, so its result counts.")
-        until, item = self.until, request.to_json()
-        ended = await wait_for(self.client, item, until.goal, until.seconds, self.screen, _QUIET)
+    async def _follow(self, item: JsonObject) -> bool:
+        """Wait for a request, print its result, and return whether the run goes on."""
+        self._reported, until = item, self.until
+        if not until.wait:
+            return False
+        ended = await wait_for(
+            self.client, item, until.goal, until.seconds, self.screen, _QUIET, shows_plan=True
+        )
         if not self.output.for_programs:
             print_result(self.screen, ended)
+        return await self._goes_on_after(ended)
 
-    async def _check_present_health(self, plan: Plan) -> None:
-        """Raise ``UnsuccessfulError`` unless a dry run has seen that everything works."""
-        for pause in _PAUSES:
-            if plan.present_health and plan.present_health.health == Health.PROGRESSING:
-                await asyncio.sleep(pause)
-                _, plan = await self._dry_run()
-        if plan.does_anything:
-            raise UnsuccessfulError("The objects have changed meanwhile. Run the command again.")
-        if (seen := plan.present_health) is None:
-            raise UnsuccessfulError(
-                "This cluster's Countersign does not report whether unchanged objects work. Ask an "
-                "administrator to upgrade it."
-            )
-        if seen.health != Health.HEALTHY:
-            raise UnsuccessfulError(f"The health of the release is {seen.health}. {seen.message}")
-        self._say(seen.message or "It has no pods, Jobs or controllers to check.")
+    async def _goes_on_after(self, request: ApprovalRequest) -> bool:
+        """Repeat the dry run after a request of the run, unless its result is all that counts."""
+        self._own.append(request)
+        if self.until.goal is not Goal.HEALTHY or bodies.only_files(self._given) is None:
+            return False
+        await self._repeat_dry_run()
+        return True
 
-    def _say(self, text: str) -> None:
-        (self.screen.info if self.output.for_programs else self.screen.print)(text)
+    async def _repeat_dry_run(self) -> None:
+        given = (self._own and bodies.only_files(self._given)) or self._given
+        body = bodies.as_dry_run(given)
+        item = await patiently(partial(proposals.propose, self.client, body))
+        if not self._own:
+            self._reported = item
+        self._dry_run = await self._ended(item)
+
+    async def _ended(self, dry_run: JsonObject) -> ApprovalRequest:
+        seconds = self.until.seconds
+        return await wait_for(self.client, dry_run, Goal.END, seconds, self.screen, _QUIET)
+
+    @property
+    def _plan(self) -> Plan:
+        if (plan := self._dry_run.status.plan) is None:
+            raise UnsuccessfulError(f"{self._dry_run.key} has ended without a plan.")
+        return plan
+
+
+def _is_progressing(answer: Answer) -> bool:
+    seen = answer.seen if isinstance(answer, NotHealthy) else None
+    return seen is not None and seen.health == Health.PROGRESSING

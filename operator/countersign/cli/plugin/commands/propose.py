@@ -34,6 +34,7 @@ from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
 
 if TYPE_CHECKING:
+    from countersign.api.approval_request import ApprovalRequest
     from countersign.client.api import Client
     from countersign.client.proposals import Proposal
 
@@ -113,22 +114,21 @@ async def propose(
             proposed = Proposed(await playbooks.repair_body(client, repair, spec, terms.name))
         else:
             proposed = source.read(outline, spec, terms.name, where, drafts)
-        await _prepare(client, proposed, screen)
+        unchanged, run = await _prepare(client, proposed, screen), None
         if until.if_changed:
             from countersign.cli.plugin.commands.if_changed import IfChanged
 
-            if await IfChanged(client, proposed.body, until, screen, output).has_answered():
+            run = IfChanged(client, proposed.body, until, screen, output, proposed.hooks, unchanged)
+            if await run.has_answered():
                 return
         proposal = await _propose(client, proposed, screen)
-        if not until.wait or not output.for_programs:
-            show_proposed(screen, proposal.item, output, created=proposal.created)
-        warn_of_others(screen, proposal)
+        _report_proposal(proposal, screen, output, will_wait=until.wait)
         if not repair:
             await repairs.warn_of_missing_incident(client, screen, proposal.item)
-        if not proposal.created:
-            screen.info("No new request was created. To create another one, add --name NAME.")
         if until.wait:
-            await _wait_and_show(client, proposal.item, until.goal, seconds, screen, output)
+            ended = await _wait_and_show(client, proposal.item, until.goal, seconds, screen, output)
+            if run is not None:
+                await run.confirm(ended)
         elif not output.for_programs:
             await show_plan(client, proposal.item, screen, output)
 
@@ -147,6 +147,16 @@ def _kept_on_error(screen: Screen) -> Iterator[list[Path]]:
         path.unlink(missing_ok=True)
 
 
+def _report_proposal(
+    proposal: Proposal, screen: Screen, output: OutputOptions, *, will_wait: bool
+) -> None:
+    if not (will_wait and output.for_programs):  # A program gets the request after the wait.
+        show_proposed(screen, proposal.item, output, created=proposal.created)
+    warn_of_others(screen, proposal)
+    if not proposal.created:
+        screen.info("No new request was created. To create another one, add --name NAME.")
+
+
 async def _wait_and_show(
     client: Client,
     item: JsonObject,
@@ -154,8 +164,8 @@ async def _wait_and_show(
     seconds: float | None,
     screen: Screen,
     output: OutputOptions,
-) -> None:
-    """Wait until the request has reached a goal, and print its plan and its state."""
+) -> ApprovalRequest:
+    """Wait until the request has reached a goal, print its plan and its state, and return it."""
     request = await wait_for(client, item, goal, seconds, screen, output, shows_plan=True)
     check_not_denied(request)
     if not output.for_programs:
@@ -163,26 +173,34 @@ async def _wait_and_show(
 
         screen.print_lines(brief(request, datetime.now(UTC)))
         await advise_on_call(client, request, screen)
+    return request
 
 
-async def _prepare(client: Client, proposed: Proposed, screen: Screen) -> None:
-    """Compare the action with the cluster, and leave out the objects that need no change."""
+async def _prepare(client: Client, proposed: Proposed, screen: Screen) -> list[str]:
+    """Compare the action with the cluster, and leave out the objects that need no change.
+
+    Returns the names of those objects.
+    """
     from countersign.client import unchanged_objects
-    from countersign.client.proposing import contexts, exported_objects
+    from countersign.client.proposing import contexts, exported_objects, installation_hooks
+    from countersign.client.proposing.manifests import short_name
 
     for note in proposed.notes:
         screen.info(note)
     contexts.check_contexts(proposed.commands, client)
     body, files = proposed.body, proposed.files
     if not files:
-        return
+        return []
     namespace = body["metadata"].get("namespace") or client.namespace
     for name in await exported_objects.check_current(client, files, namespace):
         screen.info(_WARNING, f"Cannot check whether {name} has changed since it was exported.")
+    await installation_hooks.check_with_own_access(client, proposed.hooks, files, namespace)
     unchanged = await unchanged_objects.leave_out_unchanged(client, body)
-    groups = {"as unchanged": unchanged, "as hooks that an upgrade does not run": proposed.hooks}
+    hooks = list(map(short_name, proposed.hooks))
+    groups = {"as unchanged": unchanged, "as hooks that an upgrade does not run": hooks}
     if reasons := [f"{why}: {', '.join(names)}" for why, names in groups.items() if names]:
         screen.info(f"Left out {'; '.join(reasons)}.")
+    return unchanged
 
 
 async def _propose(client: Client, proposed: Proposed, screen: Screen) -> Proposal:

@@ -37,8 +37,8 @@ class Proposed:
     files: Sequence[ManifestFile] = ()
     notes: Sequence[str] = ()
     commands: Sequence[Command] = ()
-    hooks: Sequence[str] = ()
-    """The names of the hooks that are left out of the files."""
+    hooks: Sequence[JsonObject] = ()
+    """The hooks that are left out of the files."""
 
 
 @dataclass(frozen=True)

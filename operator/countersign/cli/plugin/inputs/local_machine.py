@@ -18,6 +18,7 @@ from countersign.client.proposing.equivalents import command_with
 from countersign.client.proposing.manifests import ManifestFile
 from countersign.client.proposing.release_files import release_of
 from countersign.client.steps import Machine, ProposedStep
+from countersign.cluster.interface import JsonObject
 from countersign.operations.objects.documents import DocumentError, document
 from countersign.parsing.characters import MAX_TEXT
 from countersign.parsing.pasted.outline import Command
@@ -40,14 +41,14 @@ def read_manifests(options: FileOptions) -> list[ManifestFile]:
 class LocalMachine(Machine):
     """``drafts`` collects the files that the user has edited, and ``notes`` what to tell them.
 
-    ``hooks`` collects the names of the hooks that are left out of files.
+    ``hooks`` collects the hooks that are left out of files.
     """
 
     where: ClusterOptions
     drafts: list[Path]
     not_passwords: Sequence[str] = ()
     notes: list[str] = field(default_factory=list)
-    hooks: list[str] = field(default_factory=list)
+    hooks: list[JsonObject] = field(default_factory=list)
 
     def read(self, command: Command, files: FileOptions) -> list[ManifestFile]:
         if (name := command.pipeline.stdin_file) is None:

@@ -179,8 +179,9 @@ class PlanWaitOptions(TimeoutOptions):
         bool,
         typer.Option(
             "--if-changed",
-            help="Make a dry run first, and ask no approver if nothing would change. Also restart "
-            "the workloads that would not read their changed ConfigMap.",
+            help="For pipelines: make a dry run first, and ask no approver if nothing would "
+            "change. Also cancel the pending requests of earlier runs, wait for running requests "
+            "on the same objects, and restart the workloads whose ConfigMap changes.",
         ),
     ] = False
     wait: Annotated[

@@ -1,0 +1,289 @@
+"""``answer_for`` decides what a run does next, from its latest dry run and the other requests.
+
+It is pure. A run asks it again after each step, also after its own request has succeeded, so a
+first run and its retry are judged alike.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import TypeAlias
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.outcome import ChangeState, Health
+from countersign.api.phase import MOVING, Phase
+from countersign.api.step_states import Step
+from countersign.client.goal import Goal
+from countersign.client.releases.restarts import Restarts, restarted_by, restarts_for
+from countersign.client.releases.runs import Key, Run, changed_objects, content_of, objects_of
+from countersign.client.waiting import has_reached, is_unseen
+from countersign.evidence.change_state import change_state_of, step_state_of
+from countersign.operations.model.change import REPLICAS
+from countersign.operations.model.plan import Plan, PresentHealth
+from countersign.operations.reverse.dependencies import is_created
+from countersign.schema.notices import AUTOSCALED
+
+RECENT = timedelta(hours=1)
+"""For so long, a bad result counts. The request has seen more than a dry run can."""
+_MAY_BE_IN_PLACE = (ChangeState.APPLIED, ChangeState.PARTIAL, ChangeState.UNKNOWN)
+
+
+@dataclass(frozen=True)
+class Situation:
+    """What a run knows. ``plan`` is that of its latest dry run, and ``others`` were read after it.
+
+    ``own`` are the requests that the run has followed, and that have reached its goal. ``goal`` is
+    None if it waits for nothing.
+    """
+
+    run: Run
+    plan: Plan
+    goal: Goal | None
+    others: Sequence[ApprovalRequest] = ()
+    own: Sequence[ApprovalRequest] = ()
+
+
+@dataclass(frozen=True)
+class Cancel:
+    """Cancel the pending requests that the run supersedes, and ask again."""
+
+    requests: tuple[ApprovalRequest, ...]
+
+
+@dataclass(frozen=True)
+class Await:
+    """Wait while another request is under way, and repeat the dry run."""
+
+    request: ApprovalRequest
+
+
+@dataclass(frozen=True)
+class Follow:
+    """Take the result of an earlier run's request, which is under way with the same content."""
+
+    request: ApprovalRequest
+
+
+@dataclass(frozen=True)
+class Repeat:
+    """Repeat the dry run, because a request has changed the objects since."""
+
+
+@dataclass(frozen=True)
+class Propose:
+    """Propose the files with these restarts, or after the run's own request only the restarts."""
+
+    restarts: Restarts
+
+
+@dataclass(frozen=True)
+class Pass:
+    """``seen`` is None if the goal needs no health, or the run's own request has shown it."""
+
+    seen: PresentHealth | None = None
+
+
+@dataclass(frozen=True)
+class Outdated:
+    """Fail, because a newer run of the pipeline has other files. ``request`` is one of its own."""
+
+    request: ApprovalRequest
+
+
+@dataclass(frozen=True)
+class Blocked:
+    """Fail, because an earlier run's request can still give the objects other content."""
+
+    request: ApprovalRequest
+
+
+@dataclass(frozen=True)
+class ChangedSince:
+    """Fail, because another writer has changed objects during the run's own request."""
+
+    objects: tuple[str, ...]
+
+
+@dataclass(frozen=True)
+class NotRestarted:
+    """Fail, because workloads have old pods even after the run has restarted them."""
+
+    workloads: tuple[str, ...]
+
+
+@dataclass(frozen=True)
+class EndedBadly:
+    """Fail with the result of a recent request, whose change is in place."""
+
+    request: ApprovalRequest
+
+
+@dataclass(frozen=True)
+class NotHealthy:
+    """Fail with what the dry run has seen; None if the operator is too old to report it."""
+
+    seen: PresentHealth | None
+
+
+Failure: TypeAlias = Outdated | Blocked | ChangedSince | NotRestarted | EndedBadly | NotHealthy
+Answer: TypeAlias = Cancel | Await | Follow | Repeat | Propose | Pass | Failure
+
+
+def answer_for(situation: Situation) -> Answer:
+    """Return the first that applies: about other requests, about the objects, about the health."""
+    return _about_requests(situation) or _about_objects(situation) or _about_health(situation)
+
+
+# --- Other requests -------------------------------------------------------------------------------
+
+
+def _about_requests(situation: Situation) -> Answer | None:
+    run, pending = situation.run, rivals_in(situation)
+    if superseded := tuple(request for request in _pending(situation) if _supersedes(run, request)):
+        return Cancel(superseded)
+    changing = [request for request in situation.others if _changes_objects(situation, request)]
+    if request := next(filter(is_under_way, changing), None):
+        is_same = request.spec.requested_by == run.requester and content_of(request) == run.content
+        return Follow(request) if is_same and not request.spec.cancelled else Await(request)
+    started = (request for request in changing if request.progress is not None)
+    if any(own.ended_at and own.ended_at > situation.plan.planned_at for own in started):
+        return Repeat()
+    return next((Blocked(request) for request in pending if _earlier_run(run, request)), None)
+
+
+def is_under_way(request: ApprovalRequest) -> bool:
+    """Whether a request has started, or the operator is about to decide whether it does."""
+    if request.phase is not Phase.PENDING or request.current_plan is None:
+        return request.phase in MOVING
+    is_undecided = is_unseen(request) or not has_reached(request, Goal.PLANNED)
+    return is_undecided and not request.spec.cancelled
+
+
+def rivals_in(situation: Situation) -> list[ApprovalRequest]:
+    """Return the pending requests that would give some of the run's objects other content."""
+    own = situation.run.content
+
+    def is_rival(request: ApprovalRequest) -> bool:
+        shared, theirs = changed_objects(request) & own.keys(), content_of(request)
+        return any(theirs[key] != own[key] for key in shared & theirs.keys())
+
+    return list(filter(is_rival, _pending(situation)))
+
+
+def _pending(situation: Situation) -> Iterator[ApprovalRequest]:
+    """Yield the requests that wait for approvers or for their time."""
+    for request in situation.others:
+        may_run = not (request.spec.dry_run or request.spec.cancelled)
+        if may_run and request.phase is Phase.PENDING and not is_under_way(request):
+            yield request
+
+
+def _changes_objects(situation: Situation, request: ApprovalRequest) -> bool:
+    objects = {*situation.run.content, *(step.target.key for step in situation.plan.steps)}
+    return not request.spec.dry_run and not objects.isdisjoint(changed_objects(request))
+
+
+def _earlier_run(run: Run, request: ApprovalRequest) -> Run | None:
+    """Return the run that has made a request, if it is an earlier one of the same requester."""
+    other = Run.of(request)
+    is_earlier = other and other.requester == run.requester and other.started < run.started
+    return other if is_earlier else None
+
+
+def _supersedes(run: Run, request: ApprovalRequest) -> bool:
+    """Whether canceling a pending request loses nothing that the run does not replace."""
+    other = _earlier_run(run, request)
+    if other is None or not run.is_of_same_pipeline(other) or other.content == run.content:
+        return False
+    # Approvers have decided about a request that only waits for its time.
+    has_approvals = request.current_plan is not None and not request.status.missing_signatures
+    steps = (step.planned for step in request.steps if step.planned.stays_applied)
+    existing = (step for step in steps if not (is_created(step) or step.operation.is_restart))
+    return not has_approvals and all(step.target.key in run.content for step in existing)
+
+
+# --- The objects ----------------------------------------------------------------------------------
+
+
+def _about_objects(situation: Situation) -> Answer | None:
+    plan, own = situation.plan, situation.own
+    restarts = restarts_for(plan, (*situation.others, *own))
+    if own:
+        if changed := tuple(_changed_since(situation)):
+            return ChangedSince(changed)
+        restarted = {name for request in own for name in restarted_by(request)}
+        if in_vain := tuple(name for name in restarts.overdue if name in restarted):
+            return NotRestarted(in_vain)
+        restarts = Restarts(overdue=restarts.overdue)
+    if not (restarts.added or (plan.does_anything and not own)):
+        return None
+    newer = (request for request in situation.others if _is_of_newer_run(situation.run, request))
+    return next(map(Outdated, newer), Propose(restarts))
+
+
+def _is_of_newer_run(run: Run, request: ApprovalRequest) -> bool:
+    """Whether a run with other files has started while this one was waiting."""
+    other = Run.of(request)
+    if other is None or other.started <= run.started:
+        return False
+    return run.is_of_same_pipeline(other) and other.content != run.content
+
+
+def _changed_since(situation: Situation) -> Iterator[str]:
+    """Yield the objects that differ from the files, although the run's request has succeeded.
+
+    That request has judged what it wrote itself, unless another one has followed it. Those values
+    can differ on purpose: a Job may have expired, or a later command has set the field again.
+    """
+    last = max(filter(None, (request.status.approved_at for request in situation.own)))
+    later = (other for other in situation.others if (other.status.approved_at or last) > last)
+    unjudged = {key for other in later for key in changed_objects(other)}
+    steps = (step.planned for request in situation.own for step in request.steps)
+    judged = [step for step in steps if step.target.key not in unjudged]
+    created = {step.target.key for step in judged if is_created(step)}
+    expected = {(step.described, change.field) for step in judged for change in step.in_full}
+    notices = situation.plan.notices or ()
+    expected |= {(notice.target, REPLICAS) for notice in notices if notice.reason == AUTOSCALED}
+    for step in (step for step in situation.plan.steps if step.target.key not in created):
+        if any((step.described, change.field) not in expected for change in step.in_full):
+            yield step.described
+
+
+# --- The health -----------------------------------------------------------------------------------
+
+
+def _about_health(situation: Situation) -> Answer:
+    goal, seen = situation.goal, situation.plan.present_health
+    if goal not in (Goal.END, Goal.HEALTHY):
+        return Pass()
+    results = (_bad_result_on(key, situation, goal) for key in situation.run.content)
+    if request := next(filter(None, results), None):
+        return EndedBadly(request)
+    if goal is Goal.END or (seen is None and situation.own):
+        return Pass()
+    return Pass(seen) if seen and seen.health == Health.HEALTHY else NotHealthy(seen)
+
+
+def _bad_result_on(key: Key, situation: Situation, goal: Goal) -> ApprovalRequest | None:
+    """Return the recent request that has left an object as it is, if it has missed the goal."""
+    since = situation.plan.planned_at - RECENT
+    requests = (*situation.others, *situation.own)
+    recent = [each for each in requests if each.ended_at and each.ended_at >= since]
+    executed = [each for each in recent if each.progress is not None and key in objects_of(each)]
+    for request in sorted(executed, key=lambda each: each.ended_at or since, reverse=True):
+        is_overwritten = change_state_of(request) not in (ChangeState.APPLIED, ChangeState.NONE)
+        if has_reached(request, goal) or (request.phase is Phase.SUCCEEDED and is_overwritten):
+            return None
+        if steps := [step for step in request.steps if _has_left(request, step, key)]:
+            # No one follows up on a failure, so only the files show that others have replaced it.
+            is_file = any(step.planned.operation.manifest for step in steps)
+            has_other_file = is_file and content_of(request)[key] != situation.run.content[key]
+            return None if has_other_file else request
+    return None
+
+
+def _has_left(request: ApprovalRequest, step: Step, key: Key) -> bool:
+    is_on_object = step.planned.target.key == key and step.planned.stays_applied
+    return is_on_object and step_state_of(request, step) in _MAY_BE_IN_PLACE

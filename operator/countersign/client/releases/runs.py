@@ -1,0 +1,101 @@
+"""A run of a pipeline, and how its requests show which run has made them.
+
+Anyone who can patch a request can edit its annotations. They only decide what a run does with the
+requests of its own requester, who may cancel those anyway.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from typing import TypeAlias
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.workloads import OF_RELEASES
+from countersign.schema.models import format_time
+from countersign.schema.resources import GROUP
+
+STARTED = f"{GROUP}/run-started"
+"""The annotation with the time of a run's first plan. It is empty in the dry run that has it."""
+RELEASES = f"{GROUP}/run-releases"
+"""The annotation that lists ``subjects_of`` the run, so that a list of only metadata has them."""
+
+Key: TypeAlias = tuple[str, str]
+"""The ``key`` of a step's target."""
+
+
+@dataclass(frozen=True)
+class Run:
+    """One call of the command. ``content`` is what it wants of each object, apart from restarts."""
+
+    requester: str | None
+    started: datetime
+    subjects: frozenset[str]
+    content: Mapping[Key, object]
+
+    @classmethod
+    def starting_with(cls, dry_run: ApprovalRequest, plan: Plan) -> Run:
+        """Return the run whose first dry run has this plan."""
+        return cls(
+            dry_run.spec.requested_by, plan.planned_at, subjects_of(plan), content_of(dry_run)
+        )
+
+    @classmethod
+    def of(cls, request: ApprovalRequest) -> Run | None:
+        """Return the run that has made a planned request; None if it was proposed otherwise."""
+        annotations, plan = request.metadata.annotations or {}, request.status.plan
+        if plan is None or STARTED not in annotations:
+            return None
+        if not annotations[STARTED]:
+            return cls.starting_with(request, plan)
+        try:
+            started = datetime.fromisoformat(annotations[STARTED]).replace(tzinfo=UTC)
+        except ValueError:
+            return None
+        return cls(
+            request.spec.requested_by, started, subjects_in(annotations), content_of(request)
+        )
+
+    @property
+    def annotations(self) -> dict[str, str]:
+        """The annotations of the run's further requests."""
+        return {STARTED: format_time(self.started), RELEASES: ",".join(sorted(self.subjects))}
+
+    def is_of_same_pipeline(self, other: Run) -> bool:
+        """Two pipelines can share a requester and a ConfigMap, but no workload."""
+        return self.requester == other.requester and not self.subjects.isdisjoint(other.subjects)
+
+
+def subjects_of(plan: Plan) -> frozenset[str]:
+    """Name the workloads of a release, or all its objects if it has no workload."""
+    targets = [step.target for step in plan.steps if not step.operation.is_restart]
+    workloads = [target for target in targets if target.kind in OF_RELEASES]
+    return frozenset(target.described for target in workloads or targets)
+
+
+def subjects_in(annotations: Mapping[str, str]) -> frozenset[str]:
+    return frozenset(filter(None, annotations.get(RELEASES, "").split(",")))
+
+
+def content_of(request: ApprovalRequest) -> dict[Key, object]:
+    """Return the manifests and commands of a request, by object, whether they change it or not.
+
+    Restarts are left out, because a run adds them by the state of the cluster. So are tests, whose
+    pods have another name in each request.
+    """
+    content: dict[Key, list[object]] = {}
+    for step in (each.planned for each in request.steps):
+        if not (step.operation.is_restart or step.is_test):
+            content.setdefault(step.target.key, []).append(step.operation.written())
+    return dict(content)
+
+
+def objects_of(request: ApprovalRequest) -> set[Key]:
+    return {step.planned.target.key for step in request.steps}
+
+
+def changed_objects(request: ApprovalRequest) -> set[Key]:
+    """Return the objects that a request's plan changes, even in steps that have not begun."""
+    return {step.planned.target.key for step in request.steps if step.planned.stays_applied}
