@@ -65,7 +65,7 @@ test-chaos: $(SYNCED) ## Test failures of the operator, API server, network and 
 	@$(RUN)/python -m devcluster build
 	@$(RUN)/pytest tests/chaos -n 2 --dist loadfile
 
-test-twin: $(SYNCED) ## Test random repairs, rollbacks and holds against twins (SEED=1 COUNT=40)
+test-twin: $(SYNCED) ## Test random repairs, rollbacks, holds and weeks against twins (SEED=1 COUNT=40)
 	@$(RUN)/python -m devcluster build
 	@$(RUN)/pytest tests/twin
 
@@ -155,10 +155,11 @@ release: release-files ## Publish the release files and the signed image, with S
 	$$($(RUN)/python -m devcluster build helm)/helm push dist/countersign-*.tgz oci://$(REGISTRY)/charts
 	gh release create $(TAG) --notes-file=dist/notes.md dist/*.whl dist/*gz dist/countersign.yaml
 
-lint: $(SYNCED) ## Run ruff, mypy and import-linter, and check generated files and the imports of tests
+lint: $(SYNCED) ## Run ruff, mypy and import-linter, and check generated files, imports and reads of the status
 	@status=0; \
 	  for check in "ruff check ." "ruff format --check ." mypy lint-imports \
-	      "python -m hack.check_test_imports" "python -m hack.generate --check"; do \
+	      "python -m hack.check_test_imports" "python -m hack.check_progress_reads" \
+	      "python -m hack.generate --check"; do \
 	    $(RUN)/$$check || status=1; \
 	  done; exit $$status
 
