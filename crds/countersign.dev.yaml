@@ -4163,6 +4163,13 @@ spec:
                           type: string
                           description: When the oldest of those pods was created.
                           format: date-time
+                        mounts:
+                          type: array
+                          description: The names of those ConfigMaps that it mounts as folders.
+                          maxItems: 32
+                          items:
+                            type: string
+                            maxLength: 253
                         restartable:
                           type: boolean
                           description: True if it is one of the plan's Deployments, has an unpaused rolling

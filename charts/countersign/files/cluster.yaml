@@ -4410,6 +4410,14 @@ spec:
                       description: A workload whose pods use a ConfigMap of a dry
                         run.
                       properties:
+                        mounts:
+                          description: The names of those ConfigMaps that it mounts
+                            as folders.
+                          items:
+                            maxLength: 253
+                            type: string
+                          maxItems: 32
+                          type: array
                         name:
                           description: For example, Deployment shop/web.
                           maxLength: 400

@@ -57,10 +57,6 @@ _CONTENT = ("f:spec", "f:data")
 """Deployment tools add labels and annotations of their own, which no file has."""
 _SCHEMA_ERROR = "failed to create typed patch object"
 _FIXED = re.compile(r"spec\.template: Invalid value: .*field is immutable", re.DOTALL)
-_WITHOUT_AUTOSCALER = (
-    " If your files no longer have the autoscaler, it still exists, so first propose kubectl "
-    "delete hpa/NAME."
-)
 _MESSAGE, _MANAGER_LIMIT = 512, 128
 
 
@@ -234,7 +230,13 @@ class Apply(DryRunOperation):
             # Leaving a field out of the file removes it, unless an autoscaler has set it.
             is_autoscaler = all(field.endswith(": .spec.replicas") for field in taken)
             if is_autoscaler and is_autoscaled(live):
-                raise self._conflict(", ".join(taken), advice=_WITHOUT_AUTOSCALER)
+                raise RejectedError(
+                    "Conflict",
+                    f"An autoscaler has set the replicas of {self.one.described}, so remove them "
+                    "from the manifest. If your files no longer have the autoscaler, it still "
+                    "exists. In that case, add --force-conflicts, and first propose kubectl delete "
+                    "hpa/NAME.",
+                )
             raise self._conflict(", ".join(taken), may_omit=False)
         return after
 
@@ -283,14 +285,14 @@ class Apply(DryRunOperation):
                 )
         return ""
 
-    def _conflict(self, owners: str, *, may_omit: bool = True, advice: str = "") -> RejectedError:
+    def _conflict(self, owners: str, *, may_omit: bool = True) -> RejectedError:
         edit = "remove them from" if may_omit else "give them their present values in"
         return RejectedError(
             "Conflict",
             f"{self.one.described} has fields owned by other field managers: "
             f"{clip(owners, _MESSAGE)}. Change them through their manager, {edit} "
             "the manifest, or set apply.forceConflicts to take ownership. With the plugin, add "
-            f"--force-conflicts. To change only other fields, propose kubectl patch.{advice}",
+            "--force-conflicts. To change only other fields, propose kubectl patch.",
         )
 
     def forces(self, live: JsonObject | None) -> bool:

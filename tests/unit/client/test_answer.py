@@ -19,6 +19,7 @@ from countersign.client.releases.answer import (
     ChangedSince,
     EndedBadly,
     Follow,
+    MaybeUnread,
     NotHealthy,
     NotRestarted,
     Outdated,
@@ -30,6 +31,8 @@ from countersign.client.releases.answer import (
 )
 from countersign.client.releases.leftovers import last_release
 from countersign.client.releases.restarts import Restarts
+from countersign.client.releases.runs import Run
+from tests.support.cases.objects import apply
 from tests.support.harnesses.releases import Files, Releases
 from tests.support.harnesses.timelines import Workload
 from tests.support.objects.builders import after
@@ -252,6 +255,31 @@ async def test_a_changed_config_map_restarts_only_what_can_safely_be(installed, 
     shop = Releases(installed)
     run, _, plan = await shop.start_run(replace(installed, setting="2", **change))
     assert answer_for(shop.situation(run, plan)) == Propose(expected)
+
+
+@both_forms
+@pytest.mark.parametrize(("seconds", "expected"), [(0, MaybeUnread), (3601, Pass)])
+@in_virtual_time
+async def test_a_database_that_mounts_a_changed_file_is_unknown_for_an_hour(
+    seconds, expected, has_rollback
+):
+    installed = Files(web_is=replace(MOUNTED.web_is, kind="StatefulSet"))
+    shop, changed = Releases(installed, has_rollback=has_rollback), replace(installed, setting="2")
+    await shop.release(changed)
+    await asyncio.sleep(seconds)
+    run, _, plan = await shop.start_run(changed)
+    assert type(answer_for(shop.situation(run, plan))) is expected
+
+
+@in_virtual_time
+async def test_the_deletion_of_an_object_before_its_file_is_no_other_content():
+    shop = Releases(FIRST)
+    files = {"operation": apply(*Files(web="2").objects, forceConflicts=True)}
+    runs = []
+    for steps in ([files], [{"action": "kubectl delete deployment/worker"}, files]):
+        body = bodies.as_dry_run(bodies.marked({"metadata": {}, "spec": {"steps": steps}}, None))
+        runs.append(Run.of((await shop.create(body)).request))
+    assert runs[0].content == runs[1].content
 
 
 @pytest.mark.parametrize("installed", [FIRST, MOUNTED], ids=["variables", "folder"])

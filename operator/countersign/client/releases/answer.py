@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from datetime import timedelta
 from typing import TypeAlias
 
 from countersign.api.approval_request import ApprovalRequest
@@ -17,7 +16,14 @@ from countersign.api.phase import MOVING, Phase
 from countersign.api.step_states import Step
 from countersign.client.goal import Goal
 from countersign.client.releases.restarts import Restarts, restarted_by, restarts_for
-from countersign.client.releases.runs import Key, Run, changed_objects, content_of, objects_of
+from countersign.client.releases.runs import (
+    Key,
+    Run,
+    changed_objects,
+    content_of,
+    is_recent,
+    objects_of,
+)
 from countersign.client.waiting import has_reached, is_unseen
 from countersign.evidence.change_state import change_state_of, step_state_of
 from countersign.operations.model.change import REPLICAS
@@ -25,8 +31,6 @@ from countersign.operations.model.plan import Plan, PresentHealth
 from countersign.operations.reverse.dependencies import is_created
 from countersign.schema.notices import AUTOSCALED
 
-RECENT = timedelta(hours=1)
-"""For so long, a bad result counts. The request has seen more than a dry run can."""
 _MAY_BE_IN_PLACE = (ChangeState.APPLIED, ChangeState.PARTIAL, ChangeState.UNKNOWN)
 
 
@@ -121,13 +125,22 @@ class EndedBadly:
 
 
 @dataclass(frozen=True)
+class MaybeUnread:
+    """Fail, because pods that were not restarted may not have read a mounted ConfigMap."""
+
+    workloads: tuple[str, ...]
+
+
+@dataclass(frozen=True)
 class NotHealthy:
     """Fail with what the dry run has seen; None if the operator is too old to report it."""
 
     seen: PresentHealth | None
 
 
-Failure: TypeAlias = Outdated | Blocked | ChangedSince | NotRestarted | EndedBadly | NotHealthy
+Failure: TypeAlias = (
+    Outdated | Blocked | ChangedSince | NotRestarted | EndedBadly | MaybeUnread | NotHealthy
+)
 Answer: TypeAlias = Cancel | Await | Follow | Repeat | Propose | Pass | Failure
 
 
@@ -259,7 +272,11 @@ def _about_health(situation: Situation) -> Answer:
     if goal not in (Goal.END, Goal.HEALTHY):
         return Pass()
     results = (_bad_result_on(key, situation, goal) for key in situation.run.content)
-    if request := next(filter(None, results), None):
+    request = next(filter(None, results), None)
+    left = restarts_for(situation.plan, (*situation.others, *situation.own)).left
+    if left and goal is Goal.HEALTHY and (request is None or request.phase is Phase.SUCCEEDED):
+        return MaybeUnread(left)
+    if request is not None:
         return EndedBadly(request)
     if goal is Goal.END or (seen is None and situation.own):
         return Pass()
@@ -268,11 +285,12 @@ def _about_health(situation: Situation) -> Answer:
 
 def _bad_result_on(key: Key, situation: Situation, goal: Goal) -> ApprovalRequest | None:
     """Return the recent request that has left an object as it is, if it has missed the goal."""
-    since = situation.plan.planned_at - RECENT
-    requests = (*situation.others, *situation.own)
-    recent = [each for each in requests if each.ended_at and each.ended_at >= since]
+    plan = situation.plan
+    recent = [each for each in (*situation.others, *situation.own) if is_recent(each, plan)]
     executed = [each for each in recent if each.progress is not None and key in objects_of(each)]
-    for request in sorted(executed, key=lambda each: each.ended_at or since, reverse=True):
+    for request in sorted(
+        executed, key=lambda each: each.ended_at or plan.planned_at, reverse=True
+    ):
         is_overwritten = change_state_of(request) not in (ChangeState.APPLIED, ChangeState.NONE)
         if has_reached(request, goal) or (request.phase is Phase.SUCCEEDED and is_overwritten):
             return None

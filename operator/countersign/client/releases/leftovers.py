@@ -74,7 +74,8 @@ def last_release(run: Run, others: Iterable[ApprovalRequest]) -> ApprovalRequest
 
     def is_release(request: ApprovalRequest) -> bool:
         plan = request.status.plan
-        if plan is None or request.spec.requested_by != run.requester or request.spec.undoes:
+        is_own = request.spec.requested_by == run.requester and not request.spec.undoes
+        if plan is None or not (is_own and request.phase.terminal):
             return False
         has_files = any(step.operation.manifest for step in plan.steps)
         is_same_pipeline = has_files and not run.subjects.isdisjoint(subjects_of(plan))

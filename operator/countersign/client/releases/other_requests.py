@@ -11,9 +11,8 @@ from countersign.api.phase import Phase
 from countersign.client.api import Client, gather, in_phases, read_or_none
 from countersign.client.errors import NotFoundError
 from countersign.client.records import recent
-from countersign.client.releases.answer import RECENT
 from countersign.client.releases.bodies import DRY_RUN_PREFIX
-from countersign.client.releases.runs import Run, objects_of, subjects_in
+from countersign.client.releases.runs import RECENT, Run, objects_of, subjects_in
 from countersign.client.transport import listing
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType

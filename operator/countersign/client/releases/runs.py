@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from typing import TypeAlias
 
 from countersign.api.approval_request import ApprovalRequest
@@ -21,6 +21,8 @@ STARTED = f"{GROUP}/run-started"
 """The annotation with the time of a run's first plan. It is empty in the dry run that has it."""
 RELEASES = f"{GROUP}/run-releases"
 """The annotation that lists ``subjects_of`` the run, so that a list of only metadata has them."""
+RECENT = timedelta(hours=1)
+"""For so long, what a request has left unproven counts. It has seen more than a dry run can."""
 
 Key: TypeAlias = tuple[str, str]
 """The ``key`` of a step's target."""
@@ -82,14 +84,23 @@ def subjects_in(annotations: Mapping[str, str]) -> frozenset[str]:
 def content_of(request: ApprovalRequest) -> dict[Key, object]:
     """Return the manifests and commands of a request, by object, whether they change it or not.
 
-    Restarts are left out, because a run adds them by the state of the cluster. So are tests, whose
-    pods have another name in each request.
+    Restarts are left out, because a run adds them by the state of the cluster. So is the deletion
+    of a Job before its manifest, which is planned only if the Job exists. So are tests, whose pods
+    have another name in each request.
     """
+    steps = [step.planned for step in request.steps]
+    applied = {step.target.key for step in steps if step.operation.manifest}
     content: dict[Key, list[object]] = {}
-    for step in (each.planned for each in request.steps):
-        if not (step.operation.is_restart or step.is_test):
+    for step in steps:
+        is_replaced = step.is_deletion and step.target.key in applied
+        if not (step.operation.is_restart or step.is_test or is_replaced):
             content.setdefault(step.target.key, []).append(step.operation.written())
     return dict(content)
+
+
+def is_recent(request: ApprovalRequest, plan: Plan) -> bool:
+    """Whether a request had ended within the last hour when a dry run was planned."""
+    return request.ended_at is not None and request.ended_at >= plan.planned_at - RECENT
 
 
 def objects_of(request: ApprovalRequest) -> set[Key]:

@@ -6,7 +6,7 @@ read pods, or to tell what the executor service account is allowed to do.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import datetime
 
@@ -16,6 +16,7 @@ from countersign.cluster.objects import part
 from countersign.cluster.pods import NOT_ENDED, Pod, list_pods
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.lifecycle.planning.dependencies import Drafted
+from countersign.operations.impact.restarts import mounting_workloads
 from countersign.operations.model.plan import MAX_NAMES, ConfigMapUser, Plan, restart_of
 
 
@@ -24,26 +25,41 @@ async def with_config_map_users(
 ) -> Plan:
     """Return the plan with ``configMapUsers``. Raises ``ApiError`` if a retry may help."""
     namespace = request.metadata.namespace
-    targets = (operation.one for operation, _ in drafts)
-    names = {t.name for t in targets if (t.group_kind, t.namespace) == ("ConfigMap", namespace)}
-    if not names:
+    config_maps = {
+        draft.target.name: draft
+        for operation, draft in reversed(drafts)  # The first step on each has its present data.
+        if (operation.one.group_kind, draft.target.namespace) == ("ConfigMap", namespace)
+    }
+    if not config_maps:
         return plan
-    oldest: dict[str, datetime] = {}
-    for pod in await _pods_that_use(cluster.acting_as(request.service_account), namespace, names):
-        if pod.workload is not None and pod.created is not None:
-            oldest[pod.workload_name] = min(pod.created, oldest.get(pod.workload_name, pod.created))
-    rolling = _rolling_deployments(drafts)
-    users = []
+    pods = await _pods_that_use(cluster.acting_as(request.service_account), namespace, config_maps)
+    mounting = {name: mounting_workloads(draft, pods) for name, draft in config_maps.items()}
+    oldest, rolling, users = _oldest_pods(pods), _rolling_deployments(drafts), []
     for name in sorted(oldest, key=lambda name: (name not in rolling, name))[:MAX_NAMES]:
         can_restart = name in rolling and await _may_restart(cluster, request, name)
-        user = ConfigMapUser(name=name, oldest_pod_at=oldest[name], restartable=can_restart or None)
-        users.append(user)
+        users.append(
+            ConfigMapUser(
+                name=name,
+                oldest_pod_at=oldest[name],
+                mounts=tuple(sorted(own for own in mounting if name in mounting[own])) or None,
+                restartable=can_restart or None,
+            )
+        )
     return plan.model_copy(update={"config_map_users": tuple(users) or None})
 
 
-async def _pods_that_use(api: Api, namespace: str, names: set[str | None]) -> list[Pod]:
+def _oldest_pods(pods: Sequence[Pod]) -> dict[str, datetime]:
+    """Return when the oldest pod of each workload was created."""
+    oldest: dict[str, datetime] = {}
+    for pod in pods:
+        if pod.workload is not None and pod.created is not None:
+            oldest[pod.workload_name] = min(pod.created, oldest.get(pod.workload_name, pod.created))
+    return oldest
+
+
+async def _pods_that_use(api: Api, namespace: str, names: Collection[str]) -> list[Pod]:
     def uses(pod: Pod) -> bool:
-        return pod.is_active and not names.isdisjoint(pod.spec.references("ConfigMap"))
+        return pod.is_active and any(name in names for name in pod.spec.references("ConfigMap"))
 
     try:
         return await list_pods(api, namespace, fields=NOT_ENDED, keep=uses)

@@ -40,6 +40,14 @@ def outdated_workloads(
     return set(outdated)
 
 
+def mounting_workloads(draft: Draft, pods: Sequence[Pod]) -> set[str]:
+    """Name the workloads whose pods mount a draft's ConfigMap as a folder, which gets updates."""
+    every_key = _ChangedKeys("configMap", draft.target, frozenset(_data(draft.live)))
+    groups = every_key.uses_by(pods)
+    mounting = (group for group, uses in groups if not all(use.only_at_start for use in uses))
+    return {pod.workload_name for group in mounting for pod in group}
+
+
 def removed_keys(draft: Draft) -> frozenset[str]:
     """Return the keys that a draft removes from a ConfigMap or Secret."""
     changed = _ChangedKeys.of(draft)

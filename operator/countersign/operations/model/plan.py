@@ -410,6 +410,9 @@ class ConfigMapUser(Model):
 
     name: str = Field(description="For example, Deployment shop/web.", max_length=400)
     oldest_pod_at: Time = Field(description="When the oldest of those pods was created.")
+    mounts: Names | None = Field(
+        default=None, description="The names of those ConfigMaps that it mounts as folders."
+    )
     restartable: bool | None = Field(
         default=None,
         description="True if it is one of the plan's Deployments, has an unpaused rolling update, "

@@ -25,7 +25,6 @@ from countersign.client.releases import bodies, other_requests
 from countersign.client.releases.answer import (
     Answer,
     Await,
-    Blocked,
     Cancel,
     EndedBadly,
     Follow,
@@ -36,9 +35,8 @@ from countersign.client.releases.answer import (
     Situation,
     answer_for,
     is_under_way,
-    rivals_in,
 )
-from countersign.client.releases.leftovers import leftovers_of
+from countersign.client.releases.leftovers import Leftover, leftovers_of
 from countersign.client.releases.runs import Run
 from countersign.client.waiting import patiently
 from countersign.cluster.interface import JsonObject
@@ -69,6 +67,8 @@ class IfChanged:
     _dry_run: ApprovalRequest = field(init=False)
     _older: list[ApprovalRequest] | None = None
     _own: list[ApprovalRequest] = field(default_factory=list)
+    _leftovers: Sequence[Leftover] = ()
+    """They are named at the end, because the old pods need them until the release is in place."""
     _reported: JsonObject | None = None
     """The request that a program gets as the output, unless the run proposes one."""
 
@@ -83,9 +83,10 @@ class IfChanged:
             answer = await self._final_answer()
             if isinstance(answer, Propose):
                 self._reported = None
-                self._log.restarts(answer.restarts)
                 self.body |= bodies.with_restarts(self._given, answer.restarts)
-            return not isinstance(answer, Propose)
+            if isinstance(answer, Pass) or not self.until.wait:
+                self._log.leftovers(self._leftovers)
+            return isinstance(answer, Pass)
         finally:
             if self._reported is not None and self.output.for_programs:
                 await write_latest(self.client, self._reported, self.screen, self.output)
@@ -94,6 +95,7 @@ class IfChanged:
         """Check the release again, after the request for ``body`` has reached the goal."""
         if await self._goes_on_after(request):
             await self._final_answer()
+        self._log.leftovers(self._leftovers)
 
     async def _begin(self) -> None:
         body = bodies.as_dry_run(bodies.marked(self._given, None))
@@ -128,10 +130,8 @@ class IfChanged:
             case Repeat():
                 await self._repeat_dry_run()
             case Follow(request) | EndedBadly(request):  # Following the latter reports its failure.
-                self._log.following(request)
                 return None if await self._follow(request.to_json()) else Pass()
             case Propose(restarts) if self._own:
-                self._log.restarts(restarts)
                 body = bodies.only_restarts(self._given, restarts)
                 await self._follow((await proposals.propose_once(self.client, body)).item)
             case Propose() | Pass():
@@ -152,17 +152,12 @@ class IfChanged:
         return Situation(run, self._plan, goal, others, self._own)
 
     async def _report(self, situation: Situation, answer: Answer) -> None:
-        """Log what the run leaves as it is, before it proposes, follows a request, or ends."""
-        if not isinstance(answer, Blocked):  # Its error says the same.
-            self._log.rivals(rivals_in(situation))
+        """Log an answer with which the run proposes, follows a request, or ends."""
+        self._log.answer(answer, situation, self._dry_run)
         if not self._own:
             left_out = [*map(short_name, self.hooks), *self.unchanged]
             run, plan, others = situation.run, situation.plan, situation.others
-            self._log.leftovers(await leftovers_of(self.client, run, plan, others, left_out))
-            if not (situation.plan.does_anything or isinstance(answer, Propose | Follow)):
-                self._log.unchanged(self._dry_run)
-        if isinstance(answer, Pass) and answer.seen is not None:
-            self._log.healthy(answer.seen, is_after_request=bool(self._own))
+            self._leftovers = await leftovers_of(self.client, run, plan, others, left_out)
 
     async def _cancel(self, requests: Sequence[ApprovalRequest]) -> None:
         for request in requests:

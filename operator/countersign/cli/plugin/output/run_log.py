@@ -5,27 +5,41 @@ from __future__ import annotations
 import shlex
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
+from typing import TypeAlias
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.outcome import Health
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.api import command_on
 from countersign.client.releases.answer import (
+    Answer,
     Blocked,
     ChangedSince,
+    EndedBadly,
+    Follow,
+    MaybeUnread,
     NotHealthy,
     NotRestarted,
     Outdated,
+    Pass,
+    Propose,
+    Situation,
+    rivals_in,
 )
 from countersign.client.releases.leftovers import Leftover
 from countersign.client.releases.restarts import Restarts
+from countersign.client.releases.runs import RECENT
 from countersign.cluster.kinds import built_in
+from countersign.cluster.metadata import Workload
 from countersign.operations.model.plan import PresentHealth
 from countersign.operations.model.target import ObjectReference
+from countersign.schema.models import format_seconds
 from countersign.text.suggestions import suggested
 from countersign.view.request import view_of
 from countersign.view.restarts import restart_commands
 from countersign.view.title import title
 
+_Explained: TypeAlias = Outdated | Blocked | ChangedSince | NotRestarted | MaybeUnread | NotHealthy
 _TOO_OLD = (
     "This cluster's Countersign does not report whether unchanged objects work. Ask an "
     "administrator to upgrade it."
@@ -48,36 +62,52 @@ class RunLog:
             f"Waiting for {request.key}, which changes the same objects: {title(request)}."
         )
 
-    def following(self, request: ApprovalRequest) -> None:
-        what = "already proposes these files"
-        if request.phase.terminal:
-            what = "has changed these objects within the last hour"
-        self._say(f"{request.key} {what}, so its result counts.")
+    def answer(self, answer: Answer, situation: Situation, dry_run: ApprovalRequest) -> None:
+        """Say what leads to an answer. The error of a failure follows that."""
+        if not isinstance(answer, Blocked):  # Its error says the same.
+            self._rivals(rivals_in(situation))
+        has_news = situation.plan.does_anything or isinstance(answer, Propose | Follow)
+        if not (has_news or situation.own):
+            self._unchanged(dry_run)
+        match answer:
+            case Follow(request):
+                self._say(f"{request.key} already proposes these files, so its result counts.")
+            case EndedBadly(request):
+                self._ended_badly(request, situation.plan.present_health)
+            case Propose(restarts):
+                self._restarts(restarts)
+            case Pass(seen) if seen is not None:
+                state = seen.message or "It has no pods, Jobs or controllers to check."
+                self._say(f"Checked the whole release again. {state}" if situation.own else state)
+            case _:
+                pass
 
-    def unchanged(self, dry_run: ApprovalRequest) -> None:
+    def _ended_badly(self, request: ApprovalRequest, seen: PresentHealth | None) -> None:
+        """Introduce an earlier result, which may no longer be true."""
+        if seen is not None and seen.health == Health.HEALTHY:
+            self._say(f"The dry run has found nothing wrong now. {seen.message}".strip())
+        ended = request.ended_at or request.metadata.creation_timestamp
+        self._say(
+            f"{request.key} has changed these objects. Its result counts until "
+            f"{format_seconds(ended + RECENT)}, or until a later request on them succeeds. When it "
+            f"ended, at {format_seconds(ended)}, that result was:"
+        )
+
+    def _unchanged(self, dry_run: ApprovalRequest) -> None:
         self._say("Nothing to change.")
         for notice in view_of(dry_run).notices:
             self._warn(notice.text, notice.command)
 
-    def healthy(self, seen: PresentHealth, *, is_after_request: bool) -> None:
-        state = seen.message or "It has no pods, Jobs or controllers to check."
-        self._say(f"Checked the whole release again. {state}" if is_after_request else state)
-
-    def restarts(self, restarts: Restarts) -> None:
+    def _restarts(self, restarts: Restarts) -> None:
         for command in restart_commands(restarts.for_changes):
             self.screen.info("Added, so that pods read their new settings: ", (command, "cyan"))
         for command in restart_commands(restarts.overdue):
             why = "Added, because pods are older than an earlier change to their settings: "
             self.screen.info(why, (command, "cyan"))
         if restarts.left:
-            self._warn(
-                f"The pods of {', '.join(restarts.left)} use a changed ConfigMap, but are not "
-                "restarted unasked, so the health stays Unknown. Put a checksum of the ConfigMap "
-                "into their pod template, or add this command to the run that changes it",
-                " && ".join(restart_commands(restarts.left)),
-            )
+            self._warn(_unread(restarts.left), _restart_of(restarts.left))
 
-    def rivals(self, requests: Iterable[ApprovalRequest]) -> None:
+    def _rivals(self, requests: Iterable[ApprovalRequest]) -> None:
         for other in requests:
             self._warn(
                 f"{other.key} is {other.phase}, and can still change these objects: "
@@ -105,7 +135,7 @@ class RunLog:
 
 
 def failure_message(
-    answer: Outdated | Blocked | ChangedSince | NotRestarted | NotHealthy,
+    answer: _Explained,
     own: Sequence[ApprovalRequest],
 ) -> str:
     """Say why a run fails. ``own`` are its requests that have succeeded."""
@@ -113,7 +143,7 @@ def failure_message(
     return f"{own[0].key} has succeeded, but the run fails. {reason}" if own else reason
 
 
-def _reason(answer: Outdated | Blocked | ChangedSince | NotRestarted | NotHealthy) -> str:
+def _reason(answer: _Explained) -> str:
     match answer:
         case Outdated(request):
             return f"A newer run has other files ({request.key}), so this one proposes nothing."
@@ -133,15 +163,32 @@ def _reason(answer: Outdated | Blocked | ChangedSince | NotRestarted | NotHealth
                 f"The restart has not replaced all pods of {', '.join(workloads)}, so some have "
                 "old settings. Propose to delete those pods."
             )
+        case MaybeUnread(workloads):
+            return f"{_unread(workloads)}: {_restart_of(workloads)}"
         case NotHealthy(seen):
             return (
                 f"The health of the release is {seen.health}. {seen.message}" if seen else _TOO_OLD
             )
 
 
+def _unread(workloads: Sequence[str]) -> str:
+    return (
+        f"The pods of {', '.join(workloads)} mount a changed ConfigMap, and are not restarted "
+        "unasked, so their health is Unknown for an hour. To have each such release restart them, "
+        "add a checksum of the ConfigMap to their pod template. To restart them once, after this "
+        "release"
+    )
+
+
+def _restart_of(workloads: Sequence[str]) -> str:
+    namespace = Workload.parse(workloads[0]).namespace
+    return _proposal(" && ".join(restart_commands(workloads)), namespace)
+
+
+def _proposal(action: str, namespace: str | None) -> str:
+    return suggested(f"propose {shlex.quote(action)}" + (f" -n {namespace}" if namespace else ""))
+
+
 def _deletion_of(target: ObjectReference) -> str:
     group = "" if built_in(target.kind, target.api_version) else f".{target.key[0]}"
-    action = shlex.quote(f"kubectl delete {target.kind.lower()}{group}/{target.name}")
-    return suggested(
-        f"propose {action} -n {target.namespace}" if target.namespace else f"propose {action}"
-    )
+    return _proposal(f"kubectl delete {target.kind.lower()}{group}/{target.name}", target.namespace)
