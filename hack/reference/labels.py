@@ -97,6 +97,24 @@ KEYS = (
     ),
     Key(
         Section.ANNOTATIONS,
+        "run-started",
+        used_on="ApprovalRequest",
+        set_by="`kubectl countersign propose --if-changed`",
+        example="2027-01-31T09:14:00.000000Z,2027-01-31T09:14:00.412306Z",
+        description="When the first dry run of a [pipeline's run](../guides/pipelines.md#when-runs-"
+        "overlap) was created, and when it was planned. It is empty in that dry run itself.",
+    ),
+    Key(
+        Section.ANNOTATIONS,
+        "run-releases",
+        used_on="ApprovalRequest",
+        set_by="`kubectl countersign propose --if-changed`",
+        example="Deployment shop/web,Deployment shop/worker",
+        description="The workloads in the files of a run, or all their objects if they have no "
+        "workload. Runs of one requester that share one of them belong to the same pipeline.",
+    ),
+    Key(
+        Section.ANNOTATIONS,
         "granted-operations",
         used_on="the RoleBinding `countersign-can-objects`",
         set_by="`kubectl countersign setup` and `revoke`",

@@ -67,12 +67,12 @@ class Releases:
     def requests(self):
         return [harness.request for harness in self.harnesses]
 
-    async def start_run(self, files: Files, **spec):
+    async def start_run(self, files: Files, *, created=None, **spec):
         """Make the first dry run. Returns the run, its body, and the plan."""
         await asyncio.sleep(1.01)
         body = {"metadata": {}, "spec": {"operation": apply(*files.objects, forceConflicts=True)}}
         body["spec"] |= spec
-        dry_run = (await self.create(bodies.as_dry_run(bodies.marked(body, None)))).request
+        dry_run = (await self.create(bodies.as_dry_run(bodies.marked(body, None)), created)).request
         run = Run.starting_with(dry_run, dry_run.status.plan)
         return run, bodies.marked(body, run), dry_run.status.plan
 
@@ -82,9 +82,10 @@ class Releases:
         body = bodies.with_restarts(body, restarts_for(plan, self.requests))
         return await self.create(body if is_run else body | {"metadata": {}})
 
-    async def create(self, body):
+    async def create(self, body, created=None):
         harness, name = copy(self.base), f"request-{len(self.harnesses)}"
-        fresh = request(name=name, uid=f"uid-of-{name}", created=self.base.clock.now(), action=None)
+        created = created or self.base.clock.now()
+        fresh = request(name=name, uid=f"uid-of-{name}", created=created, action=None)
         item = body_of(fresh)
         item["spec"] |= body["spec"]
         item["metadata"]["annotations"] = body["metadata"].get("annotations")

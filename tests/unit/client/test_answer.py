@@ -234,6 +234,16 @@ async def test_a_run_that_has_waited_yields_to_a_newer_one_with_other_files(newe
     assert type(answer_for(shop.situation(run, await shop.plan_again(body)))) is expected
 
 
+@in_virtual_time
+async def test_a_run_is_not_newer_because_its_first_plan_is_late():
+    shop = Releases(FIRST)
+    created = shop.base.clock.now()
+    newer, body, _ = await shop.start_run(Files(web="3"))
+    older, _, plan = await shop.start_run(Files(web="2"), created=created)
+    assert type(answer_for(shop.situation(older, plan))) is Outdated
+    assert type(answer_for(shop.situation(newer, await shop.plan_again(body)))) is Propose
+
+
 @pytest.mark.parametrize(
     ("installed", "change", "expected"),
     [

@@ -82,7 +82,8 @@ def last_release(run: Run, others: Iterable[ApprovalRequest]) -> ApprovalRequest
         return is_same_pipeline and change_state_of(request) not in _REVERSED
 
     releases = filter(is_release, others)
-    return max(releases, key=lambda each: each.status.approved_at or run.started, default=None)
+    now = run.started.planned
+    return max(releases, key=lambda each: each.status.approved_at or now, default=None)
 
 
 async def _objects_of_helm(client: Client, run: Run, plan: Plan) -> list[ObjectReference]:

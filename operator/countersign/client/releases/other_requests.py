@@ -33,7 +33,7 @@ async def recent_requests(
 
     Raises ``ApiError``.
     """
-    objects, since = objects_of(dry_run) | run.content.keys(), run.started - RECENT
+    objects, since = objects_of(dry_run) | run.content.keys(), run.started.created - RECENT
 
     def is_wanted(item: JsonObject) -> bool:
         if (request := read_or_none(item)) is None or objects.isdisjoint(objects_of(request)):

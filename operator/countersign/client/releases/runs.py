@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
-from typing import TypeAlias
+from typing import NamedTuple, TypeAlias
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.operations.model.plan import Plan
@@ -18,7 +18,7 @@ from countersign.schema.models import format_time
 from countersign.schema.resources import GROUP
 
 STARTED = f"{GROUP}/run-started"
-"""The annotation with the time of a run's first plan. It is empty in the dry run that has it."""
+"""The annotation with the ``Start`` of a run. It is empty in the run's first dry run."""
 RELEASES = f"{GROUP}/run-releases"
 """The annotation that lists ``subjects_of`` the run, so that a list of only metadata has them."""
 RECENT = timedelta(hours=1)
@@ -28,21 +28,30 @@ Key: TypeAlias = tuple[str, str]
 """The ``key`` of a step's target."""
 
 
+class Start(NamedTuple):
+    """When the first dry run of a run was created and planned, which puts runs in order.
+
+    The plan only decides within a second, because planning can be retried for a long time.
+    """
+
+    created: datetime
+    planned: datetime
+
+
 @dataclass(frozen=True)
 class Run:
     """One call of the command. ``content`` is what it wants of each object, apart from restarts."""
 
     requester: str | None
-    started: datetime
+    started: Start
     subjects: frozenset[str]
     content: Mapping[Key, object]
 
     @classmethod
     def starting_with(cls, dry_run: ApprovalRequest, plan: Plan) -> Run:
         """Return the run whose first dry run has this plan."""
-        return cls(
-            dry_run.spec.requested_by, plan.planned_at, subjects_of(plan), content_of(dry_run)
-        )
+        started = Start(dry_run.metadata.creation_timestamp, plan.planned_at)
+        return cls(dry_run.spec.requested_by, started, subjects_of(plan), content_of(dry_run))
 
     @classmethod
     def of(cls, request: ApprovalRequest) -> Run | None:
@@ -53,9 +62,10 @@ class Run:
         if not annotations[STARTED]:
             return cls.starting_with(request, plan)
         try:
-            started = datetime.fromisoformat(annotations[STARTED]).replace(tzinfo=UTC)
+            created, planned = map(datetime.fromisoformat, annotations[STARTED].split(","))
         except ValueError:
             return None
+        started = Start(created.replace(tzinfo=UTC), planned.replace(tzinfo=UTC))
         return cls(
             request.spec.requested_by, started, subjects_in(annotations), content_of(request)
         )
@@ -63,7 +73,8 @@ class Run:
     @property
     def annotations(self) -> dict[str, str]:
         """The annotations of the run's further requests."""
-        return {STARTED: format_time(self.started), RELEASES: ",".join(sorted(self.subjects))}
+        started = ",".join(map(format_time, self.started))
+        return {STARTED: started, RELEASES: ",".join(sorted(self.subjects))}
 
     def is_of_same_pipeline(self, other: Run) -> bool:
         """Two pipelines can share a requester and a ConfigMap, but no workload."""
