@@ -16,7 +16,7 @@ from tests.twin.comparisons import SEEDS
 from tests.twin.weeks.play import play
 from tests.twin.weeks.week import SETTINGS, generate
 
-FIXED = (3, 4, 5)
+FIXED = (6, 7, 11)
 CHOSEN = SEEDS if os.environ.get("SEED") else FIXED
 
 

@@ -42,7 +42,7 @@ class Oracle:
     """While it is true, no new pod starts, so that a rollout or a migration stays under way."""
     is_page_up: bool = True
     _read: dict[str, JsonObject] = field(default_factory=dict)
-    """The data of the ConfigMaps when each pod started, by its UID."""
+    """The ConfigMaps as they were when each pod started, by its UID."""
 
     def start_pods(self) -> None:
         pods = self.team.every("Pod")
@@ -75,6 +75,10 @@ class Oracle:
                 return True
         return False
 
+    def has_pods_older_than_settings(self, commit: Commit) -> bool:
+        """Whether a ConfigMap was written under a pod, even if it has the same data again."""
+        return any(read != now for name in commit.workloads for read, now in self._reads(name))
+
     def stopped_workloads(self, commit: Commit) -> set[str]:
         replicas = {n: self.team.get("Deployment", n)["spec"]["replicas"] for n in commit.workloads}
         return {name for name, count in replicas.items() if not count}
@@ -90,7 +94,14 @@ class Oracle:
         self.twin.by("admin").ask("PUT", place(kind, self.twin.namespace, name), own).accepted()
 
     def _settings(self) -> JsonObject:
-        return {each["metadata"]["name"]: each.get("data") for each in self.team.every("ConfigMap")}
+        return {each["metadata"]["name"]: each for each in self.team.every("ConfigMap")}
+
+    def _reads(self, workload: str) -> Iterator[tuple[JsonObject, JsonObject]]:
+        """Yield each ConfigMap of a workload's ready pods, as it was read, and as it is."""
+        settings, pods = self._settings(), _of_workload(self.team.every("Pod"), workload)
+        for pod in filter(is_ready, pods):
+            read = self._read[pod["metadata"]["uid"]]
+            yield from ((read[name], settings[name]) for name in _config_maps(pod))
 
     def _faults_of_pods(self, commit: Commit) -> Iterator[str]:
         for job in commit.jobs:
@@ -99,16 +110,12 @@ class Oracle:
                 yield f"The Job {job['metadata']['name']} is not complete."
         if self.stopped_workloads(commit) == set(commit.workloads):
             yield "No workload has pods."
-        settings, pods = self._settings(), self.team.every("Pod")
         for name in commit.workloads:
             if not is_rolled_out(self.team.get("Deployment", name)):
                 yield f"The rollout of {name} is not complete."
-            for pod in filter(is_ready, _of_workload(pods, name)):
-                read = self._read[pod["metadata"]["uid"]]
-                outdated = [each for each in _config_maps(pod) if read[each] != settings[each]]
-                yield from (
-                    f"A pod of {name} has not read the present {each}." for each in outdated
-                )
+            for read, present in self._reads(name):
+                if read["data"] != present["data"]:
+                    yield f"A pod of {name} has not read the present {present['metadata']['name']}."
 
 
 def _of_workload(pods: list[JsonObject], name: str) -> list[JsonObject]:

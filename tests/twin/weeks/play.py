@@ -129,6 +129,8 @@ class Player:
             at = command.index("-f")
             command[at : at + 2] = ["kubectl apply -f migrate.json && kubectl apply -f release/"]
         command += ["--context=agent", "-n", self.team.namespace, f"--link=run={_LINK}{number}"]
+        # Kubernetes reports no deadline if a stuck rollout is only scaled up again.
+        command.append("--verify-timeout=1m")
         ended = {name for name, item in self.team.requests().items() if _has_ended(item)}
         with (folder / "log").open("w") as log:
             process = subprocess.Popen(
@@ -238,8 +240,10 @@ class Player:
 
     def _check_that_it_is_needed(self, job: Job, name: str) -> None:
         self._mirror()
-        commit = job.run.commit
-        if not (self.oracle.unmet_conditions(commit) or self.oracle.has_other_record(commit)):
+        commit, oracle = job.run.commit, self.oracle
+        if oracle.has_pods_older_than_settings(commit):
+            return  # The guide states it under "Restarts".
+        if not (oracle.unmet_conditions(commit) or oracle.has_other_record(commit)):
             self._note_fault(job, f"It asks an approver for {name}, although nothing would change.")
 
     def _mirror(self) -> None:
@@ -278,6 +282,7 @@ class Player:
             phases={item["status"]["phase"] for item in own if "status" in item},
             has_newer_run=any(other.run.commit != commit for other in self.jobs[job.number :]),
             is_overtaken=any("approvedAt" in item.get("status", {}) for item in later),
+            has_old_pods=self.oracle.has_pods_older_than_settings(commit),
             has_no_pods=stopped == set(commit.workloads),
             is_page_down=self.week.settings == "recommended" and "web" in stopped,
             names_untried_request=any(name in log.splitlines()[-1] for name in self._untried),

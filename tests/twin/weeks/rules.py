@@ -22,6 +22,8 @@ class Ending:
     """Whether a run for another commit has started since."""
     is_overtaken: bool
     """Whether such a run has had its request approved, so that the objects may be its own."""
+    has_old_pods: bool
+    """Whether pods are older than their settings, so that a restart is due."""
     has_no_pods: bool
     is_page_down: bool
     names_untried_request: bool
@@ -45,12 +47,13 @@ def fault_of(ending: Ending) -> str | None:
 
 def _cause_of_failure(ending: Ending) -> str | None:
     """Name what keeps the conditions from holding, although the run has done all that it can."""
+    is_unfinished = bool(ending.unmet) or ending.has_old_pods
     causes = {
         "the commit is bad": ending.is_bad,
         "its request was denied": "Denied" in ending.phases,
         "no one has approved in time": "Expired" in ending.phases,
         # The guide states these two under "When runs overlap".
-        "a newer run has superseded it": ending.has_newer_run and bool(ending.unmet),
+        "a newer run has superseded it": ending.has_newer_run and is_unfinished,
         "a newer run has overtaken it": ending.is_overtaken,
         "no workload has pods": ending.has_no_pods,
         "the checked page is down": ending.is_page_down,
