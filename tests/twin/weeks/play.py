@@ -28,6 +28,8 @@ from tests.twin.weeks.week import Colleague, LateApprovals, Run, Undo, Week
 
 _LINK = "https://ci.example/runs/"
 _MOVING = ("Approved", "Executing")
+_TIMEOUT = "1m"
+"""Kubernetes reports no missed deadline if a stuck rollout is only scaled up again."""
 
 
 @dataclass
@@ -129,8 +131,7 @@ class Player:
             at = command.index("-f")
             command[at : at + 2] = ["kubectl apply -f migrate.json && kubectl apply -f release/"]
         command += ["--context=agent", "-n", self.team.namespace, f"--link=run={_LINK}{number}"]
-        # Kubernetes reports no deadline if a stuck rollout is only scaled up again.
-        command.append("--verify-timeout=1m")
+        command.append(f"--verify-timeout={_TIMEOUT}")
         ended = {name for name, item in self.team.requests().items() if _has_ended(item)}
         with (folder / "log").open("w") as log:
             process = subprocess.Popen(
@@ -155,7 +156,8 @@ class Player:
         self._settle()
         if self.week.settings == "recommended":
             name = f"colleague-{len(self.played.story)}"
-            self.team.propose(name, user="alice", action=f"kubectl {command}")
+            spec = {"action": f"kubectl {command}", "verify": {"timeout": _TIMEOUT}}
+            self.team.propose(name, user="alice", **spec)
             self._until(lambda: _has_ended(self.team.request(name)), "a colleague's request")
             if self.team.request(name)["status"]["outcome"]["change"] != "Applied":
                 return
