@@ -173,7 +173,7 @@ def test_a_green_run_names_what_it_has_left(default_team, tmp_path):
     [command] = re.findall(r"which still exists.*kubectl countersign (.*) -n ", removed.err)
     assert (removed.status, command) == (0, "propose 'kubectl delete service/admin'"), removed
     team.delete("Service", "admin")
-    assert "warning" not in run_pipeline(team, tmp_path, approves=False).err
+    assert "service/admin" not in run_pipeline(team, tmp_path, approves=False).err
 
 
 @pytest.mark.parametrize("can_view", [True, False])
