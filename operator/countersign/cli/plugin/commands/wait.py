@@ -151,13 +151,12 @@ async def wait_for(
     request = api.read(item)
     log = ProgressLog(screen, request, goal, shows_plan=shows_plan)
 
-    def is_in_trouble(latest: ApprovalRequest) -> bool:
-        return fail_fast and latest.trouble is not None
-
     try:
         with screen.waiting() as show:
             show(log.status)
-            request = await _wait(client, request, goal, seconds, screen, is_in_trouble, log.update)
+            request = await _wait(
+                client, request, goal, seconds, screen, report=log.update, until_trouble=fail_fast
+            )
         if request.phase.terminal:
             log.update(request)
     finally:
@@ -182,7 +181,7 @@ async def wait_while(
     screen: Screen,
 ) -> None:
     """Wait while something is true of a request, without reporting its progress or its result."""
-    await _wait(client, request, Goal.END, seconds, screen, lambda latest: not is_so(latest))
+    await _wait(client, request, Goal.END, seconds, screen, until=lambda latest: not is_so(latest))
 
 
 async def _wait(
@@ -191,7 +190,9 @@ async def _wait(
     goal: Goal,
     seconds: float | None,
     screen: Screen,
-    until: Callable[[ApprovalRequest], bool],
+    *,
+    until: Callable[[ApprovalRequest], bool] = lambda _: False,
+    until_trouble: bool = False,
     report: Callable[[ApprovalRequest], None] = lambda _: None,
 ) -> ApprovalRequest:
     """Wait, say so if no operator answers, and name the request in whatever ends the wait early."""
@@ -212,7 +213,14 @@ async def _wait(
 
     try:
         return await waiting.wait(
-            client, request, goal, seconds, note, until=until, is_patient=True
+            client,
+            request,
+            goal,
+            seconds,
+            note,
+            until=until,
+            until_trouble=until_trouble,
+            is_patient=True,
         )
     except ApiError as error:
         explained = from_api_error(error, client.connection.server)
