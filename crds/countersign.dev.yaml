@@ -3649,6 +3649,11 @@ spec:
                           items:
                             type: string
                             maxLength: 400
+                        revision:
+                          type: integer
+                          description: 'For a rollout undo: the revision that it restores. Absent in older
+                            plans.'
+                          minimum: 1
                         dangers:
                           type: array
                           description: The dangerous changes of this step. Absent in older plans. Not
@@ -4179,9 +4184,105 @@ spec:
                       - oldestPodAt
                   flapping:
                     type: string
-                    description: A warning that the targets were changed frequently in the recent past,
-                      or that the plan reverses an earlier request. Not part of the digest.
+                    description: The text of the warning in setback, or else a warning that the targets
+                      were changed frequently in the recent past. Not part of the digest.
                     maxLength: 1024
+                  setback:
+                    type: object
+                    description: Set if the plan brings back what was taken back, or is outdated. autoApprove
+                      then does not apply. Not part of the digest.
+                    properties:
+                      reason:
+                        type: string
+                        description: RolledBack, Undone or Returned (by a rollout undo) if the plan brings
+                          values back, or Outdated. Accept other values too.
+                        maxLength: 63
+                      request:
+                        type: string
+                        description: The request, in the same namespace, that was rolled back or undone,
+                          that ran the rollout undo, or that was proposed later.
+                        maxLength: 253
+                      at:
+                        type: string
+                        description: When the values were taken back, or the later request set them.
+                        format: date-time
+                      target:
+                        type: string
+                        description: For example, Deployment shop/web.
+                        maxLength: 400
+                      change:
+                        type: object
+                        description: One of the plan's changes that bring values back, or one of the later
+                          request's changes. Long values are cut.
+                        properties:
+                          field:
+                            type: string
+                            description: Path of the field, for example spec.replicas.
+                            maxLength: 524288
+                          before:
+                            type: string
+                            description: The value before the change. Absent if the field is not set.
+                            maxLength: 524288
+                          after:
+                            type: string
+                            description: The value after the change. Absent if the field is removed.
+                            maxLength: 524288
+                        required:
+                        - field
+                      cause:
+                        type: string
+                        description: The cause of the rollback, such as UrlWorse.
+                        maxLength: 63
+                      subject:
+                        type: string
+                        description: The URL check, metric check, workload or Job that failed.
+                        maxLength: 400
+                      undoneBy:
+                        type: string
+                        description: The undo's request.
+                        maxLength: 253
+                      comment:
+                        type: string
+                        description: The reason that a user gave for taking the values back.
+                        maxLength: 256
+                      otherRevision:
+                        type: object
+                        description: 'For a rollout undo: where it could go instead.'
+                        properties:
+                          number:
+                            type: integer
+                            description: Its number, for --to-revision.
+                            minimum: 1
+                          image:
+                            type: object
+                            description: How it would change an image.
+                            properties:
+                              field:
+                                type: string
+                                description: Path of the field, for example spec.replicas.
+                                maxLength: 524288
+                              before:
+                                type: string
+                                description: The value before the change. Absent if the field is not set.
+                                maxLength: 524288
+                              after:
+                                type: string
+                                description: The value after the change. Absent if the field is removed.
+                                maxLength: 524288
+                            required:
+                            - field
+                        required:
+                        - number
+                    required:
+                    - reason
+                    - request
+                    - at
+                    - target
+                    - change
+                  triesAgain:
+                    type: boolean
+                    description: True if the plan sets any value that was taken back. Its success ends
+                      the warnings about those values. Not part of the digest.
                   warnings:
                     type: array
                     description: Warnings for approvers, for example that an autoscaler will overwrite
@@ -6784,6 +6885,24 @@ spec:
                 required:
                 - state
                 - until
+              memory:
+                type: object
+                description: Set if values of the request were taken back, if it took back others, or
+                  if it has succeeded with such values. New plans of its namespace are compared with it.
+                properties:
+                  state:
+                    type: string
+                    description: Expired once that time has passed.
+                    enum:
+                    - Active
+                    - Expired
+                  until:
+                    type: string
+                    description: When it expires.
+                    format: date-time
+                required:
+                - state
+                - until
               undoneBy:
                 type: string
                 description: Name of the request that undid this one, or of the last one if there were
@@ -6858,6 +6977,7 @@ spec:
     - jsonPath: .status.completedOn
     - jsonPath: .status.oldValues.state
     - jsonPath: .status.approval.listedCommand
+    - jsonPath: .status.memory.state
     additionalPrinterColumns:
     - name: Phase
       type: string

@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 from tests.browser.conftest import PHONE
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.team import Team
+from tests.support.harnesses.accessibility import check
 from tests.support.harnesses.browser import RESTART, Open, approve, show
 
 
@@ -187,3 +188,33 @@ def test_untrusted_text_is_shown_as_plain_text_and_changes_nothing(web: Team, op
     quoted = page.locator("blockquote")
     expect(quoted).to_have_text(HOSTILE)
     expect(page.locator("h1")).to_have_count(1)
+
+
+def test_a_change_that_returns_is_warned_of_above_its_changes_and_a_dead_one_is_last(
+    cluster, operator, opened: Open
+) -> None:
+    team, release = Team.new(cluster, "all"), "kubectl set image deployment/web main=example/web:2"
+    for name in ("web", "api"):
+        team.deploy(name, replicas=1)
+    team.settled()
+    team.kubectl("create", "rolebinding", "reads", "--clusterrole=view", "--user=alice")
+    team.executed("release-12", action=release)
+    team.executed("night", action="kubectl rollout undo deployment/web", description="Cart fails")
+    team.propose("dead", action="kubectl rollout restart deployment/api")
+    team.propose("again", action=release, description="The nightly run.")
+    for name in ("dead", "again"):
+        team.planned(name)
+    team.delete("Deployment", "api")
+
+    page = opened("alice", size=PHONE)
+    rows = page.locator(f"a[href^='/requests/{team.namespace}/']")
+    expect(rows.last).to_contain_text("It can no longer run: its target was deleted.")
+    expect(rows.first.locator("> :nth-child(2)")).to_contain_text("Brings back image 2.")
+    check(page, "inbox-with-setback")
+    rows.first.click()
+    warning, change = page.locator(".setback"), page.get_by_label("Planned changes")
+    expect(warning).to_contain_text("Request night removed that with a rollout undo")
+    expect(warning).to_be_in_viewport()
+    assert warning.bounding_box()["y"] < change.bounding_box()["y"]
+    check(page, "request-with-setback")
+    team.clean_up()

@@ -13,7 +13,7 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
-from countersign.api.approval_request_status import OLD_VALUES_STATE, WITHOUT_COMMANDS
+from countersign.api.approval_request_status import MEMORY_STATE, OLD_VALUES_STATE, WITHOUT_COMMANDS
 from countersign.policy.facts import history_selectors
 from countersign.policy.requirements.limits import FLAPPING_WITHIN
 from devcluster import Cluster, OperatorProcess
@@ -37,6 +37,10 @@ RESTART = "kubectl rollout restart deployment/web"
 LONG_AGO = {"status": {"completedOn": "2026-01-01"}}
 
 
+def is_for_expiry(asked) -> bool:
+    return OLD_VALUES_STATE in asked.uri or MEMORY_STATE in asked.uri
+
+
 def asked_for(audit: AuditTrail, since_: str) -> list[str]:
     """Field selectors of the requests that the operator has listed or watched since a moment.
 
@@ -49,7 +53,7 @@ def asked_for(audit: AuditTrail, since_: str) -> list[str]:
         and asked.verb in ("list", "watch")
         and asked.at > since_
         and not asked.uri.endswith(COUNTING)
-        and OLD_VALUES_STATE not in asked.uri
+        and not is_for_expiry(asked)
     ]
 
 
@@ -94,7 +98,7 @@ def test_a_new_operator_reads_no_request_that_was_complete_long_before(
     }
     assert answers == {"waits", "marker"}
     others = [a for a in audit.by_operator(since=moment) if "marker" not in a.uri]
-    others = [a for a in others if OLD_VALUES_STATE not in a.uri]
+    others = [a for a in others if not is_for_expiry(a)]
     # Once per start: the open requests, the policies, the recent approvals, and the knowledge.
     started = [a for a in others if "/events" not in a.uri]
     assert sorted({(a.verb, a.resource) for a in started}) == [

@@ -4133,6 +4133,25 @@ spec:
                 - entry
                 - location
                 type: object
+              memory:
+                description: Set if values of the request were taken back, if it took
+                  back others, or if it has succeeded with such values. New plans
+                  of its namespace are compared with it.
+                properties:
+                  state:
+                    description: Expired once that time has passed.
+                    enum:
+                    - Active
+                    - Expired
+                    type: string
+                  until:
+                    description: When it expires.
+                    format: date-time
+                    type: string
+                required:
+                - state
+                - until
+                type: object
               message:
                 description: Human-readable summary of the current state.
                 maxLength: 1024
@@ -4449,8 +4468,8 @@ spec:
                     pattern: ^sha256:[0-9a-f]{64}$
                     type: string
                   flapping:
-                    description: A warning that the targets were changed frequently
-                      in the recent past, or that the plan reverses an earlier request.
+                    description: The text of the warning in setback, or else a warning
+                      that the targets were changed frequently in the recent past.
                       Not part of the digest.
                     maxLength: 1024
                     type: string
@@ -4681,6 +4700,108 @@ spec:
                         description: True if the steps are verified although spec.verify.enabled
                           is false, because a policy requires a safeguard.
                         type: boolean
+                    type: object
+                  setback:
+                    description: Set if the plan brings back what was taken back,
+                      or is outdated. autoApprove then does not apply. Not part of
+                      the digest.
+                    properties:
+                      at:
+                        description: When the values were taken back, or the later
+                          request set them.
+                        format: date-time
+                        type: string
+                      cause:
+                        description: The cause of the rollback, such as UrlWorse.
+                        maxLength: 63
+                        type: string
+                      change:
+                        description: One of the plan's changes that bring values back,
+                          or one of the later request's changes. Long values are cut.
+                        properties:
+                          after:
+                            description: The value after the change. Absent if the
+                              field is removed.
+                            maxLength: 524288
+                            type: string
+                          before:
+                            description: The value before the change. Absent if the
+                              field is not set.
+                            maxLength: 524288
+                            type: string
+                          field:
+                            description: Path of the field, for example spec.replicas.
+                            maxLength: 524288
+                            type: string
+                        required:
+                        - field
+                        type: object
+                      comment:
+                        description: The reason that a user gave for taking the values
+                          back.
+                        maxLength: 256
+                        type: string
+                      otherRevision:
+                        description: 'For a rollout undo: where it could go instead.'
+                        properties:
+                          image:
+                            description: How it would change an image.
+                            properties:
+                              after:
+                                description: The value after the change. Absent if
+                                  the field is removed.
+                                maxLength: 524288
+                                type: string
+                              before:
+                                description: The value before the change. Absent if
+                                  the field is not set.
+                                maxLength: 524288
+                                type: string
+                              field:
+                                description: Path of the field, for example spec.replicas.
+                                maxLength: 524288
+                                type: string
+                            required:
+                            - field
+                            type: object
+                          number:
+                            description: Its number, for --to-revision.
+                            minimum: 1
+                            type: integer
+                        required:
+                        - number
+                        type: object
+                      reason:
+                        description: RolledBack, Undone or Returned (by a rollout
+                          undo) if the plan brings values back, or Outdated. Accept
+                          other values too.
+                        maxLength: 63
+                        type: string
+                      request:
+                        description: The request, in the same namespace, that was
+                          rolled back or undone, that ran the rollout undo, or that
+                          was proposed later.
+                        maxLength: 253
+                        type: string
+                      subject:
+                        description: The URL check, metric check, workload or Job
+                          that failed.
+                        maxLength: 400
+                        type: string
+                      target:
+                        description: For example, Deployment shop/web.
+                        maxLength: 400
+                        type: string
+                      undoneBy:
+                        description: The undo's request.
+                        maxLength: 253
+                        type: string
+                    required:
+                    - reason
+                    - request
+                    - at
+                    - target
+                    - change
                     type: object
                   steps:
                     description: The steps of the plan, one per object, in execution
@@ -5391,6 +5512,11 @@ spec:
                             type: integer
                           maxItems: 32
                           type: array
+                        revision:
+                          description: 'For a rollout undo: the revision that it restores.
+                            Absent in older plans.'
+                          minimum: 1
+                          type: integer
                         risk:
                           description: The risk of this step, in a plan with steps
                             or safeguards. Not part of the digest.
@@ -6141,6 +6267,11 @@ spec:
                     description: A one-sentence summary of the action.
                     maxLength: 1024
                     type: string
+                  triesAgain:
+                    description: True if the plan sets any value that was taken back.
+                      Its success ends the warnings about those values. Not part of
+                      the digest.
+                    type: boolean
                   unhealthy:
                     description: The affected workloads that were unhealthy when the
                       plan was made. Not part of the digest.
@@ -8481,6 +8612,7 @@ spec:
     - jsonPath: .status.completedOn
     - jsonPath: .status.oldValues.state
     - jsonPath: .status.approval.listedCommand
+    - jsonPath: .status.memory.state
     served: true
     storage: true
     subresources:

@@ -114,6 +114,12 @@ class ApprovalRequest(Model):
         return self.phase is Phase.DENIED and last == [("decide", "policy")]
 
     @property
+    def has_default_reason(self) -> bool:
+        """Whether it is an undo whose requester has given no reason of their own."""
+        spec = self.spec
+        return spec.description.startswith(f"Undoes {self.metadata.namespace}/{spec.undoes}.")
+
+    @property
     def is_listed_command(self) -> bool:
         """Whether the request was approved because ``approvedCommands`` lists its commands."""
         return bool(self.status.approval and self.status.approval.listed_command)

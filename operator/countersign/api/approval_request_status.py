@@ -21,6 +21,7 @@ from countersign.api.status import (
     Attempt,
     IgnoredSignature,
     KnowledgeReference,
+    Memory,
     MissingSignatures,
     OldValuesStatus,
     OwnApproval,
@@ -38,6 +39,7 @@ from countersign.schema.models import LeanModel, Model, Time, rule, schema
 
 MAX_BLOCKS = 16
 OLD_VALUES_STATE = "status.oldValues.state"
+MEMORY_STATE = "status.memory.state"
 MAX_DENIALS = 16
 COMPLETED_ON = "status.completedOn"
 """The field selector ``status.completedOn=`` selects the requests that are not complete."""
@@ -309,6 +311,11 @@ class ApprovalRequestStatus(Model):
         default=None,
         description="When the saved values of ConfigMaps expire. Absent until the request has "
         "ended, and if they do not expire.",
+    )
+    memory: Memory | None = Field(
+        default=None,
+        description="Set if values of the request were taken back, if it took back others, or if "
+        "it has succeeded with such values. New plans of its namespace are compared with it.",
     )
     undone_by: str | None = Field(
         default=None,

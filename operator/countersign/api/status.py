@@ -234,6 +234,13 @@ class OldValuesStatus(Model):
     )
 
 
+class Memory(Model):
+    """For how long new plans are compared with a request."""
+
+    state: Literal["Active", "Expired"] = Field(description="Expired once that time has passed.")
+    until: Time = Field(description="When it expires.")
+
+
 class ResultNote(LeanModel):
     """The result in parts, like a short incident note."""
 

@@ -10,6 +10,7 @@ from countersign.api.phase import MOVING
 from countersign.api.signature import Signature
 from countersign.client.api import Client, Person, Tier, gather, read_or_none
 from countersign.client.person import may_approve_own
+from countersign.client.since_planned import TARGET_DELETED as TARGET_DELETED  # noqa: PLC0414 - released
 from countersign.client.since_planned import look_at_targets, targets_and_notice
 from countersign.cluster.access import is_allowed
 from countersign.cluster.interface import JsonObject
@@ -17,7 +18,6 @@ from countersign.operations.model.risk import Risk
 from countersign.schema.resources import GROUP, OWN_REQUESTS_ROLE, PLURAL
 from countersign.view.offers import UNDO, Permissions, offers
 
-TARGET_DELETED = "its target was deleted"
 _PROPOSED, _APPROVED = "you proposed it", "you have already approved it"
 _SERVICE_ACCOUNT = "system:serviceaccount:"
 APPROVER_ROLE = "countersign-approver-"
@@ -88,8 +88,8 @@ async def own_signature(
         who(), allowed_tiers(client, tier.namespace), targets_and_notice(client, request)
     )
     lasting = None
-    if targets.deleted:
-        lasting = TARGET_DELETED
+    if targets.obstacle:
+        lasting = targets.obstacle
     elif request.is_proposed_by(me.name):
         lasting = _PROPOSED
     elif tier not in allowed:

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.phase import Phase
 from countersign.client.api import Client, Person, gather
 from countersign.client.approvers import approvable
 from countersign.client.permitted import PermittedReader
 from countersign.client.playbooks import incident_of
+from countersign.client.since_planned import look_at_targets
 from countersign.client.transport.listing import METADATA_OF_ONE
 from countersign.cluster.interface import ObjectPath
 from countersign.cluster.objects import part
@@ -18,7 +20,9 @@ from countersign.errors import ApiError, is_transient
 from countersign.operations.model.risk import Risk
 from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL
 
-Urgency = tuple[bool, bool, bool, bool, int, datetime, datetime, str]
+Urgency = tuple[bool, bool, bool, bool, bool, int, datetime, datetime, str]
+_MOST_TARGETS = 100
+"""How many targets one look at the inbox reads. The page of a request always reads its own."""
 
 
 @dataclass(frozen=True)
@@ -27,18 +31,37 @@ class Inbox:
 
     requests: Sequence[ApprovalRequest]
     with_incident: Collection[str]
+    obstacles: Mapping[str, str] = field(default_factory=dict)
+    """Why requests can no longer run, by their UIDs, if their targets were read."""
 
     def urgency(self, request: ApprovalRequest) -> Urgency:
         """The key by which its requests are sorted, to merge the inboxes of several clusters."""
-        return _urgency(request, has_incident=request.key in self.with_incident)
+        has_incident = request.key in self.with_incident
+        return request.metadata.uid in self.obstacles, *_urgency(request, has_incident=has_incident)
+
+    @property
+    def in_order(self) -> Inbox:
+        return replace(self, requests=sorted(self.requests, key=self.urgency))
 
 
 async def inbox_of(client: Client, requests: Iterable[ApprovalRequest], person: Person) -> Inbox:
     """Select the requests that wait for the user's approval or review. Raises ``ApiError``."""
     waiting = await approvable(client, requests, person)
-    with_incident = await _with_incident(PermittedReader(client), waiting)
-    waiting.sort(key=lambda request: _urgency(request, has_incident=request.key in with_incident))
-    return Inbox(waiting, with_incident)
+    return Inbox(waiting, await _with_incident(PermittedReader(client), waiting)).in_order
+
+
+async def with_obstacles(client: Client, inbox: Inbox) -> Inbox:
+    """Read the targets of the most urgent requests, and put those that cannot run at the end."""
+    checked, room = [], _MOST_TARGETS
+    for request in inbox.requests:
+        plan = request.current_plan if request.phase is Phase.PENDING else None
+        if plan is not None and len(plan.steps) <= room:
+            checked.append(request)
+            room -= len(plan.steps)
+    found = await gather(*(look_at_targets(client, request) for request in checked))
+    pairs = zip(checked, found, strict=True)
+    obstacles = {request.metadata.uid: own.obstacle for request, own in pairs if own.obstacle}
+    return replace(inbox, obstacles=obstacles).in_order
 
 
 async def _with_incident(reader: PermittedReader, requests: Sequence[ApprovalRequest]) -> set[str]:
@@ -60,7 +83,9 @@ async def _with_incident(reader: PermittedReader, requests: Sequence[ApprovalReq
     return {key for key, incident in named.items() if exist[incident]}
 
 
-def _urgency(request: ApprovalRequest, *, has_incident: bool) -> Urgency:
+def _urgency(
+    request: ApprovalRequest, *, has_incident: bool
+) -> tuple[bool, bool, bool, bool, int, datetime, datetime, str]:
     """Return the key that sorts the inbox, with the most urgent request first.
 
     Unhealthy workloads come first, then critical risk, incidents, risk, expiry and age. Reviews

@@ -21,6 +21,7 @@ from countersign.operations.objects.revisions import where_kept
 from countersign.policy.requirements.undo import changed_since
 from countersign.schema.resources import API_VERSION, PLURAL
 
+TARGET_DELETED = "its target was deleted"
 _PLANNED_AGAIN = "After the last approval, it will be planned again and need new approvals."
 _WILL_FAIL = "If the request is approved now, it will fail."
 
@@ -33,6 +34,13 @@ class Targets:
     change: str | None = None
     fails: bool = False
     """Whether that change makes the request fail, instead of getting it a new plan."""
+
+    @property
+    def obstacle(self) -> str | None:
+        """Why the request can no longer run, even with a new plan; None if it may."""
+        if self.deleted:
+            return TARGET_DELETED
+        return "its target has changed, so it would fail" if self.fails else None
 
 
 async def targets_and_notice(

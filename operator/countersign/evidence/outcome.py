@@ -17,6 +17,7 @@ from countersign.cluster.interface import JsonObject
 from countersign.evidence import leftovers
 from countersign.evidence.change_state import change_state_of, paused_again, step_state_of
 from countersign.evidence.readings import Readings, readings_of
+from countersign.evidence.setbacks import memory_of
 from countersign.operations.impact.stops import only_stops_workloads
 
 
@@ -87,14 +88,18 @@ def change_details_of(request: ApprovalRequest) -> ChangeDetails:
 def status_patch(
     request: ApprovalRequest, status: ApprovalRequestStatus, now: datetime | None = None
 ) -> JsonObject:
-    """Return the merge patch that writes a request's next status with its outcome."""
-    patch = status_changes(request, status.model_copy(update={"outcome": request.status.outcome}))
+    """Return the merge patch that writes a request's next status with its outcome and memory."""
+    memory = status.memory or request.status.memory  # A draft can be older than the last write.
+    derived = {"outcome": request.status.outcome, "memory": memory}
+    patch = status_changes(request, status.model_copy(update=derived))
     if not patch:
         return patch
     # A single action is written without a precondition, so the stored status can be newer than
     # ``request``. The nulls remove what such a write has added.
-    outcome = outcome_of(request.with_status(status), now)
-    patch["outcome"] = outcome.model_dump(mode="json", by_alias=True)
+    written = request.with_status(status)
+    patch["outcome"] = outcome_of(written, now).model_dump(mode="json", by_alias=True)
+    if (memory := memory_of(written)) is not None:
+        patch["memory"] = memory.to_json()
     if not status.overwritten_steps:
         patch["overwrittenSteps"] = None
     return patch

@@ -13,6 +13,7 @@ from pydantic import ValidationError
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import (
     COMPLETED_ON,
+    MEMORY_STATE,
     OLD_VALUES_STATE,
     ApprovalRequestStatus,
 )
@@ -103,6 +104,11 @@ class IncidentRepository:
     async def keeping_old_values(self, namespace: str | None) -> list[ApprovalRequest]:
         """Return the requests whose saved values are to be deleted, in one namespace or in all."""
         selector = ("fieldSelector", f"{OLD_VALUES_STATE}=Kept")
+        return await self._list(ApprovalRequest, namespace, selector)
+
+    async def remembered_requests(self, namespace: str | None) -> list[ApprovalRequest]:
+        """Return the requests with which new plans are compared, in one namespace or in all."""
+        selector = ("fieldSelector", f"{MEMORY_STATE}=Active")
         return await self._list(ApprovalRequest, namespace, selector)
 
     async def open_requests(self, namespace: str) -> list[ApprovalRequest]:

@@ -42,6 +42,9 @@ class RequestReader(Protocol):
     async def completed_requests(self, namespace: str, day: date) -> list[ApprovalRequest]:
         """List the requests that became complete on a day, in UTC."""
 
+    async def remembered_requests(self, namespace: str) -> list[ApprovalRequest]:
+        """List the requests with which new plans are compared."""
+
     async def is_checked_by(self, policy: str, request: ApprovalRequest) -> bool:
         """Whether an admission policy has been in effect since the request was created."""
 

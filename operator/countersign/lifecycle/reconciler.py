@@ -26,6 +26,7 @@ from countersign.cluster.interface import Cluster
 from countersign.errors import ApiError, is_transient
 from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.approval.decider import Decider
+from countersign.lifecycle.approval.other_requests import OtherRequests
 from countersign.lifecycle.approval.stage import RETRY_AFTER, ApprovalStage
 from countersign.lifecycle.approval.transitions import Transition, event_draft
 from countersign.lifecycle.execution import status as execution_status
@@ -123,7 +124,8 @@ class Reconciler:
             has_prometheus=prometheus is not None,
             keep_old_values=keep_old_values,
         )
-        self._approval = ApprovalStage(cluster, planner, decider, outbox, meter, clock)
+        others = OtherRequests(cluster, requests)
+        self._approval = ApprovalStage(cluster, planner, decider, others, outbox, meter, clock)
         self._engine = Engine(
             cluster,
             clock,

@@ -13,7 +13,12 @@ from typing import Any
 import yaml
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.approval_request_status import COMPLETED_ON, LISTED_COMMAND, OLD_VALUES_STATE
+from countersign.api.approval_request_status import (
+    COMPLETED_ON,
+    LISTED_COMMAND,
+    MEMORY_STATE,
+    OLD_VALUES_STATE,
+)
 from countersign.api.incident import INCIDENT_PHASE, Incident
 from countersign.api.playbook import Playbook
 from countersign.policy.approval_policy import POLICY_PLURAL, ApprovalPolicy
@@ -123,6 +128,7 @@ def all_crds() -> list[JsonObject]:
                 f".{COMPLETED_ON}",
                 f".{OLD_VALUES_STATE}",
                 f".{LISTED_COMMAND}",
+                f".{MEMORY_STATE}",
             ],
         ),
         _crd(ApprovalPolicy, POLICY_PLURAL, _POLICY_COLUMNS, short_names=["apol"], scope="Cluster"),

@@ -6,7 +6,9 @@ in ControllerRevisions. They are read first; the rest is one patch.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import datetime
 from typing import Annotated, Any, Self
 
@@ -30,6 +32,7 @@ from countersign.operations.model.roles import ROLLOUTS
 from countersign.operations.objects.differences import LAST_APPLIED, differences
 from countersign.operations.objects.fields import is_time
 from countersign.operations.objects.gitops import TRACKING_ID
+from countersign.operations.objects.images import short_image
 from countersign.operations.objects.revisions import (
     NUMBER,
     Revision,
@@ -52,6 +55,7 @@ _KEPT = frozenset(
 )
 """The annotations of a Deployment that kubectl does not change in a rollback."""
 _SHOWN = 32
+_IMAGE = re.compile(r"spec\.template\.spec\.containers\[[^\]]*\]\.image")
 
 
 class RollbackRolloutParameters(Parameters):
@@ -174,7 +178,9 @@ class RollbackRollout(PatchOperation):
 
     async def plan(self, api: Api) -> Draft:
         live = await api.get(await path_of(api, self.one))
-        return await PatchOperation.plan(await self._with_revisions(api, live), api)
+        informed = await self._with_revisions(api, live)
+        draft = await PatchOperation.plan(informed, api)
+        return replace(draft, revision=informed._wanted(draft.live or live).number)  # noqa: SLF001 - its own
 
     async def execute(self, api: Api, planned: PlannedChange, context: StepContext) -> Outcome:
         """Make the patch, unless an earlier attempt has done so.
@@ -207,11 +213,22 @@ class RollbackRollout(PatchOperation):
         informed._revisions = found  # noqa: SLF001 - its own
         return informed
 
+    async def changes_by_revision(self, api: Api) -> dict[int, tuple[Change, ...]]:
+        """Return what a return to each revision would change. Raises the errors of ``plan``."""
+        live = await api.get(await path_of(api, self.one))
+        found = await revisions(api, self.one, live)
+        operations = (self.having(RollbackRolloutParameters(revision=r.number)) for r in found)
+        changes = (operation._knowing(found).changes(live) for operation in operations)  # noqa: SLF001 - its own
+        return {revision.number: own for revision, own in zip(found, changes, strict=True) if own}
+
     def title(self, planned: PlannedChange) -> Phrase:
-        revision = self.parameters.revision
-        if not revision:
-            return self.headline
-        return Phrase("Roll back {name} to revision {revision}").of(revision=revision)
+        """Name where it goes, because "back" can be the release that has just failed."""
+        if image := new_image(planned.changes):
+            text = Phrase("Return {name} to image {image}")
+            return text.of(image=short_image(image.before, image.after or ""))
+        if revision := self.parameters.revision or planned.revision:
+            return Phrase("Return {name} to revision {revision}").of(revision=revision)
+        return self.headline
 
     def is_generated(self, change: Change) -> bool:
         """Whether a change is a timestamp in an annotation, which a later restart replaces."""
@@ -222,6 +239,12 @@ class RollbackRollout(PatchOperation):
 
     def effect(self, steps: Sequence[PlannedChange], pods: int) -> tuple[Phrase, ...]:
         return phrases.unless_zero(phrases.REPLACES, pods)
+
+
+def new_image(changes: Sequence[Change]) -> Change | None:
+    """Return the change to the image of the first container that stays, and gets another one."""
+    images = (change for change in changes if _IMAGE.fullmatch(change.field))
+    return next((change for change in images if change.before and change.after), None)
 
 
 def rollback_of(step: PlanStep) -> Operation | None:

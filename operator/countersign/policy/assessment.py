@@ -34,6 +34,7 @@ from countersign.policy.requirements.exemptions import (
     AutoApproveConditions,
     Objection,
     against_copies,
+    against_setback,
     repetition,
 )
 from countersign.policy.requirements.holds import DEFAULT_MAX_HOLD, against_hold, too_long
@@ -356,8 +357,11 @@ class Assessment:
         if found:
             return found
         past, first_version = self.context.past, self.context.first_version
-        repeated = repetition(self.request, self.facts, past, first_version, self.now)
-        return (repeated,) if repeated is not None else ()
+        objection = repetition(self.request, self.facts, past, first_version, self.now)
+        # With undoAlone, an approver decides, and has seen the warning.
+        if any(each.require.against_undo(self._review(each)) for each in deciding):
+            objection = objection or against_setback(self.plan, self.now)
+        return (objection,) if objection is not None else ()
 
     def exempts(self, policy: ParsedPolicy) -> bool:
         """Whether a policy offers automatic approval for this kind of request.

@@ -31,7 +31,7 @@ from countersign.policy.decision import (
 )
 from countersign.policy.expiry import own_deadline
 from countersign.policy.requirement import Denial
-from countersign.policy.requirements.exemptions import Objection, Repetition
+from countersign.policy.requirements.exemptions import FromHistory, Objection
 from countersign.schema.models import format_seconds
 from countersign.schema.resources import SIGNATURES_MISSING
 from countersign.text.untrusted import clip
@@ -171,8 +171,8 @@ def _wait_for_approvers(assessment: Assessment, expires: datetime | None) -> Wai
     message += delay_notice(assessment)
     if retry_at is not None and retry_at <= assessment.now and assessment.context.trust is None:
         return Wait(SIGNATURES_MISSING, message, expires, assessment, needs_trust=True)
-    is_repetition = isinstance(next(iter(assessment.objections), None), Repetition)
-    is_unexpected = is_repetition or assessment.against_commands
+    is_from_history = isinstance(next(iter(assessment.objections), None), FromHistory)
+    is_unexpected = is_from_history or assessment.against_commands
     if retry_at is not None or assessment.context.trust is not None or is_unexpected:
         message += objection_notice(assessment.objections)
     return Wait(SIGNATURES_MISSING, message, earliest((retry_at, expires)), assessment)

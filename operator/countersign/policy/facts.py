@@ -218,6 +218,11 @@ class PastApproval:
     """The URLs that it checks, while it can still roll back its changes or is doing so."""
     waited_for: tuple[str, ...] = ()
     """The later requests that have replaced its values before it could prove them."""
+    changed: frozenset[TargetRef] = frozenset()
+    """The targets that it has changed, or may have. A file leaves most of its objects alone."""
+    proposed_at: datetime | None = None
+    is_remembered: bool = False
+    """Whether it has ``status.memory``, so that a plan from before it may need a warning."""
 
     def has_changed(self, url: Page, since: datetime) -> bool:
         """Whether it checks a URL, and has changed something since a time."""
@@ -275,9 +280,18 @@ def past_approval(
         running=running,
         ended_version=0 if running else known.ended_version or version,
         failed=_has_changed_nothing(request),
+        changed=_changed_targets(request, known.facts),
+        proposed_at=request.metadata.creation_timestamp,
+        is_remembered=request.status.memory is not None,
         waited_for=wait.running if wait else (),
         guarded_urls=_guarded_urls(plan, progress) if is_guarding and progress else (),
     )
+
+
+def _changed_targets(request: ApprovalRequest, facts: RequestFacts) -> frozenset[TargetRef]:
+    applied = request.progress.possibly_applied if request.progress else ()
+    steps = (step for step in request.steps if step.index in applied and step.planned.changes)
+    return frozenset(facts.targets[step.index] for step in steps)
 
 
 def _guarded_urls(plan: Plan, progress: ExecutionProgress) -> tuple[GuardedUrl, ...]:

@@ -22,7 +22,7 @@ from countersign.lifecycle.approval.chat_approvals import RelayedEntries
 from countersign.lifecycle.approval.decider import Decider
 from countersign.lifecycle.approval.policy_cache import PolicyCache
 from countersign.lifecycle.approval.undone_requests import UndoneRequests
-from countersign.lifecycle.followups.old_values import OldValuesExpiry
+from countersign.lifecycle.followups.expiry import Expiry
 from countersign.lifecycle.followups.outbox import Outbox
 from countersign.lifecycle.reconciler import Reconciler
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
@@ -60,7 +60,7 @@ class Parts:
     incidents: IncidentController
     index: NamespaceIndex
     storage: StorageWatch
-    old_values: OldValuesExpiry
+    expiry: Expiry
     store: Store
     outbox: Outbox
     notifier: Notifier | None
@@ -136,7 +136,7 @@ async def assemble(settings: Settings) -> Parts:
         protection=protection,
         requests=requests,
         incidents=IncidentController(incident_service, retry_after=sweep),
-        old_values=OldValuesExpiry(backends, status_writer, settings.watch_namespaces),
+        expiry=Expiry(backends, status_writer, settings.watch_namespaces),
         index=index,
         storage=StorageWatch(connection, meter, store, settings.store, index),
         store=store,

@@ -90,7 +90,7 @@ async def _serve(parts: Parts, stop: asyncio.Event, readiness: Readiness) -> Non
         asyncio.create_task(parts.protection.run()),
         asyncio.create_task(parts.index.run()),
         asyncio.create_task(parts.storage.run()),
-        asyncio.create_task(parts.old_values.run(settings.sweep_seconds)),
+        asyncio.create_task(parts.expiry.run(settings.sweep_seconds)),
         asyncio.create_task(_drain_then_stop(parts, stop, kopf_stop)),
         asyncio.create_task(
             warn_of_unused_config_maps(settings.store, parts.connection, settings.namespace)

@@ -31,6 +31,8 @@ VERIFIED_TOGETHER = "VerifiedTogether"
 """The reason of the warning that the steps on an unavailable workload are verified together."""
 RUNS_TOGETHER = "RunsTogether"
 """The reason of the warning that a Job of a file runs during the rollout of the same file."""
+NOT_COMPARED = "NotCompared"
+"""The reason of the warning that a plan could not be compared with earlier requests."""
 HOOK = "Hook"
 """The reason of the warning that a hook of Helm or Argo CD is applied as an ordinary object."""
 

@@ -10,6 +10,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import SUSPENDED
 from countersign.api.outcome import Health
 from countersign.api.review import ReviewStatus
+from countersign.client.inbox import Inbox, with_obstacles
 from countersign.client.playbooks import links_of
 from countersign.server import pages, words
 from countersign.server.entries import entry_of
@@ -18,6 +19,7 @@ from countersign.server.words import count, page_text
 from countersign.view.approvals import counted_approvals
 from countersign.view.dangers import worst_danger
 from countersign.view.request import view_of
+from countersign.view.setback import setback_text
 
 _PER_PAGE = 50
 _SOON = timedelta(hours=1)
@@ -33,21 +35,33 @@ class Waiting:
     warnings: tuple[str, ...]
     facts: tuple[str, ...]
     """What the quiet line has besides who, where and when. Most requests have none."""
+    setback: str = ""
+    """The warning that it brings back what was taken back, or is outdated. It follows the title."""
+    obstacle: str = ""
 
 
 async def inbox(user: User, number: int = 1) -> str:
     """A page of the requests that wait for the user; they are numbered from 1."""
     menu = await pages.menu(user)
-    shown: list[ApprovalRequest] = list(menu.to_sign[(number - 1) * _PER_PAGE : number * _PER_PAGE])
+    checked = await with_obstacles(user.client, Inbox(menu.to_sign, menu.with_incident))
+    shown = checked.requests[(number - 1) * _PER_PAGE : number * _PER_PAGE]
     return pages.render(
         "inbox.html",
         user,
         menu,
         here="sign",
-        rows=[waiting(each, has_incident=each.key in menu.with_incident) for each in shown],
+        rows=[_row(request, checked) for request in shown],
         number=number,
         has_more=len(menu.to_sign) > number * _PER_PAGE,
     )
+
+
+def _row(request: ApprovalRequest, checked: Inbox) -> Waiting:
+    if (obstacle := checked.obstacles.get(request.metadata.uid)) is None:
+        return waiting(request, has_incident=request.key in checked.with_incident)
+    # Its dangers and its urgency no longer matter.
+    why = page_text("It can no longer run: {why}.", why=words.current().translate(obstacle))
+    return Waiting(request, "", "", (), (), obstacle=why)
 
 
 def waiting(request: ApprovalRequest, *, has_incident: bool = False) -> Waiting:
@@ -60,7 +74,9 @@ def waiting(request: ApprovalRequest, *, has_incident: bool = False) -> Waiting:
     reason = view.reason.partition("\n")[0] if request.spec.description else ""
     incident = links_of(request).incident_name if has_incident else None
     facts = (*filter(None, [incident]), *_facts(request, now))
-    return Waiting(request, danger, reason, tuple(_warnings(request, view.warning_count)), facts)
+    warnings = tuple(_warnings(request, view.warning_count))
+    setback = setback_text(plan.setback, language, now) if plan and plan.setback else ""
+    return Waiting(request, danger, reason, warnings, facts, setback)
 
 
 def _to_review(request: ApprovalRequest, review: ReviewStatus, now: datetime) -> Waiting:

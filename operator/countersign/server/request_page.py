@@ -63,7 +63,7 @@ async def request(
         gather(rollout(client, found), old_values.read(client, found), origins.read(client, found)),
         _undo(user, found),
     )
-    view = view_of(found, words.current(), old, git)
+    view = view_of(found, words.current(), old, git, now)
     offered = offers(found, own.permissions(may_propose=undo is not None))
     return pages.render(
         "request.html",

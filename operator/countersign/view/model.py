@@ -358,11 +358,14 @@ class RequestView:
     """The folded steps that have something that the title and the net change lack."""
     warnings: tuple[str, ...] = ()
     """The warning that the request did not help, the loss of data, and ``plan_warnings``."""
+    setback: Notice | None = None
+    """Until it starts: that it brings back what was taken back, or is outdated. This warning stands
+    above the changes. Afterward, it is the first of the ``notices``."""
     notices: tuple[Notice, ...] = ()
     warning_count: int = 0
     """The number of ``notices``, including those that the plan only counts."""
     plan_warnings: tuple[str, ...] = ()
-    """The ``notices`` with their commands, for interfaces that have only text."""
+    """``setback`` and the ``notices`` with their commands, for interfaces that have only text."""
     unknown: tuple[str, ...] = ()
     """Sentences: what the plan does not know."""
     impact: tuple[ImpactRow, ...] = ()

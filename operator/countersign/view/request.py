@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import format_duration
@@ -26,6 +27,7 @@ from countersign.view.origin import Origin, origin_sections
 from countersign.view.restarts import needing_restart, restart_commands
 from countersign.view.rollback import rollback_summary
 from countersign.view.sections import sections_of
+from countersign.view.setback import setback_notice
 from countersign.view.steps import OldValues, step_views
 from countersign.view.title import reason_of, title
 
@@ -39,11 +41,13 @@ def view_of(
     language: Language = ENGLISH,
     old_values: OldValues | None = None,
     origins: Sequence[Origin] = (),
+    now: datetime | None = None,
 ) -> RequestView:
     """Build the view of a request.
 
     ``old_values`` and ``origins`` were read with one viewer's own permissions. A view that has them
-    must not be stored, or shown to anyone else.
+    must not be stored, or shown to anyone else. With ``now``, a warning says how long ago something
+    happened, instead of when.
     """
     spec, plan, namespace = request.spec, request.status.plan, request.metadata.namespace
     view = RequestView(
@@ -61,11 +65,15 @@ def view_of(
     radius = plan.blast_radius or MeasuredRadius()
     worst, others = dangers(plan, language), consequences(plan, request.verification, language)
     measured = (*_unhealthy(request, plan, language), *_warnings(plan, radius, language))
-    notices = (
+    setback = setback_notice(request, plan.setback, language, now) if plan.setback else None
+    all_notices = (
+        *filter(None, [setback]),
         *(Notice.model_construct(reason="Impact", text=language.word(text)) for text in measured),
         *(language.notice(notice) for notice in plan.all_notices if _applies(notice, request)),
     )
-    warnings = tuple(language.labeled(notice.text, notice.command) for notice in notices)
+    warnings = tuple(language.labeled(notice.text, notice.command) for notice in all_notices)
+    on_top = setback if is_only_planned(request) else None
+    notices = all_notices[1:] if on_top else all_notices
     bad_news = filter(None, [no_help(request, language)])
     net = net_change(plan, language, old_values or {})
     checked = checked_summary(request, plan, language)
@@ -83,6 +91,7 @@ def view_of(
         shown_steps=tuple(step.folded for step in _steps_to_show(request, plan, steps, net)),
         reported_steps=() if request.is_single_action else steps,
         warnings=(*bad_news, *map(language.word, _data_loss(plan, language)), *warnings),
+        setback=on_top,
         notices=notices,
         warning_count=len(notices) + (plan.more_notices or 1) - 1,  # One notice counts the others.
         plan_warnings=warnings,

@@ -58,9 +58,8 @@ def net_summary(request: ApprovalRequest) -> list[str]:
 
 def reason_of(request: ApprovalRequest, language: Language) -> str:
     """The requester's own words, or the translated reason that an undo gets by default."""
-    spec = request.spec
-    is_default = spec.description.startswith(f"Undoes {request.metadata.namespace}/{spec.undoes}.")
-    return language.translate(spec.description) if is_default else spec.description
+    reason = request.spec.description
+    return language.translate(reason) if request.has_default_reason else reason
 
 
 def beyond_title(changed: NetObject, plan: Plan, language: Language) -> Sequence[NetLine]:

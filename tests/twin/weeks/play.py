@@ -9,6 +9,7 @@ import subprocess
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from devcluster import Cluster
@@ -20,11 +21,13 @@ from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.recommended_team import teams
 from tests.support.cluster.team import TERMINAL, JsonObject, Team, condition
 from tests.support.eventually import eventually
+from tests.support.objects.workloads import config_map
 from tests.support.services.shop_page import shop_page
 from tests.twin.weeks.commits import Commit
 from tests.twin.weeks.oracle import Oracle, kubectl_apply, name_of
 from tests.twin.weeks.rules import Ending, fault_of, outcome_of
-from tests.twin.weeks.week import Colleague, LateApprovals, Run, Undo, Week
+from tests.twin.weeks.warnings import Record, faults_of_warnings, why_it_needs_a_warning
+from tests.twin.weeks.week import Colleague, LateApprovals, Queue, Run, Undo, Week
 
 _LINK = "https://ci.example/runs/"
 _MOVING = ("Approved", "Executing")
@@ -51,6 +54,7 @@ class Played:
 
     story: list[str] = field(default_factory=list)
     outcomes: list[str] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
     faults: list[str] = field(default_factory=list)
 
 
@@ -66,6 +70,7 @@ class Player:
     _open: dict[str, JsonObject] = field(default_factory=dict)
     _seen: set[tuple[str, str]] = field(default_factory=set)
     _mirrored: set[str] = field(default_factory=set)
+    _unanswered: set[str] = field(default_factory=set)
     _untried: set[str] = field(default_factory=set)
     """The requests that have changed only workloads without pods."""
 
@@ -86,10 +91,14 @@ class Player:
                     self._act(command)
                 case Undo():
                     self._undo()
+                case Queue(is_in_order):
+                    self._queue(is_in_order=is_in_order)
                 case LateApprovals():
                     self._approvers = dict.fromkeys(self._approvers, "approves")
                     self._settle()
         self._until(lambda: all(job.is_over for job in self.jobs), "the last runs")
+        self._settle()
+        self._judge_warnings()
 
     # --- Events -----------------------------------------------------------------------------------
 
@@ -180,6 +189,30 @@ class Player:
         for body in self.week.installed.release:
             self.oracle.copy_to_twin(*name_of(body))
 
+    def _queue(self, *, is_in_order: bool) -> None:
+        """The requests change a ConfigMap of their own, so the pipeline need not know of them."""
+        self._settle()
+        self.team.create(config_map("queue", release="1"))
+        names = ["queue-2", "queue-3"]
+        self._unanswered = set(names)
+        for name in names:
+            patch = json.dumps({"data": {"release": name}})
+            action = f"kubectl patch configmap/queue -p '{patch}'"
+            proposed = self.team.propose(name, user="alice", action=action, requiredSignatures=1)
+            created = datetime.fromisoformat(proposed["metadata"]["creationTimestamp"])
+            self.team.planned(name)
+            # Requests of the same second have no order.
+            self._until(
+                lambda at=created: datetime.now(UTC) - at > timedelta(seconds=1), "a second"
+            )
+        for name in names if is_in_order else names[::-1]:
+            self._unanswered.remove(name)
+            self._until(lambda own=name: _has_ended(self.team.request(own)), "a queue")
+        plans = [self.team.request(name)["status"]["plan"] for name in names]
+        warnings = [plan.get("setback", {}).get("reason") for plan in plans]
+        if warnings != [None if is_in_order else "Outdated", None]:
+            self.played.faults.append(f"The queue has the warnings {warnings}.")
+
     def _settle(self) -> None:
         """Let everything end that waits for no approver, so that the twin can follow in order."""
         self.oracle.holds_pods = False
@@ -231,6 +264,8 @@ class Player:
             self._check_that_it_is_needed(job, name)
         approver = self._approvers[job.run.commit] if job else "approves"
         decision = {"approves": "Approve", "denies": "Deny"}.get(approver)
+        if name in self._unanswered:
+            return
         if decision is None or (name, status["plan"]["digest"]) in self._seen:
             return
         self._seen.add((name, status["plan"]["digest"]))
@@ -293,6 +328,18 @@ class Player:
         self.played.story.append(f"  Run {job.number} has ended: {outcome_of(ending)}.")
         if fault := fault_of(ending):
             self._note_fault(job, fault)
+
+    def _judge_warnings(self) -> None:
+        records = [
+            Record(item, job.run.commit if (job := self._job_of(item)) else None)
+            for item in self.team.requests().values()
+            if "plan" in item.get("status", {}) and not item["spec"].get("dryRun")
+        ]
+        self.played.faults += faults_of_warnings(records)
+        for record in records:
+            is_due = why_it_needs_a_warning(record, [o for o in records if o is not record])
+            kind = "had to be warned" if is_due else "was warned" if record.warning else "had none"
+            self.played.warnings.append(kind)
 
     def _note_fault(self, job: Job, fault: str) -> None:
         log = "".join(f"  | {line}\n" for line in job.log.read_text().splitlines())

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from random import Random
 from typing import Literal
@@ -45,7 +46,14 @@ class LateApprovals:
     """An approver approves whatever is still pending."""
 
 
-Event = Run | Colleague | Undo | LateApprovals
+@dataclass(frozen=True)
+class Queue:
+    """Two requests for the same field wait together, and are approved in their order or not."""
+
+    is_in_order: bool
+
+
+Event = Run | Colleague | Undo | LateApprovals | Queue
 
 
 @dataclass(frozen=True)
@@ -68,8 +76,21 @@ def generate(seed: int) -> Week:
     events: list[Event] = []
     while len(events) < _EVENTS - 2:
         events += author.next_events()
+    events = list(_with_nightly_runs(events))
+    events.insert(random.randrange(len(events)), Queue(is_in_order=random.random() < 0.5))
     last = Run("the same commit", author.commits[-1])
     return Week(seed, SETTINGS[seed % len(SETTINGS)], first, (*events, LateApprovals(), last))
+
+
+def _with_nightly_runs(events: list[Event]) -> Iterator[Event]:
+    """Git still has what was undone or rolled back, so a scheduled run proposes it again."""
+    last = None
+    for event in events:
+        yield event
+        last = event if isinstance(event, Run) else last
+        is_taken_back = isinstance(event, Undo) or (event is last and last.commit.broken)
+        if last and is_taken_back:
+            yield Run("the same commit, at night", last.commit)
 
 
 @dataclass

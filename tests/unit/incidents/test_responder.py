@@ -215,7 +215,7 @@ async def test_nothing_is_proposed_while_another_request_is_about_the_same_objec
 async def test_nothing_is_proposed_for_a_flapping_object() -> None:
     shop = Shop(proven())
     facts = facts_of(request(), plan())
-    shop.past = [PastApproval(facts, START, START)] * 3
+    shop.past = [PastApproval(facts, START, START, changed=frozenset(facts.targets))] * 3
     response = await shop.respond()
     assert response is not None
     assert (response.message or "").startswith(

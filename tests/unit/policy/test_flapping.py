@@ -3,20 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import replace
 
 from countersign.lifecycle.approval import transitions
 from countersign.notifications.channels.apprise import plain_text
-from countersign.operations.model.operation import OPERATIONS
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.risk import Risk
 from countersign.policy.assessment import PolicyContext
-from countersign.policy.facts import PastApproval, RequestFacts, facts_of
+from countersign.policy.facts import PastApproval, RequestFacts, facts_of, past_approval
 from countersign.policy.requirements.limits import (
     FLAPPING_FROM,
     FLAPPING_WITHIN,
     flapping,
-    reversing,
 )
 from tests.support.for_each import for_each
 from tests.support.objects.builders import (
@@ -30,6 +27,7 @@ from tests.support.objects.builders import (
     with_status,
 )
 from tests.support.objects.messages import message_after
+from tests.support.objects.setbacks import image, ran, setting
 from tests.support.virtual_time import START
 
 WITHIN = FLAPPING_WITHIN.total_seconds()
@@ -40,8 +38,9 @@ def facts(made: Plan | None = None, uid: str = UID) -> RequestFacts:
 
 
 def past(*seconds: float, made: Plan | None = None) -> list[PastApproval]:
+    changed = frozenset(facts(made).targets)
     return [
-        PastApproval(facts(made, f"other{ago}"), after(-ago), after(-ago), automatic=False)
+        PastApproval(facts(made, f"other{ago}"), after(-ago), after(-ago), changed=changed)
         for ago in seconds
     ]
 
@@ -89,28 +88,18 @@ def test_many_targets_are_summarised(number: int, end: str) -> None:
     assert said.endswith(end)
 
 
-BACK = plan(OPERATIONS["RollbackRollout"](target=operation().one))
-
-
-@for_each(
-    ("before", "warned"),
-    [
-        (past(60, made=BACK), True),
-        ([replace(each, failed=True) for each in past(60, made=BACK)], False),
-        (past(60), False),
-        ([], False),
-    ],
-)
-def test_a_rollback_after_another_one_has_a_warning(
-    before: list[PastApproval], *, warned: bool
-) -> None:
-    assert reversing(BACK, facts(BACK).targets, before) == (
-        "Deployment shop/web was rolled back already (shop/restart-web). This request would "
-        "restore the revision that was rolled back."
-        if warned
-        else None
+def test_an_object_that_a_file_leaves_unchanged_is_not_counted() -> None:
+    release = ran("a", setting(image(2)), setting(name="settings", kind="ConfigMap"))
+    approval = past_approval(release, START)
+    assert flapping(approval.facts.targets, [approval] * 3, START) == (
+        "Other requests have changed this in the last 2 h: Deployment shop/web 3 times."
     )
-    assert reversing(plan(), facts(BACK).targets, before) is None
+
+
+def test_a_request_that_has_changed_nothing_is_not_counted() -> None:
+    failed = ran("a", setting(image(2)), phase="Failed", progress={"steps": []})
+    approval = past_approval(failed, START)
+    assert flapping(approval.facts.targets, [approval] * 3, START) is None
 
 
 # --- In the plan ----------------------------------------------------------------------------------
@@ -137,7 +126,7 @@ def test_flapping_is_a_warning_in_the_plan_but_not_in_its_digest() -> None:
 
 
 def test_a_request_does_not_count_itself_as_flapping() -> None:
-    me = PastApproval(facts(), after(-1), after(-1), automatic=False)
+    me = PastApproval(facts(), after(-1), after(-1), changed=frozenset(facts().targets))
     context = PolicyContext((), past=[me, *past(60, 600)])
     status = transitions.planned(request(), plan(), Risk.LOW, context, START)
     assert status.plan is not None

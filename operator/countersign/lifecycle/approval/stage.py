@@ -18,6 +18,7 @@ from countersign.cluster.interface import Cluster
 from countersign.errors import ApiError, CountersignError, RejectedError, StaleError
 from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.approval.decider import Decider
+from countersign.lifecycle.approval.other_requests import OtherRequests
 from countersign.lifecycle.approval.transitions import Transition, event_draft
 from countersign.lifecycle.planning.actions import parse_operations
 from countersign.lifecycle.planning.missing_permissions import with_advice
@@ -32,7 +33,7 @@ from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.risk import Risk
 from countersign.policy.approval_policy import earliest
-from countersign.policy.assessment import PolicyContext, assess
+from countersign.policy.assessment import Assessment, PolicyContext, assess
 from countersign.policy.decide import decide, suspension, waits_for_approvers
 from countersign.policy.decision import (
     Approve,
@@ -44,6 +45,7 @@ from countersign.policy.decision import (
     Reject,
     Wait,
 )
+from countersign.policy.requirements.exemptions import NotCompared
 from countersign.telemetry.metrics import PrometheusMeter
 from countersign.timing.clock import Clock
 from countersign.timing.stopping import Stop, StoppedError, unless_stopped
@@ -77,6 +79,7 @@ class ApprovalStage:
         cluster: Cluster,
         planner: Planner,
         decider: Decider,
+        others: OtherRequests,
         followups: Followups,
         meter: PrometheusMeter,
         clock: Clock,
@@ -84,6 +87,7 @@ class ApprovalStage:
         self._cluster = cluster
         self._planner = planner
         self._decider = decider
+        self._others = others
         self._followups = followups
         self._meter = meter
         self._clock = clock
@@ -100,6 +104,8 @@ class ApprovalStage:
                 return await self._plan(request, revision)
             case Reject(reason=reason, message=message):
                 return self._reject(request, reason, message)
+            case Wait(assessment=Assessment() as assessment) if await self._can_compare(assessment):
+                return await self._plan(request, assessment.plan.revision + 1)
             case Wait():
                 self._followups.remind(request)
                 return await self._wait(request, decision, now)
@@ -108,6 +114,15 @@ class ApprovalStage:
             case Deny() | Expire() | Cancel() | FinishDryRun():
                 status = transitions.ended_unapproved(request, decision, now)
                 return self._end_unapproved(status, str(status.phase))
+
+    async def _can_compare(self, assessment: Assessment) -> bool:
+        """Whether only a failed list of requests has prevented an automatic approval, and works."""
+        if not any(isinstance(objection, NotCompared) for objection in assessment.objections):
+            return False
+        if assessment.approval is not None:
+            return False  # A new plan would lose the approvals of a scheduled request.
+        request, past = assessment.request, assessment.context.past
+        return await self._others.can_compare(request, assessment.plan, past, assessment.now)
 
     async def _plan(self, request: ApprovalRequest, revision: int) -> Transition:
         """Plan a request, and return the transition that stores the plan.
@@ -130,6 +145,7 @@ class ApprovalStage:
             return self._reject(request, error.reason, str(error), operation)
         except ApiError as error:
             return Transition(transitions.planning_later(request, str(error), RETRY_AFTER, now))
+        plan = await self._others.compared(request, plan, context.past, now)
         self._meter.decided("Planned")
         status = transitions.planned(request, plan, risk, context, now)
         transition = await self._after_plan(request.with_status(status), plan, context, now)
@@ -261,7 +277,9 @@ class ApprovalStage:
         decision = await self._decider.reconsider(request)
         if decision is not None and not await has_begun():
             raise HeldBackError(decision)
-        stale = await self._planner.why_stale(request, plan, self._clock.now())
+        now, past = self._clock.now(), self._decider.policies.snapshot().past
+        stale = await self._planner.why_stale(request, plan, now)
+        stale = stale or await self._others.why_stale(request, plan, past, now)
         stale = stale or await self._why_namespace_is_stale(request, plan)
         if stale is not None and not await has_begun():
             raise StaleError(stale)

@@ -26,7 +26,7 @@ from countersign.policy.decide import delay_notice, objection_notice
 from countersign.policy.decision import Approve, Cancel, Deny, Expire, FinishDryRun, Wait
 from countersign.policy.facts import earlier_approvals
 from countersign.policy.requirement import Denial
-from countersign.policy.requirements.limits import flapping, reversing
+from countersign.policy.requirements.limits import flapping
 from countersign.policy.requirements.quorum import Quorum
 from countersign.schema.models import format_seconds
 from countersign.schema.resources import DECIDING, SIGNATURES_MISSING
@@ -104,9 +104,11 @@ def planned(
     # Signatures are counted in the next step.
     quorum = Quorum(assessment.quorum.required, missing=assessment.quorum.missing)
     past = () if assessment.is_listed_command else tuple(earlier_approvals(context.past, request))
-    targets = assessment.facts.targets
-    warning = reversing(plan, targets, past) or flapping(targets, past, now)
-    plan = plan.model_copy(update={"flapping": warning})
+    targets = zip(assessment.facts.targets, plan.steps, strict=True)
+    warning = plan.setback and plan.setback.summary
+    if warning is None:
+        warning = flapping([target for target, step in targets if step.changes], past, now)
+        plan = plan.model_copy(update={"flapping": warning})
     summary = f"{plan.summary}. {warning}" if warning else plan.summary
     reason = "Planned" if plan.changes_anything else NO_CHANGE
     draft.set(ConditionType.PLANNED, "True", reason, plan.summary)

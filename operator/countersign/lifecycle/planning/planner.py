@@ -146,9 +146,7 @@ class Planner:
             ),
             steps=steps,
             blast_radius=impact.radius,
-            managed_by=_distinct_and_clipped(each.manager for each in cautions)
-            if notices or cautions
-            else None,
+            managed_by=_distinct_and_clipped(each.manager for each in cautions),
             notes=tuple(dict.fromkeys(map(clip, waits.notes)))[:MAX_NAMES] or None,
             risk_reasons=reasons[:MAX_WARNINGS],
             critical_for_reading_files=_only_reads_files(request, assessor, builder) or None,

@@ -13,6 +13,7 @@ from countersign.schema.notices import (
     MERGE_UNSEEN,
     MISSING_CONFIG_MAP,
     NOT_A_PASSWORD,
+    NOT_COMPARED,
     NOT_HELD,
     RUNS_TOGETHER,
     URL_FAILING,
@@ -24,6 +25,7 @@ from countersign.text.untrusted import clip_words
 
 _REASONS = (
     NOT_A_PASSWORD,  # Approvers have to confirm it.
+    NOT_COMPARED,  # Automatic approval waits for it.
     "HeldElsewhere",  # It reports success without having its effect.
     *("SideEffect", "RollbackDeletesData"),  # It does more than its changes show.
     *(RUNS_TOGETHER, HOOK),  # It runs in another order than its files suggest.
@@ -38,22 +40,25 @@ _REASONS = (
 
 
 def with_notices(plan: Plan, notices: Iterable[Notice]) -> Plan:
-    """Return the plan with the most important warnings that fit, and a count of the others.
+    """Add warnings to a plan. It keeps the most important ones that fit, and counts the others.
 
     Warnings are stored both as data and as text. Each reason gets one place before any gets a
     second, so that repeated warnings hide no others.
     """
+    notices = (*(plan.notices or ()), *notices)
     by_reason: dict[str, list[Notice]] = {reason: [] for reason in _REASONS}
     for notice in dict.fromkeys(notices):
         by_reason[notice.reason].append(notice)
     turns = (turn for group in by_reason.values() for turn in enumerate(group))
     ranked = [notice for _, notice in sorted(turns, key=lambda turn: turn[0] > 0)]
-    as_text = ranked
-    if len(ranked) > MAX_WARNINGS:
-        as_text = [*ranked[: MAX_WARNINGS - 1], omission(len(ranked) - MAX_WARNINGS + 1)]
+    as_text, count = ranked, len(ranked) + (plan.more_notices or 0)
+    if count > MAX_WARNINGS:
+        as_text = [*ranked[: MAX_WARNINGS - 1], omission(count - MAX_WARNINGS + 1)]
     fields = {
         "notices": tuple(ranked[:MAX_NOTICES]) or None,
-        "more_notices": len(ranked[MAX_NOTICES:]) or None,
+        "more_notices": max(count - MAX_NOTICES, 0) or None,
         "warnings": tuple(clip_words(notice.written) for notice in as_text),
     }
-    return plan.model_copy(update=fields)
+    # Without this field, a warning would be taken for an older release's on overwriting.
+    managed_by = plan.managed_by or (() if ranked else None)
+    return plan.model_copy(update=fields | {"managed_by": managed_by})

@@ -121,6 +121,8 @@ def omitted(count: int, language: Language) -> str:
 def effect(message: Notification, view: RequestView, language: Language) -> Iterator[ChatLine]:
     """Yield what the net change adds to the title, and what follows from it."""
     plan = message.approval_request.status.plan
+    if view.setback is not None:
+        yield ChatLine(f"⚠️ {language.labeled(view.setback.text, view.setback.command)}")
     for changed in view.net_change.objects:
         yield ChatLine(changed.heading)
         for line in beyond_title(changed, plan, language) if plan else ():
@@ -159,7 +161,8 @@ def cautions(view: RequestView) -> Iterator[ChatLine]:
         yield ChatLine(f"⚠️ {clip(mark.field, _REASON_LIMIT)}: {mark.message}", priority)
         kinds.add(mark.message)
     warnings = view.plan_warnings if is_listed else view.warnings
-    yield from (ChatLine(f"⚠️ {text}", Priority.WARNING) for text in warnings)
+    on_top = view.plan_warnings[0] if view.setback else None
+    yield from (ChatLine(f"⚠️ {text}", Priority.WARNING) for text in warnings if text != on_top)
     yield from (ChatLine(f"❓ {text}", Priority.CAUTION) for text in view.unknown)
 
 

@@ -473,6 +473,8 @@ class Draft:
     state: str | None = None
     deletes: tuple[str, ...] = ()
     warnings: tuple[str, ...] = ()
+    revision: int | None = None
+    """The revision of its workload that it restores."""
     expects_undo: bool = False
     """Whether approvers would expect an undo, so that the summary has to say if there is none."""
     is_reverse: bool = False

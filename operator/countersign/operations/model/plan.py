@@ -24,12 +24,13 @@ from countersign.operations.model.operation import OPERATIONS, Draft, Operation
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import Safeguards
+from countersign.operations.model.setback import Setback
 from countersign.operations.model.target import FUTURE_UID, ObjectReference, Target
 from countersign.operations.model.version_guard import guard, is_guard
 from countersign.operations.model.wait import MAX_WAITS, Wait
 from countersign.operations.model.workloads import Affected, Names, WorkloadState
 from countersign.schema.models import Model, Time
-from countersign.schema.notices import MAX_NOTICES, Notice, omission
+from countersign.schema.notices import MAX_NOTICES, NOT_COMPARED, Notice, omission
 from countersign.text.untrusted import clip_before
 
 FORMAT = 2
@@ -125,6 +126,11 @@ class PlanStep(Model):
         description="Objects whose data this step deletes. Not part of the digest.",
         max_length=MAX_NAMES,
         json_schema_extra={"items": {"type": "string", "maxLength": 400}},
+    )
+    revision: int | None = Field(
+        default=None,
+        description="For a rollout undo: the revision that it restores. Absent in older plans.",
+        ge=1,
     )
     dangers: tuple[Danger, ...] | None = Field(
         default=None,
@@ -251,6 +257,7 @@ class PlanStep(Model):
             server_warnings=draft.server_warnings,
             state=draft.state,
             deletes=draft.deletes,
+            revision=draft.revision,
         )
 
     @property
@@ -323,7 +330,7 @@ class PlanStep(Model):
     def planned(self) -> PlannedChange:
         """What the operation needs to execute the step."""
         digest = self.changes_digest if self.format in _WITH_DIGESTS else None
-        return PlannedChange(self.operation.type, self.target, self.in_full, digest)
+        return PlannedChange(self.operation.type, self.target, self.in_full, digest, self.revision)
 
 
 def are_written_together(steps: Sequence[PlanStep], *indexes: int) -> bool:
@@ -462,9 +469,19 @@ class Plan(Model):
     )
     flapping: str | None = Field(
         default=None,
-        description="A warning that the targets were changed frequently in the recent past, or "
-        "that the plan reverses an earlier request. Not part of the digest.",
+        description="The text of the warning in setback, or else a warning that the targets were "
+        "changed frequently in the recent past. Not part of the digest.",
         max_length=VALUE_LIMIT,
+    )
+    setback: Setback | None = Field(
+        default=None,
+        description="Set if the plan brings back what was taken back, or is outdated. autoApprove "
+        "then does not apply. Not part of the digest.",
+    )
+    tries_again: bool | None = Field(
+        default=None,
+        description="True if the plan sets any value that was taken back. Its success ends the "
+        "warnings about those values. Not part of the digest.",
     )
     warnings: tuple[str, ...] = Field(
         default=(),
@@ -598,12 +615,13 @@ class Plan(Model):
 
     @property
     def all_notices(self) -> tuple[Notice, ...]:
-        """All warnings for approvers, including those of the API server.
+        """All warnings for approvers, including those of the API server, but not ``setback``.
 
         Those of older plans have the reason Unknown, and their commands are part of their texts.
         """
         own = self.notices or (Notice.of("Unknown", text) for text in self.warnings)
-        flapping = () if self.flapping is None else (Notice.of("Flapping", self.flapping),)
+        frequent = None if self.setback else self.flapping
+        flapping = () if frequent is None else (Notice.of("Flapping", frequent),)
         targets: dict[str, list[str]] = {}
         for step in self.steps:
             for text in step.server_warnings:
@@ -618,6 +636,11 @@ class Plan(Model):
         )
         more = (omission(self.more_notices),) if self.more_notices else ()
         return (*flapping, *own, *from_server, *more)
+
+    @property
+    def is_not_compared(self) -> bool:
+        """Whether ``setback`` is unknown, because the other requests could not be listed."""
+        return any(notice.reason == NOT_COMPARED for notice in self.notices or ())
 
     @property
     def may_be_overwritten(self) -> bool:

@@ -28,6 +28,7 @@ class PlannedChange:
     target: ObjectReference
     changes: tuple[Change, ...]
     changes_digest: str | None
+    revision: int | None = None
 
     @property
     def described(self) -> str:

@@ -27,11 +27,16 @@ _PLACES = {(*owner, "metadata", field) for owner in _OWNERS for field in ("label
 def is_version_mark(change: Change) -> bool:
     """Whether a change gives a new version or checksum to one of these that already exists."""
     values = (change.before, change.after)
-    if "metadata" not in change.field or not is_path(change.field):
-        return False
-    *place, key = keys_of(change.field)
     has_plain_values = all(value is not None and _VALUE.fullmatch(value) for value in values)
-    return has_plain_values and tuple(place) in _PLACES and _KEY.fullmatch(key) is not None
+    return has_plain_values and is_version_field(change.field)
+
+
+def is_version_field(field: str) -> bool:
+    """Whether a path names one of these labels and annotations, whatever its value."""
+    if "metadata" not in field or not is_path(field):
+        return False
+    *place, key = keys_of(field)
+    return tuple(place) in _PLACES and _KEY.fullmatch(key) is not None
 
 
 def without_version_marks(changes: Sequence[Change]) -> tuple[Change, ...]:

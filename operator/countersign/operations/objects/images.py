@@ -17,6 +17,12 @@ def split_image(image: str) -> tuple[str, str]:
     return found[1], found[2] or (found[3] or "")[:19]
 
 
+def short_image(before: str | None, after: str) -> str:
+    """Name a new image by its version, unless approvers have to notice another repository."""
+    (old, _), (new, version) = split_image(before or ""), split_image(after)
+    return version if version and old == new else after
+
+
 def repository_of(image: str) -> str:
     """Return the registry and the repository of an image, as container runtimes read them.
 

@@ -14,6 +14,7 @@ from pydantic import Field
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import Duration
+from countersign.operations.model.plan import Plan
 from countersign.operations.model.risk import Risk
 from countersign.policy.facts import PastApproval, RequestFacts, earlier_approvals
 from countersign.policy.match import ActionMatch
@@ -23,6 +24,7 @@ from countersign.policy.requirements.time_windows import TimeWindow, in_zone
 from countersign.schema.models import format_seconds, schema
 
 _HOUR = timedelta(hours=1)
+_COMPARE_AGAIN = timedelta(seconds=30)
 _NOT_LOOKED_UP = (
     "trust is not available here; the operator looks it up when all other conditions are met, "
     "and reports the result in the request's message"
@@ -86,8 +88,12 @@ class Objection:
     until: datetime | None = None
 
 
-class Repetition(Objection):
-    """An objection despite the policies: the same may have been done since it was proposed."""
+class FromHistory(Objection):
+    """An objection despite the policies, because of what other requests have done."""
+
+
+class NotCompared(FromHistory):
+    """The plan could not be compared with other requests. A new plan may be."""
 
 
 class AutoApprove(Requirement):
@@ -165,20 +171,29 @@ def _outside(windows: Collection[TimeWindow], now: datetime) -> Iterator[Objecti
     yield Objection(f"its autoApprove begins at {when} (window {window.name})", begins)
 
 
+def against_setback(plan: Plan, now: datetime) -> FromHistory | None:
+    """Why ``autoApprove`` does not apply to a plan that may reverse a decision of the team."""
+    if plan.setback is not None:
+        return FromHistory(plan.setback.summary)
+    if plan.is_not_compared:
+        return NotCompared("Earlier requests could not be listed.", now + _COMPARE_AGAIN)
+    return None
+
+
 def repetition(
     request: ApprovalRequest,
     facts: RequestFacts,
     past: Collection[PastApproval],
     first_version: int,
     now: datetime,
-) -> Repetition | None:
+) -> FromHistory | None:
     """Why a request is not approved automatically although its policies allow it.
 
     Otherwise an agent that proposes the same again and again would have it done as often.
     """
     proposed_at = request.metadata.creation_timestamp
     if (request.status.approved_at or now) - proposed_at > MAX_HISTORY:
-        return Repetition(
+        return FromHistory(
             "It was proposed more than a week ago, so the change may already have been made."
         )
     for each in earlier_approvals(past, request):
@@ -188,5 +203,5 @@ def repetition(
                 f"{format_seconds(each.approved_at)}, does the same. Cancel this request if it "
                 "is a duplicate."
             )
-            return Repetition(message)
+            return FromHistory(message)
     return None

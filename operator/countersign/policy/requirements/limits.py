@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from pydantic import Field
 
 from countersign.api.duration import Duration, format_duration
-from countersign.operations.model.plan import VALUE_LIMIT, Plan
+from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.policy.facts import PastApproval, RequestFacts, TargetRef
 from countersign.policy.requirement import MAX_HISTORY, Delay, Requirement, Review, with_rules
 from countersign.schema.models import LeanModel, format_seconds, rule, schema
@@ -16,7 +16,7 @@ from countersign.text.untrusted import clip
 
 FLAPPING_WITHIN = timedelta(hours=2)
 FLAPPING_FROM = 3
-"""Signers are warned if a target had this many approved actions within that time."""
+"""Approvers are warned if this many requests have changed a target within that time."""
 _MAX_NAMED = 3
 _UP_TO_A_WEEK = "duration({0}) > duration('0s') && duration({0}) <= duration('168h')"
 
@@ -126,7 +126,7 @@ def flapping(
     for each in past:
         if each.approved_at <= now - FLAPPING_WITHIN:
             continue
-        for target in set(each.facts.targets).intersection(targets):
+        for target in each.changed.intersection(targets):
             times[target] = times.get(target, 0) + 1
     often = [(target, count) for target, count in times.items() if count >= FLAPPING_FROM]
     if not often:
@@ -138,21 +138,6 @@ def flapping(
     return clip(
         f"Other requests have changed this in the last {hours:g} h: {named}{more}.", VALUE_LIMIT
     )
-
-
-def reversing(
-    plan: Plan, targets: Collection[TargetRef], past: Iterable[PastApproval]
-) -> str | None:
-    """A warning if a rollback would restore a revision that was rolled back, else None."""
-    operations = (step.operation for step in plan.steps)
-    rollbacks = {op.type for op in operations if op.restores_revision and op.depends_on_present}
-    for approval in past if rollbacks else ():
-        same = set(targets).intersection(approval.facts.targets)
-        if same and not approval.failed and not rollbacks.isdisjoint(approval.facts.operations):
-            key = f"{approval.facts.namespace}/{approval.facts.name}"
-            what = f"{_described(same.pop())} was rolled back already ({key})"
-            return f"{what}. This request would restore the revision that was rolled back."
-    return None
 
 
 def _described(target: TargetRef) -> str:

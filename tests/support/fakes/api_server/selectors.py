@@ -47,7 +47,13 @@ _FIELDS: dict[str, dict[str, str]] = {
     "namespaces": {"status.phase": ""},
     "replicasets": {"status.replicas": "0"},
     "approvalrequests": dict.fromkeys(
-        ("status.phase", "status.completedOn", "status.approval.listedCommand"), ""
+        (
+            "status.phase",
+            "status.completedOn",
+            "status.approval.listedCommand",
+            "status.memory.state",
+        ),
+        "",
     ),
     "incidents": {"status.phase": ""},
 }

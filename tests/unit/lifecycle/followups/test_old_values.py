@@ -3,7 +3,7 @@
 from datetime import timedelta
 from unittest.mock import Mock
 
-from countersign.lifecycle.followups.old_values import OldValuesExpiry
+from countersign.lifecycle.followups.expiry import Expiry
 from countersign.view.request import view_of
 from tests.support.fakes.api_server import forbidden
 from tests.support.harnesses.reconciler import ReconcilerHarness
@@ -38,7 +38,7 @@ class Harness(ReconcilerHarness):
         return self.request.status.old_values.until
 
     async def sweep(self):
-        await OldValuesExpiry(self.backends, self.status_writer).expire(self.request)
+        await Expiry(self.backends, self.status_writer).expire(self.request)
 
 
 async def test_the_period_starts_when_the_request_ends():

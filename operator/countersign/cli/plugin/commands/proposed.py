@@ -18,6 +18,7 @@ if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
     from countersign.client.api import Client
     from countersign.client.proposals import Proposal
+    from countersign.view.model import RequestView
 
 _PLANNING_SECONDS = 5.0
 """How long to wait for the plan without --wait."""
@@ -49,15 +50,17 @@ async def show_plan(
         return None
     check_not_denied(request)
     from countersign.cli.plugin.output.details import brief, short_plan
+    from countersign.view.request import view_of
 
     if request.spec.dry_run:
         screen.print_lines(brief(request, datetime.now(UTC)))
         return request
-    screen.print_lines(short_plan(request))
+    view = view_of(request, now=datetime.now(UTC))
+    screen.print_lines(short_plan(request, view))
     approvers = request.status.approvers
     if approvers is not None and (why := approvers.missing_right(str(request.status.risk_level))):
         screen.info(("warning:", "bold yellow"), f" {why}")
-    _show_warnings(screen, request)
+    _show_warnings(screen, view)
     _suggest_show(screen, request)
     await advise_on_call(client, request, screen)
     return request
@@ -99,15 +102,13 @@ def check_not_denied(request: ApprovalRequest) -> None:
         raise UnsuccessfulError(f"{request.key} is {request.phase}: {request.status.message}")
 
 
-def _show_warnings(screen: Screen, request: ApprovalRequest) -> None:
+def _show_warnings(screen: Screen, view: RequestView) -> None:
     """Print the warnings of the plan, as ``show`` does.
 
     Only the requester can act on most of them, for example by adding a hold or a restart, and if a
     policy approves the request, no one else reads them.
     """
-    from countersign.view.request import view_of
-
-    for notice in view_of(request).notices:
+    for notice in view.notices:
         screen.warning(notice.text, notice.command)
 
 

@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
     from countersign.client.api import Client, Person
     from countersign.client.signing import Decision
+    from countersign.client.since_planned import Targets
     from countersign.cluster.interface import JsonObject
 
 _QUESTIONS = {
@@ -75,7 +76,8 @@ async def approve(
 
     Shows the plan and asks for confirmation, then adds your entry to spec.signatures with the
     digest of that plan. If the plan changes in between, your approval is rejected. If the target
-    has changed, the command exits with status 2, and there is a new plan to approve.
+    has changed, the command exits with status 2, and there is a new plan to approve. It also exits
+    with 2 if the request can no longer run, for example because its target was deleted.
 
     The command reports the result of your approval, or after 30 seconds that no operator has
     counted it. -m is required if a policy requires comments. The plugin fills in your groups and
@@ -128,6 +130,8 @@ async def _sign(
                 _check_permission(client, request, me, decision, where),
                 _check_target(client, request, decision),
             )
+        elif decision is not signing.Decision.DENY:
+            await _check_unseen(client, request, screen)
         if await signing.lacks_comment(client, request, decision, comment, datetime.now(UTC)):
             raise ClientError(
                 f"A policy requires a comment for {request.key}: add -m TEXT. Without it, your "
@@ -181,20 +185,37 @@ async def _check_permission(
 
 
 async def _check_target(client: Client, request: ApprovalRequest, decision: Decision) -> str | None:
-    """Return a notice for approvers, if any. Raises ``ClientError`` if the target is gone."""
-    from countersign.client.api import command_on
-    from countersign.client.approvers import TARGET_DELETED
+    """Return a notice for approvers, if any. Raises ``ClientError`` if the request cannot run."""
     from countersign.client.since_planned import targets_and_notice
 
     if decision == "Deny":
         return None
     targets, notice = await targets_and_notice(client, request)
-    if targets.deleted:
+    _check_can_run(request, targets)
+    return notice
+
+
+async def _check_unseen(client: Client, request: ApprovalRequest, screen: Screen) -> None:
+    """Like ``_check_target`` for --yes, which shows nothing of the plan but its worst warning."""
+    from countersign.client.since_planned import look_at_targets
+
+    _check_can_run(request, await look_at_targets(client, request))
+    if (plan := request.current_plan) is not None and plan.setback is not None:
+        from countersign.view.setback import setback_notice
+
+        notice = setback_notice(request, plan.setback, now=datetime.now(UTC))
+        screen.warning(notice.text, notice.command)
+
+
+def _check_can_run(request: ApprovalRequest, targets: Targets) -> None:
+    from countersign.client.api import command_on
+
+    if targets.obstacle is not None:
+        detail = f" {targets.change}" if targets.fails else ""
         raise ClientError(
-            f"{request.key} cannot be executed: {TARGET_DELETED}. To end the request: "
+            f"{request.key} cannot be executed: {targets.obstacle}.{detail} To end the request: "
             f"{command_on(request, 'cancel')}."
         )
-    return notice
 
 
 async def _show_signed(

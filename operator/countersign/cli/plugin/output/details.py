@@ -26,7 +26,7 @@ from countersign.cli.plugin.output.lines import (
     risk,
     sentences,
 )
-from countersign.cli.plugin.output.plans import net_lines, plan_lines, warning_count
+from countersign.cli.plugin.output.plans import net_lines, plan_lines, setback_lines, warning_count
 from countersign.cli.plugin.output.result import detail_lines, result_lines
 from countersign.client.api import command_on, connection_options
 from countersign.client.playbooks import Links, links_of
@@ -48,7 +48,7 @@ from countersign.view.outcome import outcome_sentence
 from countersign.view.request import OldValues, view_of
 from countersign.view.result.build import result_of
 from countersign.view.review import decision_sentence, review_sentence
-from countersign.view.title import net_summary, title
+from countersign.view.title import net_summary
 
 _REASON_LIMIT = 260
 """Four lines. A longer reason would push the change away from the prompt."""
@@ -84,7 +84,7 @@ def details(  # noqa: PLR0913 - what was read with the user's permissions
     ``links`` are its incident and playbook, if already read. ``objection`` is why the user cannot
     approve it, and ``known`` what approvers should know before they decide.
     """
-    view = view_of(request, old_values=old_values, origins=origins)
+    view = view_of(request, old_values=old_values, origins=origins, now=now)
     yield from _top(request, view, now)
     yield from warning_count(view) if is_only_planned(request) and view.shown_steps else ()
     yield line()
@@ -115,7 +115,7 @@ def details(  # noqa: PLR0913 - what was read with the user's permissions
 
 def brief(request: ApprovalRequest, now: datetime) -> Iterator[Line]:
     """Yield the lines after ``propose``: the plan, the result, and who has to approve."""
-    view = view_of(request)
+    view = view_of(request, now=now)
     yield from _top(request, view, now)
     yield from _risk(request, view, "  Risk") if view.shows_risk else ()
     yield from plan_lines(view)
@@ -129,10 +129,11 @@ def brief(request: ApprovalRequest, now: datetime) -> Iterator[Line]:
         yield from _paragraph(offer_lines(request, Permissions(request.spec.requested_by)))
 
 
-def short_plan(request: ApprovalRequest) -> Iterator[Line]:
+def short_plan(request: ApprovalRequest, view: RequestView) -> Iterator[Line]:
     """Yield the lines after ``propose`` without ``--wait``: the change, and what it waits for."""
     plan, approved = request.status.plan, request.status.condition(ConditionType.APPROVED)
-    yield line((title(request), "bold"), hang=2)
+    yield line((view.title, "bold"), hang=2)
+    yield from setback_lines(view)
     yield from (indented("  ", text) for text in net_summary(request))
     # While a request waits, its message starts with the summary that is stored for programs.
     if plan is None or approved is None or request.phase is not Phase.PENDING:
@@ -149,7 +150,7 @@ def confirmation(
 
     The change and its reason are last, so that they stay in view.
     """
-    view = view_of(request, old_values=old_values)
+    view = view_of(request, old_values=old_values, now=now)
     reason = clip(view.reason, _REASON_LIMIT)
     whole = field("Reason", view.reason) if len(view.reason) > _REASON_LIMIT else ()
     if above := [*whole, *_facts(request, view, now, None, wide=False), *signatures(request)]:
@@ -178,6 +179,7 @@ def _top(request: ApprovalRequest, view: RequestView, now: datetime) -> Iterator
     yield line((request.key, "bold"), in_cluster(), "  ", state, risk_level, hang=2)
     if view.steps:
         yield line((view.title, "bold"), hang=2)
+    yield from setback_lines(view)
     yield from (sentences((text, "yellow")) for text in block_sentences(request))
     if is_only_planned(request):
         yield from net_lines(view.net_change)

@@ -22,6 +22,14 @@ def net_lines(net: NetChange) -> Iterator[Line]:
     yield from (indented("  ", text) for text in (net.more, *net.routine) if text)
 
 
+def setback_lines(view: RequestView, indent: str = "") -> Iterator[Line]:
+    """Yield the warning that stands above the changes. Its command is not wrapped."""
+    if (notice := view.setback) is not None:
+        text = notice.text + (notice.command and ":")
+        yield indented((f"{indent}! ", "bold red"), (text, "bold red"))
+        yield from [line(f"{indent}  ", (notice.command, "cyan"))] if notice.command else ()
+
+
 def warning_count(view: RequestView, indent: str = "") -> Iterator[Line]:
     """Yield a line that counts the warnings, because they can be several screens away."""
     if count := view.warning_count:

@@ -5,7 +5,7 @@ That of ``list`` is made of JSON, because the models are slow to import.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import TYPE_CHECKING
 
@@ -124,8 +124,13 @@ class Table:
         self._columns, self._width, self._is_inbox = columns, width, is_inbox
         self._first_rows: list[Row] = []
 
-    def add(self, items: Sequence[JsonObject], now: datetime) -> list[Line]:
-        """Format more requests, the first ones with a heading."""
+    def add(
+        self, items: Sequence[JsonObject], now: datetime, obstacles: Mapping[str, str] | None = None
+    ) -> list[Line]:
+        """Format more requests, the first ones with a heading.
+
+        ``obstacles`` has the reason why a request can no longer run, by its UID.
+        """
         rows = [_row(each, now) for each in items]
         if not rows:
             return []
@@ -138,12 +143,14 @@ class Table:
         heading, *lines = headed_columns(self._columns, [*self._first_rows, *rows])
         table = [] if self._first_rows else [heading]
         for row, item in zip(lines[-len(rows) :], items, strict=True):
-            table += [row, *_about(item, is_inbox=self._is_inbox)]
+            table += [row, *_about(item, now, is_inbox=self._is_inbox)]
+            if why := (obstacles or {}).get(item["metadata"].get("uid")):
+                table.append(indented("  ", (f"It can no longer run: {why}.", "yellow")))
         self._first_rows = self._first_rows or rows
         return [*table, *note]
 
 
-def _about(item: JsonObject, *, is_inbox: bool) -> Iterator[Line]:
+def _about(item: JsonObject, now: datetime, *, is_inbox: bool) -> Iterator[Line]:
     """Yield the lines below a request's row: what it does, and its blocks or status message.
 
     The message is left out if the request only waits for approvals.
@@ -167,7 +174,7 @@ def _about(item: JsonObject, *, is_inbox: bool) -> Iterator[Line]:
         text, message = described(request), message_of(request)
     else:
         text = _with_undo(text, item["spec"].get("undoes"))
-    yield from (is_inbox and _inbox_lines(item)) or [summary(text)]
+    yield from (is_inbox and _inbox_lines(item, now)) or [summary(text)]
     if has_open_review(item):
         yield from _review_lines(item)
     elif is_counted and status.get("blocks") and (blocks := _block_lines(item)):
@@ -198,17 +205,17 @@ def _review_lines(item: JsonObject) -> list[Line]:
     return [indented("  ", became.strip()), indented("  ", (review, "yellow"))]
 
 
-def _inbox_lines(item: JsonObject) -> list[Line]:
-    """Return lines with a request's title, dangers and number of warnings; none if unreadable."""
-    from countersign.cli.plugin.output.plans import warning_count
+def _inbox_lines(item: JsonObject, now: datetime) -> list[Line]:
+    """Return lines with a request's title, dangers and warnings; none if it is unreadable."""
+    from countersign.cli.plugin.output.plans import setback_lines, warning_count
     from countersign.client.api import read_or_none
     from countersign.view.request import view_of
 
     if (request := read_or_none(item)) is None:
         return []
-    view = view_of(request)
+    view = view_of(request, now=now)
     dangers = [indented("  ", (view.dangers, "bold red"))] if view.dangers else []
-    return [summary(view.title), *dangers, *warning_count(view, "  ")]
+    return [summary(view.title), *setback_lines(view, "  "), *dangers, *warning_count(view, "  ")]
 
 
 def _condition(item: JsonObject, kind: str) -> JsonObject:

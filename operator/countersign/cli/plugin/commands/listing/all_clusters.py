@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from countersign.cli.plugin.commands.listing.selection import (
@@ -38,6 +38,7 @@ class _InCluster:
     cluster: Cluster
     ranked: list[tuple[Urgency | None, JsonObject]]
     gaps: list[str]
+    obstacles: Mapping[str, str] = field(default_factory=dict)
 
 
 def check_all_clusters(where: ClusterOptions, output: OutputOptions, *, watch: bool) -> None:
@@ -72,7 +73,7 @@ async def list_clusters(
         selection = await ListSelection.of(client, choice, phases)
         lists = await selection.read(where.namespace, watch=False, warn=gaps.append)
         items = [item for each in lists.values() for item in each.items]
-        return _InCluster(cluster, await selection.ranked(items), gaps)
+        return _InCluster(cluster, await selection.ranked(items), gaps, selection.obstacles)
 
     contexts = clusters.own_contexts(where.kubeconfig)
     found, unread = await clusters.read_each(contexts, where.connect_with, read)
@@ -83,7 +84,8 @@ async def list_clusters(
         why, advice = clusters.why_ambiguous(name, [named[each].cluster for each in sharing])
         Screen().info(f"With the contexts {', '.join(sharing)}, {why}. {advice}")
     if items or error is None:  # A program would take an empty list for an answer.
-        view.show(items)
+        obstacles = (pair for each in named.values() for pair in each.obstacles.items())
+        view.show(items, dict(obstacles))
     if error is not None:
         raise error
     if items and not _shared_names(named):

@@ -113,7 +113,7 @@ async def _show(
 
     matching = oldest_first(each.items for each in lists.values())
     selected = await selection.to_show(matching)
-    view.show(selected if view.is_inbox else oldest_first([selected])[::-1])
+    view.show(selected if view.is_inbox else oldest_first([selected])[::-1], selection.obstacles)
     view.hint(*_hints(selection.choice, namespace, matching, selected))
     mention_covered(namespace, lists)  # Also for programs, whose users would expect all.
     return selected
@@ -157,7 +157,7 @@ async def _show_changes(
         uid = item["metadata"]["uid"]
         is_selected = selection.matches(item) and await selection.to_show([item])
         if is_selected or uid in shown:
-            view.show([item])
+            view.show([item], selection.obstacles)
         (shown.add if is_selected else shown.discard)(uid)
 
 

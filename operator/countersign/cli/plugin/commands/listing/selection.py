@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Annotated
 
@@ -63,6 +63,8 @@ class ListSelection:
     choice: ListFilters
     phases: Collection[str]
     me: Person | None
+    obstacles: dict[str, str] = field(default_factory=dict)
+    """Why requests of the inbox can no longer run, by their UIDs, as of the last ``ranked``."""
 
     @classmethod
     async def of(
@@ -109,11 +111,14 @@ class ListSelection:
         if self.me is None or not self.choice.to_sign:
             return [(None, item) for item in items]
         from countersign.client.api import read_or_none
-        from countersign.client.inbox import inbox_of
+        from countersign.client.inbox import inbox_of, with_obstacles
 
         parsed = [(request, item) for item in items if (request := read_or_none(item))]
         by_key = {request.key: item for request, item in parsed}
-        inbox = await inbox_of(self.client, (request for request, _ in parsed), self.me)
+        requests = (request for request, _ in parsed)
+        inbox = await with_obstacles(self.client, await inbox_of(self.client, requests, self.me))
+        self.obstacles.clear()
+        self.obstacles.update(inbox.obstacles)
         return [(inbox.urgency(request), by_key[request.key]) for request in inbox.requests]
 
 
@@ -151,9 +156,9 @@ class ListView:
             is_inbox=self.is_inbox,
         )
 
-    def show(self, items: Sequence[JsonObject]) -> None:
+    def show(self, items: Sequence[JsonObject], obstacles: Mapping[str, str]) -> None:
         if not self._output.for_programs:
-            self._screen.print_lines(self._table.add(items, datetime.now(UTC)))
+            self._screen.print_lines(self._table.add(items, datetime.now(UTC), obstacles))
         elif not self._watch:
             formats.write_list(self._screen, self._output.output, items)
         else:

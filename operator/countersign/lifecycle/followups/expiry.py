@@ -1,4 +1,4 @@
-"""Deletes the saved old values of ConfigMaps at the time that a request's plan has stated.
+"""Ends what a request leaves for some days: the saved values of ConfigMaps, and its memory.
 
 This is not a follow-up task, because a pending task would leave the request incomplete for days.
 """
@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Sequence
+from itertools import product
 
 import structlog
 
@@ -21,8 +22,8 @@ from countersign.text.untrusted import clip
 log = structlog.get_logger()
 
 
-class OldValuesExpiry:
-    """Deletes expired saved values in the given namespaces, or in all if none are given."""
+class Expiry:
+    """Looks for what has expired in the given namespaces, or in all if none are given."""
 
     def __init__(
         self, backends: Backends, status_writer: StatusWriter, namespaces: Sequence[str] = ()
@@ -32,17 +33,32 @@ class OldValuesExpiry:
         self._namespaces: Sequence[str | None] = namespaces or (None,)
 
     async def run(self, interval: float) -> None:
-        """Delete the saved values that have expired every ``interval`` seconds, until canceled."""
+        """Call ``sweep`` every ``interval`` seconds, until canceled."""
         while True:
             await asyncio.sleep(interval)
-            for namespace in self._namespaces:
-                try:
-                    requests = await self._backends.repository.keeping_old_values(namespace)
-                except CountersignError as error:
-                    log.warning("failed to look for expired values", error=str(error))
-                    continue
-                for request in requests:
-                    await self.expire(request)
+            await self.sweep()
+
+    async def sweep(self) -> None:
+        """Delete the saved values that have expired, and mark the memories that have."""
+        repository = self._backends.repository
+        jobs = (
+            (repository.keeping_old_values, self.expire),
+            (repository.remembered_requests, self._forget),
+        )
+        for namespace, (select, end) in product(self._namespaces, jobs):
+            try:
+                for request in await select(namespace):
+                    await end(request)
+            except CountersignError as error:
+                log.warning("failed to look for what has expired", error=str(error))
+
+    async def _forget(self, request: ApprovalRequest) -> None:
+        """Take a request out of the list that each plan makes, once its memory has expired."""
+        memory = request.status.memory
+        if memory is not None and self._backends.clock.now() >= memory.until:
+            expired = memory.model_copy(update={"state": "Expired"})
+            status = request.status.model_copy(update={"memory": expired})
+            await self._status_writer.save_if_unchanged(request, status)
 
     async def expire(self, request: ApprovalRequest) -> None:
         """Delete a request's saved values if they have expired, and record that in its status."""

@@ -1,0 +1,351 @@
+"""Finds out whether a plan brings back what was taken back, or is outdated.
+
+docs/contributing/rules/setbacks.md has the reasons for these rules.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
+from typing import Any, NamedTuple, TypeAlias
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.causes import CANCELLATIONS, Cause
+from countersign.api.status import Memory
+from countersign.api.step_states import Step
+from countersign.operations.model.change import (
+    HIDDEN,
+    REPLICAS,
+    SCALED_REPLICAS,
+    Change,
+    keys_of,
+)
+from countersign.operations.model.first_format import MAX_CHANGES, MORE_CHANGES, NEW_OBJECT
+from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.setback import TEXT_LIMIT, Setback, SetbackReason
+from countersign.operations.model.version_marks import is_version_field
+from countersign.operations.objects.differences import EMPTIED, LAST_APPLIED, unquoted
+from countersign.operations.objects.fields import is_time
+from countersign.operations.objects.revisions import TEMPLATE_GENERATION
+from countersign.operations.objects.secrets import without_secrets
+from countersign.text.untrusted import clip, one_line
+
+MEMORY = timedelta(days=8)
+"""A weekly job still meets what was taken back after its last run."""
+_SCALE = (REPLICAS, SCALED_REPLICAS)
+_TEMPORARY = (
+    *_SCALE,
+    *("spec.minReplicas", "spec.maxReplicas", "spec.minReplicaCount", "spec.maxReplicaCount"),
+    *("spec.unschedulable", "spec.suspend", "spec.paused"),
+)
+"""Undoing these is routine, and says nothing against setting them again."""
+_BOOKKEEPING = (LAST_APPLIED, TEMPLATE_GENERATION, "generation")
+_CONTAINERS = (EMPTIED, "{}", "[]")
+"""What a map or list held has changes of its own."""
+
+
+class Value(NamedTuple):
+    """What a field of an object is set to. ``text`` is None if the field is removed."""
+
+    target: tuple[str, str]
+    keys: tuple[str, ...]
+    text: str | None
+
+
+Values: TypeAlias = Mapping[Value, Change]
+"""Each value with the change that sets it."""
+
+
+@dataclass(frozen=True)
+class _TakenBack:
+    """Values that were removed together, with the fields of the warning about them."""
+
+    values: frozenset[Value]
+    at: datetime
+    facts: Mapping[str, Any]
+
+
+@dataclass(frozen=True)
+class Comparison:
+    """``tries_again`` is whether the plan sets any value that was taken back, even unwarned."""
+
+    setback: Setback | None = None
+    tries_again: bool = False
+
+
+def compare(
+    request: ApprovalRequest,
+    steps: Sequence[PlanStep],
+    others: Iterable[ApprovalRequest],
+    now: datetime,
+) -> Comparison:
+    """Compare the steps of a request's plan with the other requests of its namespace."""
+    own = request.metadata
+    neighbors = {
+        other.metadata.name: other
+        for other in others
+        if other.metadata.namespace == own.namespace and other.metadata.uid != own.uid
+    }
+    values, remembered = values_of(steps), _still_taken_back(neighbors, now)
+    for taken in remembered:
+        if _brings_back(steps, values.keys(), taken.values):
+            common = {value: change for value, change in values.items() if value in taken.values}
+            return Comparison(_warning(common, taken.at, taken.facts), tries_again=True)
+    tries_again = any(not taken.values.isdisjoint(values) for taken in remembered)
+    return Comparison(_outdated(request, steps, neighbors.values()), tries_again)
+
+
+def memory_of(request: ApprovalRequest) -> Memory | None:
+    """Return until when plans have to be compared with a request; None if they need not be."""
+    times = [taken.at for taken in _taken_back(request, {})]
+    plan = request.status.plan
+    if plan is not None and plan.tries_again and _has_worked(request):
+        times += filter(None, [request.status.approved_at])
+    if not times:
+        return None
+    until, stored = max(times).replace(microsecond=0) + MEMORY, request.status.memory
+    return stored if stored and stored.until == until else Memory(state="Active", until=until)
+
+
+# --- Values ---------------------------------------------------------------------------------------
+
+
+def lasting_changes(step: PlanStep) -> Iterator[Change]:
+    """Yield the changes of a step that stay in its object, without restarts and version marks."""
+    operation = step.operation
+    if step.runs_program or not (operation.writes_fields and operation.leaves_a_change):
+        return
+    for change in step.in_full:
+        keys = keys_of(change.field)
+        is_metadata = "metadata" in keys
+        # A restart sets a time in an annotation, whichever tool makes it.
+        is_restart = is_metadata and (is_time(change.before) or is_time(change.after))
+        is_bookkeeping = change.field == MORE_CHANGES or (is_metadata and keys[-1] in _BOOKKEEPING)
+        is_mark = is_restart or is_bookkeeping or is_version_field(change.field)
+        if not (is_mark or operation.in_words(change)):
+            yield change
+
+
+def values_of(steps: Iterable[PlanStep]) -> Values:
+    """Return the values that steps set, as far as taking them back says something about them."""
+    return _values((step, change) for step in steps for change in lasting_changes(step))
+
+
+def _replaced_values(steps: Iterable[PlanStep]) -> Values:
+    """Like ``values_of``, for the values that the steps replace."""
+    return _values(
+        (step, Change(field=change.field, before=change.after, after=change.before))
+        for step in steps
+        for change in lasting_changes(step)
+    )
+
+
+def _values(changes: Iterable[tuple[PlanStep, Change]]) -> Values:
+    values = {}
+    for step, change in changes:
+        is_unknown = (change.after or "").startswith(HIDDEN) or step.operation.is_generated(change)
+        if not (is_unknown or change.field in _TEMPORARY or change.after in _CONTAINERS):
+            values[_value(step, change)] = change
+    return values
+
+
+def _value(step: PlanStep, change: Change) -> Value:
+    # Operations differ in how they write a path, and in whether they quote a number.
+    return Value(step.target.key, keys_of(change.field), unquoted(change.after))
+
+
+# --- What was taken back --------------------------------------------------------------------------
+
+
+def _still_taken_back(requests: Mapping[str, ApprovalRequest], now: datetime) -> list[_TakenBack]:
+    """Return what was taken back recently and has not worked since, the latest first."""
+    successes = [
+        (request.status.approved_at, request.metadata.name, values_of(_applied(request)).keys())
+        for request in requests.values()
+        if request.status.approved_at and request.status.memory and _has_worked(request)
+    ]
+    remembered = []
+    for request in requests.values():
+        for taken in _taken_back(request, requests):
+            proven = (
+                values
+                for approved_at, name, values in successes
+                if approved_at >= taken.at and name != taken.facts["request"]
+            )
+            if (left := taken.values.difference(*proven)) and now < taken.at + MEMORY:
+                remembered.append(replace(taken, values=left))
+    return sorted(remembered, key=lambda taken: taken.at, reverse=True)
+
+
+def _has_worked(request: ApprovalRequest) -> bool:
+    return request.successful and not request.ended_failing
+
+
+def _applied(request: ApprovalRequest) -> list[PlanStep]:
+    return [step.planned for step in _steps_in_effect(request)]
+
+
+def _steps_in_effect(request: ApprovalRequest) -> list[Step]:
+    """Return the steps that have changed something, and were neither rolled back nor undone."""
+    in_effect = request.progress.in_effect if request.progress else ()
+    return [step for step in request.steps if step.index in in_effect and step.state != "Undone"]
+
+
+def _taken_back(
+    request: ApprovalRequest, others: Mapping[str, ApprovalRequest]
+) -> Iterator[_TakenBack]:
+    """Yield what a request's record shows to have been taken back, from it or by it."""
+    found = (_rolled_back(request), _undone(request, others), _reversed_by(request, others))
+    return (taken for taken in found if taken is not None and taken.values)
+
+
+def _rolled_back(request: ApprovalRequest) -> _TakenBack | None:
+    values, times = set[Value](), []
+    for step in request.steps:
+        if (entry := step.rollback) is None or not entry.changed:
+            continue
+        own = values_of([step.planned])
+        restored = entry.reversal.changes if entry.reversal else ()
+        fields = {keys_of(change.field) for change in restored}
+        # A rollback leaves the fields that a later request has replaced. Its list can be cut, and
+        # the deletion of a new object has none.
+        names_all = step.planned.target.uid is not None and 0 < len(restored) < MAX_CHANGES
+        values |= {value for value in own if value.keys in fields or not names_all}
+        times.append(entry.started_at)
+    if not times:
+        return None
+    facts = {"reason": SetbackReason.ROLLED_BACK, "request": request.metadata.name}
+    return _TakenBack(frozenset(values), max(times), facts | _cause_of_rollback(request))
+
+
+def _cause_of_rollback(request: ApprovalRequest) -> dict[str, str | None]:
+    plan, progress = request.status.plan, request.progress
+    if plan is None or progress is None or (failure := progress.failure) is None:
+        return {}
+    if failure.cause in CANCELLATIONS:
+        return {"cause": failure.cause, "comment": _comment(request.spec.cancel_comment)}
+    if failure.cause == Cause.METRIC_FAILED:
+        checks = zip(plan.safeguards.checks, progress.checks, strict=False)
+        failed = (check.name for check, measured in checks if measured.shows_harm(check))
+        return {"cause": failure.cause, "subject": next(failed, None)}
+    symptom = failure.symptom
+    if symptom is not None and symptom.url_check:
+        return {"cause": Cause.URL_WORSE, "subject": symptom.url_check}
+    step = None if failure.step is None else plan.steps[failure.step].described
+    return {"cause": failure.cause, "subject": (symptom and symptom.workload) or step}
+
+
+def _undone(request: ApprovalRequest, others: Mapping[str, ApprovalRequest]) -> _TakenBack | None:
+    """Return the undone values of a request. Its own plan has those that its undo's plan hides."""
+    records = [(record.at, record.by) for record in request.status.undone_steps if record.at]
+    if not records:
+        return None
+    at, name = max(records)
+    values = values_of(step.planned for step in request.steps if step.state == "Undone")
+    return _TakenBack(frozenset(values), at, _undo_facts(request.metadata.name, name, others))
+
+
+def _reversed_by(
+    request: ApprovalRequest, others: Mapping[str, ApprovalRequest]
+) -> _TakenBack | None:
+    """Return what an undo or a ``rollout undo`` has removed, even if it is still running."""
+    name, original = request.metadata.name, request.spec.undoes
+    if original is not None and original in others and name in others[original].undone_by:
+        return None  # The original has the record now.
+    steps = _steps_in_effect(request)
+    steps = [step for step in steps if original or step.planned.operation.restores_revision]
+    if not (times := [step.forward.started_at for step in steps if step.forward]):
+        return None
+    facts: Mapping[str, Any] = {
+        "reason": SetbackReason.RETURNED,
+        "request": name,
+        "comment": _comment(request.spec.description),
+    }
+    if original:
+        facts = _undo_facts(original, name, {name: request})
+    values = _replaced_values(step.planned for step in steps)
+    return _TakenBack(frozenset(values), max(times), facts)
+
+
+def _undo_facts(
+    original: str, name: str, requests: Mapping[str, ApprovalRequest]
+) -> dict[str, Any]:
+    undo = requests.get(name)
+    comment = None if undo is None or undo.has_default_reason else undo.spec.description
+    return {
+        "reason": SetbackReason.UNDONE,
+        "request": original,
+        "undone_by": name,
+        "comment": _comment(comment),
+    }
+
+
+def _comment(text: str | None) -> str | None:
+    return clip(one_line(without_secrets(text)), TEXT_LIMIT) if text else None
+
+
+# --- The two warnings -----------------------------------------------------------------------------
+
+
+def _brings_back(
+    steps: Sequence[PlanStep], values: Collection[Value], taken: frozenset[Value]
+) -> bool:
+    """Whether a plan sets all values that were taken back, or nothing but some of them."""
+    if values and (taken.issubset(values) or taken.issuperset(values)):
+        return True
+    # A revision has only one workload's part of a release.
+    for step in (step for step in steps if step.operation.restores_revision):
+        template = {
+            value
+            for value in taken
+            if value.target == step.target.key and value.keys[:2] == ("spec", "template")
+        }
+        if template and template.issubset(values):
+            return True
+    return False
+
+
+def _outdated(
+    request: ApprovalRequest, steps: Sequence[PlanStep], others: Iterable[ApprovalRequest]
+) -> Setback | None:
+    """Warn of the last request that was proposed later, and has set a planned field."""
+    # A scheduled request is meant to set the replicas whatever has happened during the day.
+    ignored = _SCALE if request.spec.not_before is not None else ()
+    fields = {
+        _value(step, change)[:2]
+        for step in steps
+        for change in lasting_changes(step)
+        if change.field not in ignored
+    }
+    proposed_at, found = request.metadata.creation_timestamp, []
+    for other in (other for other in others if other.metadata.creation_timestamp > proposed_at):
+        changed = {
+            _value(step, change): change
+            for step in _applied(other)
+            for change in lasting_changes(step)
+        }
+        common = {value: change for value, change in changed.items() if value[:2] in fields}
+        if common and (at := other.status.approved_at):
+            facts = {"reason": SetbackReason.OUTDATED, "request": other.metadata.name}
+            found.append(_warning(common, at, facts))
+    return max(found, key=lambda setback: setback.at, default=None)
+
+
+def _warning(values: Values, at: datetime, facts: Mapping[str, Any]) -> Setback:
+    """Build a warning that names the most telling of these values: an image, or a new object."""
+
+    def rank(value: Value) -> tuple[bool, bool, bool]:
+        change = values[value]
+        is_image = value.keys[-1:] == ("image",) and change.after is not None
+        is_init = "initContainers" in value.keys
+        return not is_image, is_init, change.field != NEW_OBJECT
+
+    value = min(values, key=rank)
+    return Setback(at=at, target=value.target[1], change=shortened(values[value]), **facts)
+
+
+def shortened(change: Change) -> Change:
+    """Cut the values of a change, so that a warning does not repeat a whole file."""
+    before, after = (text and text[:TEXT_LIMIT] for text in (change.before, change.after))
+    return Change(field=change.field, before=before, after=after)
