@@ -165,6 +165,9 @@ def test_a_requester_cannot_erase_the_memory(team):
     erased = {"status": {"memory": None}}
     assert agent.ask("DELETE", f"{path}/night").code == 403
     assert agent.merge("ApprovalRequest", team.namespace, "night", erased, sub="status").code == 403
+    owner = {"apiVersion": "v1", "kind": "ConfigMap", "name": "gone", "uid": "gone"}
+    orphaned = {"metadata": {"ownerReferences": [owner]}}
+    assert agent.merge("ApprovalRequest", team.namespace, "night", orphaned).code == 403
     agent.merge("ApprovalRequest", team.namespace, "night", erased)  # The status is ignored here.
     team.propose("dry", action=image(2), dryRun=True)
     assert team.ended("dry")["phase"] == "Succeeded"

@@ -64,6 +64,7 @@ LEARNED_LATER = {
         {"step": 0, "health": "Unknown", "message": "", "since": THEN, "changedAt": LATER}
     ],
     "oldValues": {"state": "Deleted", "until": LATER},
+    "memory": {"state": "Expired", "until": LATER},
     "undoneBy": "undo-fix",
     "undoneSteps": [{"step": 0, "by": "undo-fix"}],
     "review": {"state": "Accepted", "dueAt": LATER},
