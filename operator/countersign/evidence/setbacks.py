@@ -5,7 +5,7 @@ docs/contributing/rules/setbacks.md has the reasons for these rules.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any, NamedTuple, TypeAlias
@@ -40,6 +40,7 @@ _TEMPORARY = (
     *("spec.unschedulable", "spec.suspend", "spec.paused"),
 )
 """Undoing these is routine, and says nothing against setting them again."""
+_TEMPLATES = (("spec", "template"), ("spec", "jobTemplate"))
 _BOOKKEEPING = (LAST_APPLIED, TEMPLATE_GENERATION, "generation")
 _CONTAINERS = (EMPTIED, "{}", "[]")
 """What a map or list held has changes of its own."""
@@ -65,6 +66,11 @@ class _TakenBack:
     at: datetime
     facts: Mapping[str, Any]
 
+    def blames(self, target: tuple[str, str]) -> bool:
+        """Whether a rollback has named this workload, or a user may have had it in mind."""
+        cause = self.facts.get("cause")
+        return cause is None or cause in CANCELLATIONS or self.facts.get("subject") == target[1]
+
 
 @dataclass(frozen=True)
 class Comparison:
@@ -89,8 +95,8 @@ def compare(
     }
     values, remembered = values_of(steps), _still_taken_back(neighbors, now)
     for taken in remembered:
-        if _brings_back(steps, values.keys(), taken.values):
-            common = {value: change for value, change in values.items() if value in taken.values}
+        if returning := _returning(steps, frozenset(values), taken):
+            common = {value: change for value, change in values.items() if value in returning}
             return Comparison(_warning(common, taken.at, taken.facts), tries_again=True)
     tries_again = any(not taken.values.isdisjoint(values) for taken in remembered)
     return Comparison(_outdated(request, steps, neighbors.values()), tries_again)
@@ -288,22 +294,27 @@ def _comment(text: str | None) -> str | None:
 # --- The two warnings -----------------------------------------------------------------------------
 
 
-def _brings_back(
-    steps: Sequence[PlanStep], values: Collection[Value], taken: frozenset[Value]
-) -> bool:
-    """Whether a plan sets all values that were taken back, or nothing but some of them."""
-    if values and (taken.issubset(values) or taken.issuperset(values)):
-        return True
-    # A revision has only one workload's part of a release.
-    for step in (step for step in steps if step.operation.restores_revision):
-        template = {
-            value
-            for value in taken
-            if value.target == step.target.key and value.keys[:2] == ("spec", "template")
-        }
-        if template and template.issubset(values):
-            return True
-    return False
+def _returning(
+    steps: Sequence[PlanStep], values: frozenset[Value], taken: _TakenBack
+) -> frozenset[Value]:
+    """Return the values that come back: all that were taken back, or nothing but some of them."""
+    if taken.values <= values or taken.values >= values:
+        return taken.values & values
+    templates: dict[tuple[str, str], set[Value]] = {}
+    for value in sorted(taken.values | values, key=lambda value: value.target):
+        if value.keys[:2] in _TEMPLATES:
+            templates.setdefault(value.target, set()).add(value)
+    shared = {value for value in taken.values | values if value.target not in templates}
+    revisions = {step.target.key for step in steps if step.operation.restores_revision}
+    for target, template in templates.items():
+        # A new version of another workload corrects nothing in this one. A revision has only one
+        # workload's part of a release.
+        compared = template if target in revisions else template | shared
+        before, now = taken.values & compared, values & compared
+        is_same = before <= now or (before >= now and target not in revisions)
+        if is_same and template & before & now and (target in revisions or taken.blames(target)):
+            return before & now
+    return frozenset()
 
 
 def _outdated(

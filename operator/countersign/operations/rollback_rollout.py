@@ -227,7 +227,11 @@ class RollbackRollout(PatchOperation):
             text = Phrase("Return {name} to image {image}")
             return text.of(image=short_image(image.before, image.after or ""))
         if revision := self.parameters.revision or planned.revision:
-            return Phrase("Return {name} to revision {revision}").of(revision=revision)
+            # After a restart, the previous revision is the same release.
+            text = Phrase("Return {name} to revision {revision}, with the same image")
+            if any(change.field.endswith(".image") for change in planned.in_full):
+                text = Phrase("Return {name} to revision {revision}")
+            return text.of(revision=revision)
         return self.headline
 
     def is_generated(self, change: Change) -> bool:

@@ -178,6 +178,33 @@ def test_a_revision_is_compared_with_its_own_part_of_a_release():
     assert warning([returning(image(0), variable(None, old="hotfix"))], both) is None
 
 
+BOTH = (setting(image(2)), setting(image(2), name="api"))
+
+
+def settings(mode):
+    return setting(Change(field="data.MODE", after=mode), name="settings", kind="ConfigMap")
+
+
+def blaming(name, *others):
+    failure = {"cause": "Unhealthy", "symptom": {"workload": f"Deployment shop/{name}"}}
+    return rolled_back("a", *BOTH, *others, failure=failure)
+
+
+@pytest.mark.parametrize(
+    ("earlier", "others", "is_warned"),
+    [
+        pytest.param(undone(ran("a", *BOTH), "b"), (), True, id="a user has undone both"),
+        pytest.param(blaming("web"), (), True, id="this workload has failed"),
+        pytest.param(blaming("api"), (), False, id="the other one has failed"),
+        pytest.param(rolled_back("a", *BOTH), (), False, id="a URL has failed"),
+        pytest.param(blaming("web", settings("bad")), [settings("ok")], False, id="new settings"),
+    ],
+)
+def test_a_new_version_of_another_workload_corrects_nothing(earlier, others, is_warned):
+    text = warning([BOTH[0], setting(image(3), name="api"), *others], earlier)
+    assert (text or "").startswith("Brings back image 2") == is_warned
+
+
 def test_the_latest_of_several_rollbacks_is_named():
     second = rolled_back("second", setting(*BAD), at=HOUR)
     assert "Request second" in warning([setting(*BAD)], second, RELEASE)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from countersign.errors import ApiError, RejectedError
+from countersign.i18n.language import ENGLISH
 from countersign.operations.model.change import Change
 from countersign.operations.model.first_format import MAX_CHANGES
 from countersign.operations.model.outcome import StepContext
@@ -50,6 +51,17 @@ async def test_a_workload_gets_an_earlier_template_back(
     assert history.live["spec"]["template"] == template(image)
     assert restored(history.live, step.undo.edits)["spec"]["template"] == template("web:3")
     assert step.operation.depends_on_present is (revision is None)
+
+
+async def test_the_title_says_if_the_previous_revision_is_only_a_restart_ago() -> None:
+    restarted = template("web:2")
+    restarted["metadata"]["annotations"] = {
+        "kubectl.kubernetes.io/restartedAt": "2026-12-01T10:00:00Z"
+    }
+    step = await RolloutHistory("Deployment", *THREE[:2], restarted).plan_to(2)
+    assert ENGLISH.word(step.operation.title(step).of(name="web")) == (
+        "Return web to revision 2, with the same image"
+    )
 
 
 @for_each("kind", KINDS)
