@@ -229,7 +229,7 @@ class RollbackRollout(PatchOperation):
         if revision := self.parameters.revision or planned.revision:
             # After a restart, the previous revision is the same release.
             text = Phrase("Return {name} to revision {revision}, with the same image")
-            if any(change.field.endswith(".image") for change in planned.in_full):
+            if any(change.field.endswith(".image") for change in planned.changes):
                 text = Phrase("Return {name} to revision {revision}")
             return text.of(revision=revision)
         return self.headline

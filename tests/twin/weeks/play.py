@@ -72,7 +72,7 @@ class Player:
     _mirrored: set[str] = field(default_factory=set)
     _unanswered: set[str] = field(default_factory=set)
     _untried: set[str] = field(default_factory=set)
-    """The requests that have changed only workloads without pods."""
+    """The requests that have changed only workloads without pods, or ended with the page down."""
 
     @property
     def team(self) -> Team:
@@ -297,7 +297,9 @@ class Player:
             if objects := [body for body in commit.objects if is_whole or name_of(body) in applied]:
                 kubectl_apply(self.oracle.twin, objects)
             workloads = {name for kind, name in changed if kind == "Deployment"}
-            if workloads and workloads <= self.oracle.stopped_workloads(commit):
+            stopped = self.oracle.stopped_workloads(commit)
+            is_page_down = self.week.settings == "recommended" and "web" in stopped
+            if is_page_down or (workloads and workloads <= stopped):
                 self._untried.add(name)
 
     def _judge(self, job: Job) -> None:
@@ -320,6 +322,7 @@ class Player:
             has_newer_run=any(other.run.commit != commit for other in self.jobs[job.number :]),
             is_overtaken=any("approvedAt" in item.get("status", {}) for item in later),
             has_old_pods=self.oracle.has_pods_older_than_settings(commit),
+            has_other_record=self.oracle.has_other_record(commit),
             has_no_pods=stopped == set(commit.workloads),
             is_page_down=self.week.settings == "recommended" and "web" in stopped,
             names_untried_request=any(name in log.splitlines()[-1] for name in self._untried),

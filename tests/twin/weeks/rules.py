@@ -24,10 +24,12 @@ class Ending:
     """Whether such a run has had its request approved, so that the objects may be its own."""
     has_old_pods: bool
     """Whether pods are older than their settings, so that a restart is due."""
+    has_other_record: bool
+    """Whether kubectl would still change a last-applied record."""
     has_no_pods: bool
     is_page_down: bool
     names_untried_request: bool
-    """Whether its error names a request that has changed only workloads without pods."""
+    """Whether its error names a request that has ended while its workloads or page had no pods."""
 
 
 def outcome_of(ending: Ending) -> str:
@@ -47,7 +49,7 @@ def fault_of(ending: Ending) -> str | None:
 
 def _cause_of_failure(ending: Ending) -> str | None:
     """Name what keeps the conditions from holding, although the run has done all that it can."""
-    is_unfinished = bool(ending.unmet) or ending.has_old_pods
+    is_unfinished = bool(ending.unmet) or ending.has_old_pods or ending.has_other_record
     causes = {
         "the commit is bad": ending.is_bad,
         "its request was denied": "Denied" in ending.phases,
