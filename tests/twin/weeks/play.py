@@ -322,7 +322,7 @@ class Player:
             has_newer_run=any(other.run.commit != commit for other in self.jobs[job.number :]),
             is_overtaken=any("approvedAt" in item.get("status", {}) for item in later),
             has_old_pods=self.oracle.has_pods_older_than_settings(commit),
-            has_other_record=self.oracle.has_other_record(commit),
+            has_other_record=not unmet and self.oracle.has_other_record(commit),
             has_no_pods=stopped == set(commit.workloads),
             is_page_down=self.week.settings == "recommended" and "web" in stopped,
             names_untried_request=any(name in log.splitlines()[-1] for name in self._untried),

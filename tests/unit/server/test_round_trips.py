@@ -48,7 +48,9 @@ async def test_the_inbox_of_a_cluster_wide_approver_does_not_ask_about_each_name
     api = DistantApi()
     page = await inbox(alice(api, TEAMS, is_cluster_wide=True))
     assert "200 requests are waiting for you" in page
-    assert sum(map(len, api.round_trips)) == 4
+    calls = [call for trip in api.round_trips for call in trip]
+    of_targets = sum("/deployments/" in call.path for call in calls)
+    assert (len(calls) - of_targets, of_targets) == (4, 100), "only so many targets are checked"
 
 
 async def test_the_inbox_of_a_team_member_asks_once_about_each_namespace() -> None:

@@ -15,7 +15,7 @@ from countersign.lifecycle.planning.warning_order import with_notices
 from countersign.lifecycle.ports import RequestReader
 from countersign.operations.model.plan import VALUE_LIMIT, Plan, PlanStep
 from countersign.operations.model.setback import OtherRevision, Setback
-from countersign.operations.rollback_rollout import RollbackRollout, new_image
+from countersign.operations.rollback_rollout import new_image
 from countersign.policy.facts import PastApproval
 from countersign.policy.requirements.limits import FLAPPING_WITHIN
 from countersign.schema.notices import NOT_COMPARED, Notice
@@ -123,7 +123,7 @@ class OtherRequests:
     ) -> OtherRevision | None:
         """For a ``rollout undo``: find the latest other revision that would get no warning."""
         step = next(step for step in plan.steps if step.described == setback.target)
-        if not isinstance(step.operation, RollbackRollout):
+        if not step.operation.restores_revision:
             return None
         api = self._cluster.acting_as(request.account_for(step))
         try:

@@ -213,6 +213,10 @@ class Operation(Definition, ABC):
 
     # --- What approvers are shown -----------------------------------------------------------------
 
+    async def changes_by_revision(self, api: Api) -> dict[int, tuple[Change, ...]]:
+        """If it ``restores_revision``: return what a return to each revision would change."""
+        return {}
+
     def title(self, planned: PlannedChange) -> Phrase:
         """What the step does in a few words, with ``{name}`` left open for the target."""
         return self.headline
