@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from countersign.cluster.objects import listed
 from countersign.operations.impact.changed_field import CONTAINERS, ChangedField
 from countersign.operations.objects.differences import ABSENT, compare, is_same
 from countersign.operations.objects.fields import value_at
@@ -10,6 +11,7 @@ from countersign.operations.objects.node_access import (
     capability_names,
     controlling_capability,
     path_controls_node,
+    volume_controls_node,
 )
 
 _GRANTING = frozenset(
@@ -88,7 +90,13 @@ def mounted_path(field: ChangedField) -> str:
 
 
 def mounts_controlling_path(field: ChangedField) -> bool:
-    return bool(path := mounted_path(field)) and path_controls_node(path)
+    if not (path := mounted_path(field)):
+        return False
+    depth = field.depth_of("hostPath")  # A pod's spec has volumes[name].hostPath.
+    spec, volume = (field.new_value_at(max(depth - up, 0)) for up in (3, 1))
+    if isinstance(spec, dict) and isinstance(volume, dict) and volume in listed(spec, "volumes"):
+        return path_controls_node(path) or volume_controls_node(spec, volume)
+    return path_controls_node(path, is_written=True)  # Its mounts are unknown.
 
 
 def _is_granting(name: str) -> bool:

@@ -17,8 +17,10 @@ _CONTROLLING_PATHS = (
     *("/run/containerd", "/run/crio", "/run/docker", "/run/podman", "/run/host-containerd"),
     *("/run/k0s", "/run/k3s", "/var/snap/microk8s/common/run"),
 )
+_PROGRAM_PATHS = ("/etc", "/usr", "/root", "/var/spool/cron")
+"""The node runs what is in these, such as cron jobs, or trusts it, such as SSH keys."""
 _RUNTIME_SOCKET = re.compile(r"(?:containerd|cri-dockerd|crio|docker|dockershim|podman)\.sock")
-_CONTROLLING_CAPABILITIES = frozenset({"SYS_ADMIN", "ALL"})
+_CONTROLLING_CAPABILITIES = frozenset({"SYS_ADMIN", "SYS_MODULE", "SYS_RAWIO", "ALL"})
 DEFAULT_CAPABILITIES = frozenset(
     {
         *("AUDIT_WRITE", "CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL", "MKNOD"),
@@ -40,11 +42,12 @@ class NodeAccess(NamedTuple):
     """Whether it is a read-only mount that does not control the node."""
 
 
-def path_controls_node(path: str) -> bool:
+def path_controls_node(path: str, *, is_written: bool = False) -> bool:
     """Whether a pod that mounts this path of its node can control the node.
 
     That is so for the paths above, for what is in them, and for the folders that contain them. It
-    makes no difference whether the mount is read-only, because a socket works nevertheless.
+    makes no difference whether the mount is read-only, because a socket works nevertheless. Only
+    the paths with the node's programs have to be written.
     """
     clean = posixpath.normpath(f"/{path.strip('/')}")
     folder = re.sub(r"^/var/run/", "/run/", f"{clean.rstrip('/')}/")  # It is a symbolic link.
@@ -52,8 +55,22 @@ def path_controls_node(path: str) -> bool:
         return True
     return any(
         folder.startswith(f"{known}/") or f"{known}/".startswith(folder)
-        for known in _CONTROLLING_PATHS
+        for known in (*_CONTROLLING_PATHS, *(_PROGRAM_PATHS if is_written else ()))
     )
+
+
+def volume_controls_node(spec: JsonObject, volume: JsonObject) -> bool:
+    """Whether a ``hostPath`` volume gives control of the node, as this pod spec mounts it."""
+    path = str(part(volume, "hostPath").get("path", "/"))
+    written = (mount for mount in _mounts_of(spec, volume) if not mount.get("readOnly"))
+    paths = (f"{path}/{mount.get('subPath', '')}" for mount in written)
+    return path_controls_node(path) or any(path_controls_node(p, is_written=True) for p in paths)
+
+
+def _mounts_of(spec: JsonObject, volume: JsonObject) -> list[JsonObject]:
+    containers = (container for kind in _CONTAINERS for container in listed(spec, kind))
+    mounts = (mount for container in containers for mount in listed(container, "volumeMounts"))
+    return [mount for mount in mounts if mount.get("name") == volume.get("name")]
 
 
 def capability_names(listed_names: object) -> set[str]:
@@ -83,12 +100,9 @@ def _node_access(spec: JsonObject) -> Iterator[NodeAccess]:
             yield NodeAccess(f"the pod has the capability {capability}")
     for field in filter(spec.get, _NAMESPACES):
         yield NodeAccess(f"the pod shares a namespace of its node ({field})")
-    mounts = [mount for container in containers for mount in listed(container, "volumeMounts")]
     for volume in listed(spec, "volumes"):
         if "hostPath" in volume:
             path = str(part(volume, "hostPath").get("path", "/"))
-            own = (mount for mount in mounts if mount.get("name") == volume.get("name"))
-            is_harmless = all(mount.get("readOnly") for mount in own) and not path_controls_node(
-                path
-            )
+            is_read_only = all(mount.get("readOnly") for mount in _mounts_of(spec, volume))
+            is_harmless = is_read_only and not path_controls_node(path)
             yield NodeAccess(f"the pod mounts {clip(path, _PATH_LIMIT)} of its node", is_harmless)

@@ -285,7 +285,10 @@ def test_only_some_paths_control_the_node(path, controls):
     [
         web(hostPID=True),
         confined(privileged=True),
-        *(confined(capabilities={"add": [name]}) for name in ("SYS_ADMIN", "cap_sys_admin", "ALL")),
+        *(
+            confined(capabilities={"add": [name]})
+            for name in ("SYS_ADMIN", "cap_sys_admin", "SYS_MODULE", "SYS_RAWIO", "ALL")
+        ),
     ],
 )
 def test_new_control_of_the_node_is_critical(after):
@@ -304,6 +307,28 @@ def pod(*containers, **volumes):
 
 def mounts(**mount):
     return {"volumeMounts": [{"name": "v", "mountPath": "/v", **mount}]}
+
+
+@for_each(
+    ("path", "mount", "risk"),
+    [
+        *((path, {}, Risk.CRITICAL) for path in ("/etc/cron.d", "/usr/bin", "/root", "/var/spool")),
+        ("/etc/localtime", {"readOnly": True}, Risk.HIGH),
+        ("/usr/share/ca-certificates", {"readOnly": True}, Risk.HIGH),
+        ("/var/log", {}, Risk.HIGH),
+        ("/var/spool/mail", {}, Risk.HIGH),
+        ("/etcd", {}, Risk.HIGH),
+    ],
+)
+def test_a_writable_path_with_the_programs_of_the_node_gives_control_of_it(path, mount, risk):
+    after = pod(("app", mounts(**mount)), v={"hostPath": {"path": path}})
+    assert assessed("Deployment", pod(("app", {})), after).risk is risk
+
+
+def test_making_such_a_path_writable_is_critical_too():
+    volume = {"hostPath": {"path": "/etc/ssl"}}
+    before, after = (pod(("app", mounts(readOnly=flag)), v=volume) for flag in (True, False))
+    assert assessed("Deployment", before, after).risk is Risk.CRITICAL
 
 
 def newly_mounted(source):

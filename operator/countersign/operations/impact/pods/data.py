@@ -23,7 +23,7 @@ from countersign.operations.impact.pods.power import (
 from countersign.operations.model.change import compact
 from countersign.operations.objects.differences import Element, Path
 from countersign.operations.objects.images import repository_of
-from countersign.operations.objects.node_access import path_controls_node
+from countersign.operations.objects.node_access import path_controls_node, volume_controls_node
 
 _OF_THE_POD_ITSELF = frozenset({"clusterTrustBundle", "configMap", "downwardAPI", "emptyDir"})
 """The sources of volumes that give no access. Any other one does, also one that is added later."""
@@ -66,7 +66,12 @@ def volumes_of(template: JsonObject, claim_templates: Collection[str] = ()) -> d
         name = str(volume.get("name"))
         for kind in volume.keys() - {"name"}:
             source, path = part(volume, kind), ("spec", "volumes", Element(name), kind)
-            volumes[name] = Volume(kind, source, list(_of_source(kind, source, path)))
+            if kind == "hostPath":
+                is_control = volume_controls_node(part(template, "spec"), volume)
+                powers = [_of_host_path(source, path, is_control=is_control)]
+            else:
+                powers = list(_of_source(kind, source, path))
+            volumes[name] = Volume(kind, source, powers)
     return volumes
 
 
@@ -85,8 +90,6 @@ def _of_source(kind: str, source: JsonObject, path: Path) -> Iterator[Power]:
         case "serviceAccountToken":
             sentence = "its pods get a token of their service account"
             yield Power((kind, source.get("audience")), ACCESS, sentence, (path,))
-        case "hostPath":
-            yield _of_host_path(source, path)
         case "image":
             repository = repository_of(str(source.get("reference")))
             sentence = f"it mounts an image from the repository {short(repository)}"
@@ -111,16 +114,18 @@ def _of_secret_volume(source: JsonObject, path: Path) -> Iterator[Power]:
             yield Power(key, SECRET, sentence, (path,), (whole,))
 
 
-def _of_host_path(source: JsonObject, path: Path) -> Power:
+def _of_host_path(source: JsonObject, path: Path, *, is_control: bool) -> Power:
     """A folder does not include a path in it here, because the kubelet follows symbolic links."""
     folder = posixpath.normpath(str(source.get("path", "/")))
-    danger, sentence = _on_node(folder, f"it mounts {short(source.get('path'))} of the node")
+    danger, sentence = _on_node(
+        f"it mounts {short(source.get('path'))} of the node", is_control=is_control
+    )
     key = ("hostPath", folder, source.get("type") or None)
     return Power(key, danger, sentence, ((*path, "path"), path), (("hostPath", folder, None),))
 
 
-def _on_node(path: str, sentence: str) -> tuple[DangerName, str]:
-    if path_controls_node(path):
+def _on_node(sentence: str, *, is_control: bool) -> tuple[DangerName, str]:
+    if is_control:
         control = f"{sentence}, which can give control of the node"
         return DangerName("HostPath", "NodeControl"), control
     return DangerName("HostPath"), sentence
@@ -202,7 +207,9 @@ def _of_mount(
     for power in volume.powers:
         danger, sentence = power.danger, _sentence(container, mount, volume, power)
         if volume.kind == "hostPath":
-            danger, sentence = _on_node(_mounted_path(mount, volume), sentence)
+            path = _mounted_path(mount, volume)
+            is_control = path_controls_node(path, is_written=use is _Use.WRITE)
+            danger, sentence = _on_node(sentence, is_control=is_control)
         sources = (power.key, *power.greater)
         greater: tuple[Key, ...] = tuple((key, *place) for key in sources for place in places)
         yield Power((power.key, folders, use), danger, sentence, (field, *power.fields), greater)
