@@ -7,6 +7,7 @@ from a response, which can contain the labels of other teams' series.
 from __future__ import annotations
 
 import json
+import re
 from base64 import b64encode
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
@@ -27,6 +28,8 @@ from countersign.text.untrusted import clip
 log = structlog.get_logger()
 _RESPONSE_LIMIT = 1 << 20
 _INVALID_QUERY = (HTTPStatus.BAD_REQUEST, HTTPStatus.UNPROCESSABLE_ENTITY)
+_NOTE = re.compile(r"(?:remote query warning \([^()]*\): )*PromQL info:")
+"""In its distributed mode, Thanos starts a note with each querier that has passed it on."""
 Series: TypeAlias = dict[frozenset[tuple[str, str]], float]
 """The value of each series, by its labels."""
 Query: TypeAlias = Callable[[str, datetime], Awaitable[Series]]
@@ -118,7 +121,7 @@ def _warnings(answer: dict[str, Any]) -> list[str]:
     """
     listed = answer.get("warnings") or []
     texts = map(str, listed if isinstance(listed, list) else [listed])
-    warnings = [text for text in texts if not text.startswith("PromQL info:")]
+    warnings = [text for text in texts if not _NOTE.match(text)]
     return [*warnings, "the response is partial"] if answer.get("isPartial") else warnings
 
 

@@ -60,6 +60,7 @@ _SOURCE_KINDS = {
 _WAITS = ("DependencyNotReady", "SourceNotReady", "HealthCheckCanceled")
 """Reasons why an object is not ready, and Flux tries again within seconds."""
 _MISSING_CHART = re.compile("no '([^']*)' chart with version matching '([^']*)' found")
+_MISSING_IN_REGISTRY = re.compile(r"failed to get 'oci://[^']*/([^'/:]*):([^'/:]*)': .*not found")
 _ALIASES = {"ks": "kustomization", "hr": "helmrelease"}
 
 
@@ -111,9 +112,7 @@ def flux_health(live: JsonObject) -> Progress | None:
         return None
     if part(live, "spec").get("suspend"):
         return Progress("unverified", "Flux does not reconcile it")
-    progress = _reconciliation(live)
-    is_stalled = _lacks_its_chart(live, progress.message)
-    return Progress("degraded", progress.message) if is_stalled else progress
+    return _reconciliation(live)
 
 
 def _reconciliation(live: JsonObject) -> Progress:
@@ -126,11 +125,12 @@ def _reconciliation(live: JsonObject) -> Progress:
     is_handled = not requested or status.get("lastHandledReconcileAt") == requested
     if seen < number(live["metadata"], "generation") or not is_handled:
         return Progress("underway", "Flux has not reconciled it yet")
-    message = clip(str(ready.get("message") or "Flux reports no status message"), 300)
+    message = str(ready.get("message") or "Flux reports no status message")
     if ready.get("status") == "True":
-        return Progress("done", message)
+        return Progress("done", clip(message, 300))
     has_failed = ready.get("status") == "False" and ready.get("reason") not in _WAITS
-    return Progress("degraded" if has_failed else "underway", message)
+    is_stalled = has_failed or _lacks_its_chart(live, message)
+    return Progress("degraded" if is_stalled else "underway", clip(message, 300))
 
 
 def _lacks_its_chart(live: JsonObject, message: str) -> bool:
@@ -140,8 +140,11 @@ def _lacks_its_chart(live: JsonObject, message: str) -> bool:
     tells. Until a corrected version is downloaded, that message is still about the earlier one.
     """
     chart = part(live, "spec", "chart", "spec")
+    name, version = str(chart.get("chart")), str(chart.get("version"))
+    if missing := _MISSING_IN_REGISTRY.search(message):  # A tag has "_" in place of "+".
+        return missing.groups() == (name.rpartition("/")[2], version.replace("+", "_"))
     missing = _MISSING_CHART.search(message)
-    return missing is not None and missing.groups() == (chart.get("chart"), chart.get("version"))
+    return missing is not None and missing.groups() == (name, version)
 
 
 def _is_static(live: JsonObject) -> bool:

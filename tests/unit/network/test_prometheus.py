@@ -43,7 +43,10 @@ async def test_the_token_is_read_for_each_query(tmp_path: Path) -> None:
 NOTE = 'PromQL info: metric might not be a counter, name does not end in _total: "requests"'
 
 
-@for_each("more", [{"warnings": [NOTE]}, {"infos": [NOTE]}, {"isPartial": False}])
+OF_THANOS = f"remote query warning (eu): remote query warning (10.0.0.7:10901): {NOTE}"
+
+
+@for_each("more", [{"warnings": [NOTE, OF_THANOS]}, {"infos": [NOTE]}, {"isPartial": False}])
 async def test_an_informational_note_does_not_discard_the_value(more: dict[str, Any]) -> None:
     async with (
         Receiver([answer(ONE | more)]) as server,

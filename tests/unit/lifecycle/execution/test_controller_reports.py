@@ -242,16 +242,24 @@ async def test_an_application_counts_once_all_of_it_is_compared(change, compared
     assert (await ended(harness))[0] == health
 
 
+IN_INDEX = (
+    "invalid chart reference: failed to get chart version for remote reference: no 'web' chart "
+    "with version matching '{0}' found"
+)
+IN_REGISTRY = (
+    "chart pull error: failed to download chart for remote reference: failed to get "
+    f"'oci://registry.example:5000/{'team/' * 30}web:{{0}}': registry.example:5000/web:{{0}}: not found"
+)
+
+
+@pytest.mark.parametrize("error", [IN_INDEX, IN_REGISTRY], ids=["index", "OCI registry"])
 @pytest.mark.parametrize(("missing", "health"), [("2.0.1", "Failing"), ("2.0.11", "Unknown")])
 @in_virtual_time
-async def test_a_helm_release_is_failing_if_its_present_chart_is_missing(missing, health):
+async def test_a_helm_release_is_failing_if_its_present_chart_is_missing(error, missing, health):
     harness = await approved(
         "helmrelease", {"chart": {"spec": {"chart": "web", "version": "2.0.1"}}}
     )
-    message = (
-        "HelmChart 'flux-system/shop-web' is not ready: invalid chart reference: failed to get "
-        f"chart version for remote reference: no 'web' chart with version matching '{missing}' found"
-    )
+    message = f"HelmChart 'flux-system/shop-web' is not ready: {error.format(missing)}"
     ready = {"type": "Ready", "status": "False", "reason": "SourceNotReady", "message": message}
     reports(harness, 1, conditions=[ready])
     await harness.reconcile()
