@@ -4826,9 +4826,19 @@ spec:
                           minimum: 0
                         improved:
                           type: integer
-                          description: How many measurements were outside the threshold, but at least
-                            halfway to it from the baseline. They fail the check at its end, and trigger
-                            no rollback.
+                          description: 'Written by releases up to 0.10.0: how many measurements were outside
+                            the threshold, but at least halfway to it from the baseline.'
+                          minimum: 0
+                        failedBefore:
+                          type: integer
+                          description: How many measurements were outside the threshold, like their baseline.
+                            They fail the check at its end, and trigger no rollback unless the last three
+                            are worse.
+                          minimum: 0
+                        worse:
+                          type: integer
+                          description: How many of the latest values in a row were clearly worse than
+                            before.
                           minimum: 0
                         baseline:
                           type: string
@@ -5729,8 +5739,7 @@ spec:
                           maxLength: 8192
                         hasCanaries:
                           type: boolean
-                          description: True if it wanted no pods because Flagger or an Argo Rollout releases
-                            its template.
+                          description: True if Flagger or an Argo Rollout releases its template.
                       required:
                       - at
                       - ready

@@ -6352,14 +6352,20 @@ spec:
                             the value of its series when the first step started.'
                           maxLength: 32
                           type: string
+                        failedBefore:
+                          description: How many measurements were outside the threshold,
+                            like their baseline. They fail the check at its end, and
+                            trigger no rollback unless the last three are worse.
+                          minimum: 0
+                          type: integer
                         highest:
                           description: The highest value.
                           maxLength: 32
                           type: string
                         improved:
-                          description: How many measurements were outside the threshold,
-                            but at least halfway to it from the baseline. They fail
-                            the check at its end, and trigger no rollback.
+                          description: 'Written by releases up to 0.10.0: how many
+                            measurements were outside the threshold, but at least
+                            halfway to it from the baseline.'
                           minimum: 0
                           type: integer
                         lowest:
@@ -6403,6 +6409,11 @@ spec:
                             the one closest to the threshold or farthest outside it.
                           maxLength: 32
                           type: string
+                        worse:
+                          description: How many of the latest values in a row were
+                            clearly worse than before.
+                          minimum: 0
+                          type: integer
                       required:
                       - state
                       type: object
@@ -8386,8 +8397,8 @@ spec:
                           maxLength: 128
                           type: string
                         hasCanaries:
-                          description: True if it wanted no pods because Flagger or
-                            an Argo Rollout releases its template.
+                          description: True if Flagger or an Argo Rollout releases
+                            its template.
                           type: boolean
                         idleNeighbors:
                           description: A digest of each workload in its namespace

@@ -205,8 +205,11 @@ class Problem:
     """For a failed action: the reason of its error, such as Forbidden."""
     symptom: Symptom | None = None
     """Set if the polls of workloads and URLs cannot tell it, as for a Job."""
-    has_helped: bool = False
-    """For a failed metric check: whether the change has brought it closer to its threshold."""
+    is_harmless: bool = False
+    """Whether it says nothing against the change, although its cause usually does.
+
+    A metric has failed before too and is no worse, or a later request has made a step stale.
+    """
 
     @property
     def is_harm(self) -> bool:
@@ -214,11 +217,11 @@ class Problem:
 
         Unknown results, later changes, internal errors and cancellations are not harm.
         """
-        return self.cause not in _RESPONSES and not self.has_helped
+        return self.cause not in _RESPONSES and not self.is_harmless
 
     def response(self, safeguards: Safeguards) -> Response:
-        """Decide like ``response_to``, but never roll back a change only because it falls short."""
-        return "observe" if self.has_helped else response_to(self.cause, safeguards)
+        """Decide like ``response_to``, but never roll back a change for a harmless problem."""
+        return "observe" if self.is_harmless else response_to(self.cause, safeguards)
 
     @property
     def failure(self) -> Failure:

@@ -14,6 +14,7 @@ from countersign.schema.models import Model, Time
 from countersign.text.untrusted import clip
 
 _PROBLEM_LIMIT = 256
+_LAST_VALUES = 3
 Labels: TypeAlias = frozenset[tuple[str, str]]
 
 
@@ -32,8 +33,19 @@ class CheckProgress(Model):
     )
     improved: int | None = Field(
         default=None,
-        description="How many measurements were outside the threshold, but at least halfway to it "
-        "from the baseline. They fail the check at its end, and trigger no rollback.",
+        description="Written by releases up to 0.10.0: how many measurements were outside the "
+        "threshold, but at least halfway to it from the baseline.",
+        ge=0,
+    )
+    failed_before: int | None = Field(
+        default=None,
+        description="How many measurements were outside the threshold, like their baseline. They "
+        "fail the check at its end, and trigger no rollback unless the last three are worse.",
+        ge=0,
+    )
+    worse: int | None = Field(
+        default=None,
+        description="How many of the latest values in a row were clearly worse than before.",
         ge=0,
     )
     baseline: str | None = Field(
@@ -61,13 +73,23 @@ class CheckProgress(Model):
     )
 
     @property
+    def as_before(self) -> int:
+        """How many values were outside the threshold, like their baseline."""
+        return (self.improved or 0) + (self.failed_before or 0)
+
+    @property
     def taken(self) -> int:
-        """How many measurements have shown no harm, which is also the next one's index."""
-        return (self.passed or 0) + (self.missing or 0) + (self.improved or 0)
+        """How many measurements have not ended the check, which is also the next one's index."""
+        return (self.passed or 0) + (self.missing or 0) + self.as_before
 
     def shows_harm(self, check: PlannedCheck) -> bool:
-        """Whether a value has ended the check early, because it was no progress either."""
-        return self.state == "Failed" and self.taken < check.measurements
+        """Whether a value has ended the check early, or its last values are clearly worse.
+
+        Earlier values prove nothing, because a rate over some minutes keeps rising after a repair.
+        """
+        values = self.taken - (self.missing or 0)
+        ends_worse = (self.worse or 0) >= min(_LAST_VALUES, max(values, 1))
+        return self.state == "Failed" and (self.taken < check.measurements or ends_worse)
 
     def is_outside(self, check: PlannedCheck) -> bool:
         """Whether the latest value is outside the threshold."""
@@ -104,6 +126,7 @@ class CheckProgress(Model):
         )
         if not check.allows(worst):
             return _compared(check, measured, series, baselines)
+        measured = _updated(measured, worse=None)
         if len(numbers) < len(values):
             return measured.without_data(check, problem)
         return _concluded(check, _updated(measured, passed=(self.passed or 0) + 1))
@@ -155,18 +178,21 @@ def _compared(
     before = {labels: b for labels, b in baselines.items() if labels in outside and isfinite(b)}
     worst = before.get(min(outside, key=lambda labels: _margin(check, outside[labels])))
     progress = _updated(progress, baseline=None if worst is None else _format_value(check, worst))
-    if not all(check.is_progress(outside[labels], b) for labels, b in before.items()):
+    if not all(check.failed_alike(outside[labels], b) for labels, b in before.items()):
         return _updated(progress, state="Failed")
     if len(before) < len(outside):
         return _updated(progress, state="Failed", no_baseline=True)
-    return _concluded(check, _updated(progress, improved=(progress.improved or 0) + 1))
+    is_worse = any(check.is_clearly_worse(outside[labels], b) for labels, b in before.items())
+    worse = (progress.worse or 0) + 1 if is_worse else None
+    count = (progress.failed_before or 0) + 1
+    return _concluded(check, _updated(progress, failed_before=count, worse=worse))
 
 
 def _concluded(check: PlannedCheck, progress: CheckProgress) -> CheckProgress:
     """Set a check's final state once all is measured."""
     if progress.taken < check.measurements:
         return progress
-    if progress.improved:
+    if progress.as_before:
         return _updated(progress, state="Failed")
     return _updated(progress, state="Unknown" if progress.missing else "Passed")
 

@@ -387,10 +387,10 @@ class ExecutionProgress(Model):
 
     @property
     def is_kept_for_helping(self) -> bool:
-        """Whether a failure leaves steps in place because they have improved pods or a metric."""
-        failure, has_improved = self.failure, any(check.improved for check in self.checks)
+        """Whether a failure leaves steps in place, as pods are better or a metric is no worse."""
+        failure, is_as_before = self.failure, any(check.as_before for check in self.checks)
         falls_short = failure and failure.cause == Cause.METRIC_FAILED and not failure.roll_back
-        return bool(self.spared_steps or (falls_short and has_improved))
+        return bool(self.spared_steps or (falls_short and is_as_before))
 
     @property
     def created(self) -> dict[int, str]:

@@ -67,8 +67,7 @@ class Baseline(Model):
     )
     has_canaries: bool | None = Field(
         default=None,
-        description="True if it wanted no pods because Flagger or an Argo Rollout releases its "
-        "template.",
+        description="True if Flagger or an Argo Rollout releases its template.",
     )
 
     @property

@@ -189,6 +189,11 @@ class Pod:
         return f"{self.namespace}/{self.name}"
 
     @property
+    def revision(self) -> str | None:
+        """The label with which its controller names the template that it was created from."""
+        return self.labels.get(TEMPLATE_HASH) or self.labels.get("controller-revision-hash")
+
+    @property
     def is_leaving(self) -> bool:
         """Whether it is being deleted."""
         return self.deadline is not None

@@ -38,7 +38,7 @@ def share_of_new_pods(change: ChangedWorkload, snapshot: Snapshot) -> float | No
     wrong then.
     """
     last = max(change.templates, default=None)
-    new = {pod.name for pod in snapshot.pods if last in change.templates_of(snapshot.live, pod)}
+    new = {name for name, steps in change.templates_of(snapshot).items() if last in steps}
     old = {pod.name for pod in snapshot.pods} - new
     serving = {pod.name for pod in snapshot.serving}
     return len(new & serving) / len(serving) if serving and old <= serving else None

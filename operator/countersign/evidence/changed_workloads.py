@@ -5,14 +5,17 @@ from __future__ import annotations
 import json
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from datetime import datetime
 from functools import lru_cache
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import listed, part
 from countersign.cluster.pods import Pod
+from countersign.evidence.baseline import Snapshot
 from countersign.evidence.drift import drift
 from countersign.evidence.net_change import net_steps
+from countersign.evidence.pod_state import is_created_since
 from countersign.operations.impact.affected_workloads import (
     affected_by,
     all_affected,
@@ -20,11 +23,15 @@ from countersign.operations.impact.affected_workloads import (
     workload_of,
 )
 from countersign.operations.model.affected_pods import USED_BY_PODS
-from countersign.operations.model.change import digest_of_changes, touches
+from countersign.operations.model.change import digest_of_changes, keys_of, touches
 from countersign.operations.model.plan import MAX_NAMES, Plan, PlanStep
 from countersign.operations.model.workloads import Affected, How
 from countersign.operations.objects.differences import differences
-from countersign.operations.objects.rollout_status import has_only_updated_pods
+from countersign.operations.objects.fields import value_at
+from countersign.operations.objects.rollout_status import (
+    has_only_updated_pods,
+    updated_and_total_pods,
+)
 
 _PLACEMENT = [f"spec.template.spec.{name}" for name in ("nodeSelector", "affinity", "tolerations")]
 _RELOADER = "STAKATER_"
@@ -38,6 +45,7 @@ class ChangedWorkload:
     workload: Workload
     indexes: tuple[int, ...]
     """The steps that change its pods."""
+    planned_at: datetime
     writes: tuple[PlanStep, ...] = ()
     """Those of them that write the workload itself, with their net changes."""
     needs_restart: bool = False
@@ -78,37 +86,63 @@ class ChangedWorkload:
         """Whether the steps scale the workload to zero."""
         return any(step.scales_to_zero for step in self.writes)
 
-    def templates_of(self, live: JsonObject | None, pod: Pod) -> list[int]:
-        """Return the indexes of the steps whose changes to the pod template a pod has."""
-        if not self.changes_template or _has_template(self.writes, live, pod):
-            return list(self.templates)
+    def templates_of(self, snapshot: Snapshot) -> dict[str, list[int]]:
+        """Return for each pod's name the steps whose changes to the pod template that pod has."""
+        if not self.changes_template:
+            return {pod.name: list(self.templates) for pod in snapshot.pods}
+        updated = _updated_pods(self.writes, snapshot, self.planned_at)
         earlier = list(self.templates.items())[:-1]
-        return [index for index, step in earlier if _has_template([step], live, pod)]
+        return {
+            pod.name: list(self.templates)
+            if pod.name in updated
+            else [index for index, step in earlier if not _other_values([step], snapshot, pod)]
+            for pod in snapshot.pods
+        }
 
-    def steps_in_use(self, live: JsonObject | None, pods: Sequence[Pod]) -> tuple[int, ...]:
+    def steps_in_use(self, snapshot: Snapshot, pods: Sequence[Pod]) -> tuple[int, ...]:
         """Return the indexes of the workload's steps that these pods owe their state to.
 
         The pods of an earlier step keep running when the rollout of a later one gets stuck. The
         last changes to the template are therefore left out if none of the pods has them, and so are
         the changes to ConfigMaps that only those rollouts were meant to apply.
         """
-        last = max((index for pod in pods for index in self.templates_of(live, pod)), default=-1)
+        templates = self.templates_of(snapshot)
+        last = max((index for pod in pods for index in templates[pod.name]), default=-1)
         unused = {index: step for index, step in self.templates.items() if index > last}
         settings = {at for s in unused.values() for at in s.restart_after or () if at > last >= 0}
         return tuple(index for index in self.indexes if index not in {*unused, *settings})
 
 
-def _has_template(steps: Iterable[PlanStep], live: JsonObject | None, pod: Pod) -> bool:
-    """Whether a pod has the values that some steps have written into the template of ``live``.
+def _updated_pods(steps: Sequence[PlanStep], snapshot: Snapshot, since: datetime) -> set[str]:
+    """Return the names of the pods that have what some steps have written into their template.
 
-    Admission can alter the values of a pod, so it is enough if the controller reports that all pods
-    are updated.
+    Admission can rewrite the values of pods, as for an image mirror. If none has the planned values
+    although the controller reports updated pods, those are the pods of the newest revision. So are
+    those of another revision ``since`` the plan that has the same values, as after a restart.
     """
+    live = snapshot.live
     if live is None or has_only_updated_pods(live):
-        return True
+        return {pod.name for pod in snapshot.pods}
+    values = {pod.name: _other_values(steps, snapshot, pod) for pod in snapshot.pods}
+    updated, _ = updated_and_total_pods(live) or (0, 0)
+    if not (updated and all(values.values())) or _template_drift(steps, live):
+        return {name for name, others in values.items() if not others}
+    older = {pod.revision for pod in snapshot.all_pods if not is_created_since(pod, since)}
+    new = [pod for pod in snapshot.pods if pod.revision and pod.revision not in older]
+    newest = max(new, key=lambda pod: pod.created or since, default=None)
+    return {pod.name for pod in new if newest and values[pod.name] == values[newest.name]}
+
+
+def _other_values(steps: Iterable[PlanStep], snapshot: Snapshot, pod: Pod) -> dict[str, object]:
+    """Return the fields of the template in which a pod lacks a planned value, with its own."""
+    live = snapshot.live or {}
     with_pod = {**live, "spec": {**part(live, "spec"), "template": pod.as_template()}}
-    fields = (other.field for step in steps for other in drift(step, with_pod))
-    return not any(field.startswith("spec.template") for field in fields)
+    return {field: value_at(with_pod, keys_of(field)) for field in _template_drift(steps, with_pod)}
+
+
+def _template_drift(steps: Iterable[PlanStep], live: JsonObject) -> list[str]:
+    fields = (other.field for step in steps for other in drift(step, live))
+    return [field for field in fields if field.startswith("spec.template")]
 
 
 def pod_spec_digest(live: JsonObject) -> str:
@@ -164,6 +198,7 @@ def changed_workloads(plan: Plan, applied: Collection[int]) -> list[ChangedWorkl
         return ChangedWorkload(
             workload=Workload.parse(name),
             indexes=tuple(by_step),
+            planned_at=plan.planned_at,
             writes=tuple(net[index] for index in writing),
             needs_restart=name in outdated,
             entries=tuple(by_step.values()),

@@ -293,6 +293,10 @@ class _Count:
         """The pods that run with the request's change, by name."""
         return {pod.name: pod for pod in self.snapshot.pods if self._has_change(pod)}
 
+    @cached_property
+    def _templates(self) -> dict[str, list[int]]:
+        return self.change.templates_of(self.snapshot)
+
     def _has_change(self, pod: Pod) -> bool:
         """Whether a pod runs with the request's change, such as its new template or ConfigMap."""
         change = self.change
@@ -300,7 +304,7 @@ class _Count:
         if change.configuration and has_started_since(pod, self._configured):
             return True
         if change.changes_template:
-            return bool(change.templates_of(self.snapshot.live, pod))
+            return bool(self._templates[pod.name])
         is_mounted = bool(change.configuration) and not change.needs_restart
         return bool(change.writes) or is_mounted or is_created_since(pod, self.period.began)
 
@@ -461,7 +465,7 @@ class _Count:
         return Gain(
             ready=len(steady),
             earned=has_same_probes and not is_explained,
-            steps=self.change.steps_in_use(snapshot.live, steady),
+            steps=self.change.steps_in_use(snapshot, steady),
         )
 
     @property

@@ -8,7 +8,7 @@ from __future__ import annotations
 import asyncio
 import hashlib
 from collections.abc import Collection, Iterable
-from datetime import datetime
+from typing import NamedTuple
 
 from countersign.api.workloads import IDLE_NEIGHBORS_LIMIT, WorkloadRecord
 from countersign.cluster.interface import Api, ObjectPath
@@ -19,16 +19,30 @@ from countersign.operations.objects.rollout_status import wanted_pods
 from countersign.schema.models import format_seconds
 
 
-async def idle_neighbors(api: Api, namespace: str) -> str | None:
-    """Return the workloads of a namespace that have no ready pods; None if that is unknown.
+class Neighbor(NamedTuple):
+    """A workload of a namespace. ``created`` is as Kubernetes writes times."""
 
-    The result is for a baseline. It has digests instead of names, separated by spaces, because the
-    users who can read a request may not be allowed to list workloads.
-    """
+    workload: Workload
+    digest: str
+    """It stands for the name in a status, whose readers may not be allowed to list workloads."""
+    created: str
+    wants_pods: bool
+    has_ready_pods: bool
+
+
+async def list_neighbors(api: Api, namespace: str) -> list[Neighbor] | None:
+    """List the workloads of a namespace for a baseline; None if that fails."""
     try:
-        digests = " ".join(await _without_ready_pods(api, namespace))
+        return await _list(api, namespace)
     except ApiError:
         return None
+
+
+def idle_neighbors(neighbors: Iterable[Neighbor] | None) -> str | None:
+    """Return the digests of those without ready pods, separated by spaces; None if unknown."""
+    if neighbors is None:
+        return None
+    digests = " ".join(other.digest for other in neighbors if not other.has_ready_pods)
     return digests if len(digests) <= IDLE_NEIGHBORS_LIMIT else None
 
 
@@ -41,8 +55,11 @@ async def lost_neighbors(api: Api, records: Collection[WorkloadRecord]) -> list[
     for record in records:
         if (baseline := record.baseline) is None or baseline.idle_neighbors is None:
             continue
-        idle = await _without_ready_pods(api, Workload.parse(record.name).namespace, baseline.at)
-        lost += (idle[digest] for digest in idle.keys() - baseline.idle_neighbors.split())
+        since, were_idle = format_seconds(baseline.at), baseline.idle_neighbors.split()
+        for other in await _list(api, Workload.parse(record.name).namespace):
+            is_down = other.wants_pods and not other.has_ready_pods
+            if is_down and other.created < since and other.digest not in were_idle:
+                lost.append(other.workload.described)
     return sorted({*lost} - {record.name for record in records})
 
 
@@ -51,24 +68,20 @@ def outage_message(names: Iterable[str]) -> str:
     return f"Lost all ready pods during the request: {', '.join(names)}."
 
 
-async def _without_ready_pods(
-    api: Api, namespace: str, since: datetime | None = None
-) -> dict[str, str]:
-    """Return the workloads without ready pods, by a digest of their UIDs.
-
-    With ``since``, it omits those that want no pods, or that were created after that time.
-    """
-    idle = {}
+async def _list(api: Api, namespace: str) -> list[Neighbor]:
+    neighbors = []
 
     async def add(kind: str) -> None:
         async for live in api.select(ObjectPath("apps/v1", f"{kind.lower()}s", namespace)):
             metadata, status = live["metadata"], part(live, "status")
-            is_old = since and metadata.get("creationTimestamp", "") < format_seconds(since)
-            has_ready_pods = status.get("readyReplicas") or status.get("numberReady")
-            counts = since is None or (is_old and wanted_pods(kind, live))
-            if counts and not has_ready_pods:
-                digest = hashlib.sha256(str(metadata.get("uid")).encode()).hexdigest()[:7]
-                idle[digest] = Workload(namespace, kind, metadata["name"]).described
+            neighbor = Neighbor(
+                Workload(namespace, kind, metadata["name"]),
+                digest=hashlib.sha256(str(metadata.get("uid")).encode()).hexdigest()[:7],
+                created=metadata.get("creationTimestamp", ""),
+                wants_pods=bool(wanted_pods(kind, live)),
+                has_ready_pods=bool(status.get("readyReplicas") or status.get("numberReady")),
+            )
+            neighbors.append(neighbor)
 
     await asyncio.gather(*map(add, ("Deployment", "StatefulSet", "DaemonSet")))
-    return idle
+    return neighbors

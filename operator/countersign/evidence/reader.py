@@ -24,16 +24,17 @@ from countersign.evidence.changed_workloads import (
 )
 from countersign.evidence.comparison import Comparison, Period, compare
 from countersign.evidence.effect import Effect, effect_of
-from countersign.evidence.neighbors import idle_neighbors
+from countersign.evidence.neighbors import Neighbor, idle_neighbors, list_neighbors
 from countersign.evidence.pod_state import STEADY, is_after, is_created_since
 from countersign.evidence.services import ServiceSnapshot, compare_service
 from countersign.evidence.symptoms import events_about, reason_to_look_up, with_causes
 from countersign.evidence.waits import matching
 from countersign.operations.bases.stamp import path_of
-from countersign.operations.impact.affected_workloads import existing_workloads
+from countersign.operations.impact.affected_workloads import existing_workloads, untouched_workloads
 from countersign.operations.model.plan import MAX_NAMES, Plan, PlanStep
 from countersign.operations.model.target import Target
 from countersign.operations.model.workloads import WORKLOADS, Affected
+from countersign.operations.objects.rollout_status import rollout_progress
 
 _REST_PER_POD, _LONGEST_REST = timedelta(seconds=1), timedelta(minutes=1)
 """How long the pods of a quiet workload are not read. The time grows with the cost of reading them.
@@ -79,6 +80,8 @@ class Evidence:
     _objects: dict[ObjectPath, JsonObject | None] = field(default_factory=dict)
     _pods: dict[str, list[Pod]] = field(default_factory=dict)
     """The pods of the namespace that was listed last."""
+    _neighbors: dict[str, Sequence[Neighbor] | None] = field(default_factory=dict)
+    """The workloads of each namespace that was listed; None if that has failed."""
 
     @classmethod
     def after(
@@ -111,21 +114,40 @@ class Evidence:
         one can be noticed. A drain is exempt, because it has too many namespaces.
         """
         listed = set[str]()
-        for workload, entries in list(existing_workloads(plan).items())[:MAX_NAMES]:
+        judged = existing_workloads(plan)
+        judged |= await self._unfinished(w for w in untouched_workloads(plan) if w not in judged)
+        for workload, entries in list(judged.items())[:MAX_NAMES]:
+            is_drained = all(entry.how == "Eviction" for entry in entries)
+            is_listed = limit is not None and not is_drained
             try:
+                if is_listed and workload.namespace not in self._neighbors:
+                    namespace = workload.namespace
+                    self._neighbors[namespace] = await list_neighbors(self.api, namespace)
                 record = await self.first_record(plan, workload, entries, now, limit)
             except ApiError as error:
                 self.errors.append(error)
                 continue
             if record is None or record.baseline is None:
                 continue
-            is_drained = all(entry.how == "Eviction" for entry in entries)
-            if limit and not is_drained and workload.namespace not in listed:
+            if is_listed and workload.namespace not in listed:
                 listed.add(workload.namespace)
-                idle = await idle_neighbors(self.api, workload.namespace)
+                idle = idle_neighbors(self._neighbors[workload.namespace])
                 baseline = record.baseline.model_copy(update={"idle_neighbors": idle})
                 record = record.model_copy(update={"baseline": baseline})
             self.records[workload.described] = record
+
+    async def _unfinished(self, workloads: Iterable[Workload]) -> dict[Workload, list[Affected]]:
+        """Select the untouched workloads that need a baseline, because they lack pods or may."""
+        unfinished = {}
+        for workload in workloads:
+            try:
+                live = await self._read(_path_of(workload))
+            except ApiError as error:
+                self.errors.append(error)
+                continue
+            if live is not None and rollout_progress(workload.kind, live).state != "done":
+                unfinished[workload] = [Affected(name=workload.described, how="Spec")]
+        return unfinished
 
     async def first_record(
         self,
@@ -144,7 +166,9 @@ class Evidence:
             return None
         is_required = bool(plan.safeguards.rollback_required)
         baseline = baseline_of(snapshot, limit or DEFAULT_TIMEOUT, is_required=is_required)
-        if limit and await is_template(self.api, snapshot):
+        neighbors = self._neighbors.get(workload.namespace)
+        is_changed = any(entry.how == "Spec" for entry in entries)
+        if limit and await is_template(self.api, snapshot, neighbors if is_changed else ()):
             baseline = baseline.model_copy(update={"has_canaries": True})
         return WorkloadRecord(**dict(snapshot.state), baseline=baseline)
 

@@ -26,7 +26,11 @@ from countersign.evidence.check_readings import (
 from countersign.evidence.failure_symptom import symptom_of_pods, symptom_of_url
 from countersign.evidence.verdicts import UNHEALTHY
 from countersign.evidence.workload_readings import Pods, WorkloadReading, workload_readings
-from countersign.operations.impact.affected_workloads import all_affected, existing_workloads
+from countersign.operations.impact.affected_workloads import (
+    all_affected,
+    existing_workloads,
+    untouched_workloads,
+)
 from countersign.operations.model.plan import Plan
 
 __all__ = [
@@ -182,14 +186,15 @@ class _Reader:
     def _signs_of_harm(self, worse: list[UrlReading]) -> Iterator[str]:
         if later := self.request.awaited_request:
             yield f"Request {later} has replaced values, and has not ended yet."
+        untouched = {workload.described for workload in untouched_workloads(self.plan)}
         for record in self.request.status.workloads:
             if record.trouble:
                 yield record.trouble
-            elif record.desired and not record.ready:
+            elif record.desired and not record.ready and record.name not in untouched:
                 yield f"{record.described}."
         yield from (url.counts() for url in worse)
         for check, measured in zip(self.plan.safeguards.checks, self.progress.checks, strict=False):
-            if measured.state == "Failed" or measured.improved:
+            if measured.state == "Failed" or measured.as_before:
                 yield f"Check {check.label} has failed."
 
 

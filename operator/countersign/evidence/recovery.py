@@ -129,11 +129,12 @@ def pods_of_reversed_template(
     """
     if snapshot.live is None or has_only_updated_pods(snapshot.live):
         return []
+    templates = change.templates_of(snapshot)
     return [
         pod
         for pod in snapshot.pods
         if is_created_since(pod, approved_at) and not is_created_since(pod, began)
-        if change.templates_of(snapshot.live, pod)
+        if templates[pod.name]
     ]
 
 

@@ -15,11 +15,12 @@ from countersign.api.outcome import Health
 from countersign.api.phase import Phase
 from countersign.api.progress import ExecutionProgress, Recovery
 from countersign.api.workloads import Baseline, FinalPodCounts, ReadyChange, WorkloadRecord
+from countersign.cluster.metadata import Workload
 from countersign.evidence.baseline import stay_up_time, with_starting_pods
 from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads
 from countersign.evidence.comparison import needed_pods
 from countersign.evidence.leftovers import stopped_workloads
-from countersign.operations.impact.affected_workloads import existing_workloads
+from countersign.operations.impact.affected_workloads import existing_workloads, untouched_workloads
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.workloads import NOT_READY
 
@@ -199,13 +200,23 @@ class _Workloads:
             return Health.FAILING
         if name in self._recoveries:
             return self._after_rollback(self._recoveries[name], record)
-        if change is None:  # Its steps have not run, so only its baseline is known.
-            return Health.UNKNOWN if record and record.lacked_pods else None
+        if change is None:
+            return self._of_unchanged_workload(record) if record else None
         if self._is_idle(name) or self._is_removed(change):
             return None
         if change.is_stopped and not change.is_only("Traffic"):
             return Health.HEALTHY  # It has no pods, as planned.
         return self._of_changed_workload(name, record)
+
+    def _of_unchanged_workload(self, record: WorkloadRecord) -> Health | None:
+        if Workload.parse(record.name) not in untouched_workloads(self._plan):
+            # Its steps have not run, so only its baseline is known.
+            return Health.UNKNOWN if record.lacked_pods else None
+        if record.starting is None:  # It lacked pods before, and is counted again at the end.
+            return self._unmeasured
+        health = self._of_counted_pods(record)
+        is_whole = record.ready >= record.desired and not record.fault
+        return Health.UNKNOWN if health is Health.HEALTHY and not is_whole else health
 
     def _is_removed(self, change: ChangedWorkload) -> bool:
         """Whether the request has created a workload, and its rollback has deleted it again."""

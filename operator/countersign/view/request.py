@@ -10,7 +10,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import format_duration
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
-from countersign.operations.impact.affected_workloads import judged_workloads
+from countersign.operations.impact.affected_workloads import judged_workloads, untouched_workloads
 from countersign.operations.model.plan import MeasuredRadius, Plan
 from countersign.operations.model.workloads import MOUNT_DELAY
 from countersign.operations.reverse.outlook import undo_outlook
@@ -131,10 +131,13 @@ def _unhealthy(request: ApprovalRequest, plan: Plan, language: Language) -> Iter
     """Yield why workloads were unhealthy when planned, unless the request has started."""
     if not is_only_planned(request) or not (workloads := plan.unhealthy):
         return
+    untouched = {workload.described for workload in untouched_workloads(plan)}
     for workload in workloads[:_NAMED_WORKLOADS]:
         state = language.translate(f"{workload.described}.")
         text = Phrase("Unhealthy when planned: {state}")
-        if plan.has_rollback:
+        if workload.name in untouched:
+            text = Phrase("Unhealthy when planned: {state} The request does not change its pods.")
+        elif plan.has_rollback:
             text = Phrase("Unhealthy when planned: {state} A rollback would return to that state.")
         yield text.of(state=state)
     if others := len(workloads[_NAMED_WORKLOADS:]):

@@ -62,6 +62,8 @@ class IncidentCluster:
         self._cluster, self._numbers, self._behavior = harness.cluster, itertools.count(), behave
         self.pods, self.serving, self.answering, self.desired = [], [], [], []
         self.shutdown, self.pull_fails_until = 1, -inf
+        self.mirror = ""
+        """What admission puts before each image of a pod. Call `store_pods` after setting it."""
         self.quota, self.rejected = inf, []
         """How many pods the workload may have, and the seconds in which that was too few."""
         *settings, live = objects
@@ -311,6 +313,9 @@ class IncidentCluster:
             metadata["deletionTimestamp"] = stamp(since + period)
             metadata["deletionGracePeriodSeconds"] = period
         spec = pod.template["spec"] | ({"nodeName": pod.node} if pod.node else {})
+        if self.mirror:
+            for kind in spec.keys() & {"containers", "initContainers"}:
+                spec[kind] = [each | {"image": self.mirror + each["image"]} for each in spec[kind]]
         body = {
             "apiVersion": "v1",
             "kind": "Pod",

@@ -13,6 +13,16 @@ CHECK = {"name": "errors", "query": 'e{app="$(name)"}', "atMost": 0.01, "duratio
 Values = Callable[[float], list[float]]
 
 
+def since_the_change(harness, values: list[float]) -> Values:
+    """Return a metric that passes until a request's first step starts, and then has these values."""
+
+    def at(second: float) -> list[float]:
+        started = harness.request.progress.steps[0].started_at
+        return values if second > (started - START).total_seconds() else [0]
+
+    return at
+
+
 class StoredMetrics:
     """Stands in for ``Prometheus``. ``values`` takes the seconds since the start."""
 

@@ -17,7 +17,7 @@ from benchmarks.incidents.incident import GOOD_IMAGE, PORT, patch_settings
 from tests.support.fakes.commands import play_commands
 from tests.support.fakes.incident_cluster import NODES, IncidentCluster, as_daemon_set
 from tests.support.fakes.incident_pods import Behavior, add_container
-from tests.support.fakes.metrics import CHECK, StoredMetrics
+from tests.support.fakes.metrics import CHECK, StoredMetrics, since_the_change
 from tests.support.fakes.pages import CART, pages
 from tests.support.harnesses.incidents import IncidentHarness, incident
 from tests.support.objects.builders import policy, under
@@ -101,7 +101,7 @@ class Timeline:
     """More commands, one per line. The Job `smoke` never ends, and a new Job fails at second 45.
     `fakes/commands.py` plays tests and commands in containers."""
     metric: list[float] | None = None
-    """What Prometheus answers for a check that a policy requires. 0 passes, and 1 fails."""
+    """What Prometheus answers after the change for a policy's check. 0 passes, and 1 fails."""
     url: Callable[[IncidentHarness], object] | None = None
     """What each request gets for a URL that a policy names. See `fakes/pages.py`."""
     allowed_operations: tuple[str, ...] = ()
@@ -170,7 +170,7 @@ def _harness(timeline):
     if require:
         harness.url_rounds = pages(lambda _: timeline.url(harness))
         harness.policies.circumstances = under(policy(**require))
-        harness.prometheus = StoredMetrics(lambda _: timeline.metric)
+        harness.prometheus = StoredMetrics(since_the_change(harness, timeline.metric))
         harness.reconciler = harness.started()
     harness.cluster.allowed_operations = timeline.allowed_operations
     return harness

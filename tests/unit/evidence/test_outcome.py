@@ -60,7 +60,7 @@ ENDINGS = [
     case("a test fails, and the change is rolled back", "Failed Unknown RolledBack",
          then=smoke("example/fails")),
     case("a test has no result", "Failed Unknown Applied", then=smoke("example/missing")),
-    case("a metric that failed before is rolled back", "Failed Failing RolledBack", metric=[1]),
+    case("a metric fails, and the change is rolled back", "Failed Unknown RolledBack", metric=[1]),
     case("a metric check has no data", "Failed Unknown Applied", metric=[]),
     case("a command hangs", "Failed Healthy Unknown", then=HANGS, timeout=30),
     case("a failure leaves a workload stopped", "Failed Failing Unknown", STOP,
@@ -276,3 +276,22 @@ async def test_a_canary_of_flagger_is_not_taken_for_an_idle_worker(scaled):
     await harness.execute()
     assert (harness.phase, outcome_of(harness.request).health) == ("Succeeded", "Unknown")
     assert "Another controller decides whether worker is promoted." in harness.message
+
+
+@pytest.mark.parametrize(
+    ("owner", "image", "health"),
+    [("Canary", "other:1", "Unknown"), (None, None, "Unknown"), (None, "postgres:17", "Healthy")],
+    ids=["owned by a Canary", "the same program", "only the name"],
+)
+@in_virtual_time
+async def test_a_release_during_an_analysis_of_flagger_is_not_healthy(owner, image, health):
+    harness = await proposed(Timeline("canary", (), RELEASE))
+    primary = manifest_of("web-primary", Workload(2))
+    if image:
+        primary["spec"]["template"]["spec"]["containers"][0]["image"] = image
+    if owner:
+        primary["metadata"]["ownerReferences"] = [{"kind": owner, "name": "a", "controller": True}]
+    harness.cluster.put(primary)
+    await harness.approve()
+    await harness.execute()
+    assert (harness.phase, outcome_of(harness.request).health) == ("Succeeded", health)

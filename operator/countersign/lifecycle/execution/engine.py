@@ -56,6 +56,7 @@ from countersign.lifecycle.execution.observation.early_rounds import EarlyRounds
 from countersign.lifecycle.execution.observation.health_watch import stay_up_of
 from countersign.lifecycle.execution.observation.observer import Observation
 from countersign.lifecycle.execution.observation.poll_targets import (
+    count_untouched_workloads,
     note_verified_workloads,
     recheck,
     record_lost_neighbors,
@@ -169,6 +170,7 @@ class Engine:
         try:
             await self._run(execution)
             note_verified_workloads(execution)
+            await count_untouched_workloads(execution)
             note_restored_request(execution)
             await record_lost_neighbors(execution)
             await check_urls_at_the_end(execution)

@@ -20,12 +20,13 @@ from countersign.evidence.reader import QuietWorkloads
 from countersign.lifecycle.execution.actions import AwaitLaterRequests, StepRef
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal
-from countersign.lifecycle.execution.observation.health_watch import INTERVAL, new_evidence
+from countersign.lifecycle.execution.observation.health_watch import INTERVAL
 from countersign.lifecycle.execution.observation.later_request_urls import LaterRequestUrls
 from countersign.lifecycle.execution.observation.metric_checks import PATIENCE
 from countersign.lifecycle.execution.observation.other_writers import (
     LONGEST_WAIT,
     note_other_writers,
+    read_if_replaced,
 )
 from countersign.lifecycle.execution.observation.poll_targets import poll_once_more, poll_targets
 from countersign.lifecycle.execution.rollback_order import still_to_roll_back
@@ -57,20 +58,14 @@ async def is_taken_by_later_request(execution: Execution, ref: StepRef) -> bool:
 
     That request can have started since the last poll, so the target is read again.
     """
-    journal, later_requests = execution.journal, execution.later_requests
-    step = watched_steps(journal.plan, journal.progress.in_effect).get(ref.index)
+    journal = execution.journal
     is_reverse = ref.is_rollback and not ref.is_restart
-    has_started = journal.entry(ref) is not None
-    if step is None or not is_reverse or has_started:
+    is_watched = ref.index in watched_steps(journal.plan, journal.progress.in_effect)
+    if not (is_reverse and is_watched) or journal.entry(ref) is not None:
         return False
-    evidence, steps = new_evidence(execution.cluster, journal), {ref.index: step}
-    await evidence.add_effects(journal.plan, steps, journal.request.metadata.uid)
-    effects, targets, now = evidence.effects, evidence.targets, journal.clock.now()
-    found = await later_requests.updated(
-        journal.request, (), steps=steps, effects=effects, targets=targets, now=now
-    )
-    if any(record.request for record in found):
-        await note_other_writers(journal, later_requests, effects, targets)
+    if evidence := await read_if_replaced(execution, ref.index):
+        later_requests = execution.later_requests
+        await note_other_writers(journal, later_requests, evidence.effects, evidence.targets)
     return ref not in still_to_roll_back(journal.plan, journal.progress)
 
 

@@ -8,10 +8,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from countersign.cluster.metadata import Workload
-from countersign.operations.model.affected_pods import USED_BY_PODS
+from countersign.operations.model.affected_pods import ROLLOUT_SETTINGS, USED_BY_PODS
+from countersign.operations.model.change import REPLICAS, touches
 from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.model.workloads import WORKLOADS, Affected
 from countersign.operations.reverse.dependencies import is_created
+
+_OF_PODS = ("spec.template", "spec.ordinals", REPLICAS, *ROLLOUT_SETTINGS)
 
 
 def affected_by(plan: Plan, index: int) -> tuple[Affected, ...]:
@@ -38,6 +42,25 @@ def existing_workloads(plan: Plan) -> dict[Workload, list[Affected]]:
         if entry.workload not in created:
             existing.setdefault(entry.workload, []).append(entry)
     return existing
+
+
+def untouched_workloads(plan: Plan) -> list[Workload]:
+    """Return the workloads that steps write or leave as they are, without any effect on their pods.
+
+    Most workloads of a file are such. A plan that changes nothing has none, because it is only
+    about them. Neither does a command that labels a workload, as nothing is awaited for it.
+    """
+    touched = {entry.workload for _, entry in all_affected(plan) if entry.how != "Spec"}
+    named = []
+    for step in plan.steps if plan.changes_anything else ():
+        if (workload := workload_of(step)) is None:
+            continue
+        is_write = step.operation.writes_fields and step.target.uid not in (None, FUTURE_UID)
+        if not is_write or touches(step.in_full, *_OF_PODS):
+            touched.add(workload)
+        elif step.operation.manifest or _changes_content(step) or not step.changes:
+            named.append(workload)
+    return [workload for workload in dict.fromkeys(named) if workload not in touched]
 
 
 def checks_only_readiness(plan: Plan) -> bool:

@@ -15,6 +15,7 @@ QUERY_LIMIT = 8192
 """Characters of a query after its placeholders were replaced."""
 MAX_URL_CHECKS = 8
 URL_LIMIT = 512
+_CLEARLY_FURTHER = 1.5
 
 
 class PlannedCheck(Model):
@@ -75,13 +76,21 @@ class PlannedCheck(Model):
             self.at_most is None or value <= self.at_most
         )
 
-    def is_progress(self, value: float, before: float) -> bool:
-        """Whether a value outside the threshold is at least halfway to it from an earlier one."""
+    def failed_alike(self, value: float, before: float) -> bool:
+        """Whether two values are outside the threshold, and on the same side of it."""
+        are_above = self.at_most is not None and min(value, before) > self.at_most
+        return are_above or (self.at_least is not None and max(value, before) < self.at_least)
+
+    def is_clearly_worse(self, value: float, before: float) -> bool:
+        """Whether the first of two values that have ``failed_alike`` is half as far out again.
+
+        A value that should be high cannot always fall that far, so half of it counts too.
+        """
         if self.at_most is not None and value > self.at_most:
-            return before > self.at_most and value <= (before + self.at_most) / 2
-        if self.at_least is not None and value < self.at_least:
-            return before < self.at_least and value >= (before + self.at_least) / 2
-        return False
+            return value - self.at_most > _CLEARLY_FURTHER * (before - self.at_most)
+        limit = self.at_least or 0
+        has_halved = before > 0 and value < before / 2
+        return has_halved or limit - value > _CLEARLY_FURTHER * (limit - before)
 
 
 class HttpHeader(Model):

@@ -50,8 +50,10 @@ def cause_clause(facts: Facts) -> Phrase | None:
             text = Phrase("The metric check {name} failed with the value {value}")
             return text.of(name=check.name, value=measured.value)
     if facts.progress.is_kept_for_helping and not facts.progress.spared_steps:
-        check, measured = next((check, done) for check, done in checks if done.improved)
+        check, measured = next((check, done) for check, done in checks if done.as_before)
         text = Phrase("The metric check {name} failed, but went from {before} to {value}")
+        if measured.failed_before:
+            text = Phrase("The metric check {name} failed before too ({before} then, {value} now)")
         return text.of(name=check.name, before=measured.baseline, value=measured.value)
     return None
 

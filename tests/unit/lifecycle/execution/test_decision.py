@@ -16,7 +16,7 @@ from tests.support.virtual_time import in_virtual_time, now
 
 WORSE_PODS = Problem(Cause.UNHEALTHY, "web has 0 of 3 pods ready")
 WORSE_URL = Problem(Cause.URL_WORSE, "cart is down")
-BETTER_METRIC = Problem(Cause.METRIC_FAILED, "errors fell to 0.2", has_helped=True)
+BETTER_METRIC = Problem(Cause.METRIC_FAILED, "errors fell to 0.2", is_harmless=True)
 NO_DATA = Problem(Cause.METRIC_UNKNOWN, "errors has no data")
 UNREADABLE = Problem(Cause.UNREADABLE, "web could not be read")
 RUNNING, SETTLED = "running", "settled"

@@ -48,8 +48,8 @@ async def test_a_repair_that_falls_short_fails_and_stays(rollback):
         "Failing",
     )
     assert harness.message == (
-        "web is failing. The metric check errors failed, but went from 1 to 0.03, so the change "
-        "was kept. It needs another fix."
+        "web is failing. The metric check errors failed before too (1 then, 0.03 now), so the "
+        "change was kept. It needs another fix."
     )
     assert "measurements" not in result_text(harness.request, Language(Locale.ZH_TW))
     is_reported = "RollbackSkipped" in [event.reason for event in harness.status_writer.posted]
@@ -60,14 +60,17 @@ async def test_a_repair_that_falls_short_fails_and_stays(rollback):
 async def test_its_health_follows_the_last_value():
     harness = await repaired([1], lambda second: [0.03 if second < 100 else 0])
     assert (harness.verdict, harness.request.status.outcome.health) == (KEPT, "Healthy")
-    assert "went from 1 to 0, so" in harness.message
+    assert "(1 then, 0 now), so" in harness.message
 
 
 @pytest.mark.parametrize(
     ("before", "after", "verdict"),
     [
-        ([1], [0.505], KEPT),
-        ([1], [0.51], ROLLED_BACK),
+        ([0.21], [0.21], KEPT),
+        ([0.21], [0.3], KEPT),
+        ([0.21], [0.32], ROLLED_BACK),
+        ([0.21], lambda second: [0.9 if second < 100 else 0.1], KEPT),  # A rate lags behind.
+        ([0.21], lambda second: [0.9 if second > 115 else 0.1], KEPT),  # These are only two values.
         ([0.01], [0.011], ROLLED_BACK),
         ([1, 0], [0.03, 0], KEPT),
         ([1, 0], [0, 0.03], ROLLED_BACK),  # Each series has a baseline of its own.
@@ -76,11 +79,13 @@ async def test_its_health_follows_the_last_value():
         ([nan], [0.03], ROLLED_BACK),
         ([], [0.03], ROLLED_BACK),
         (unreachable, [0.03], ROLLED_BACK),
-        ([1], lambda second: [0.03 if second < 100 else 0.9], ROLLED_BACK),
+        ([0.21], lambda second: [0.03 if second < 80 else 0.9], ROLLED_BACK),
     ],
 )
 @in_virtual_time
-async def test_only_a_value_halfway_from_its_baseline_is_no_harm(before, after, verdict):
+async def test_a_metric_that_failed_before_rolls_back_only_if_it_ends_clearly_worse(
+    before, after, verdict
+):
     assert (await repaired(before, after)).verdict == verdict
 
 
@@ -116,18 +121,25 @@ async def test_without_a_baseline_only_the_end_of_a_total_outage_stays(before, p
 
 
 @pytest.mark.parametrize(
-    ("value", "before", "is_progress"),
-    [(0.5, 0, True), (0.4, 0, False), (3, 5, True), (3, 0, False), (0.5, 5, False)],
+    ("value", "before", "comparison"),
+    [
+        *((3.4, 3, "alike"), (3.6, 3, "worse"), (3, 0, "unlike"), (3, 1.5, "unlike")),
+        *((0.86, 0.9, "alike"), (0.84, 0.9, "worse"), (0.5, 5, "unlike")),
+        *((0.11, 0.2, "alike"), (0.09, 0.2, "worse"), (0, 0, "alike"), (-2.1, -1, "worse")),
+    ],
 )
-def test_progress_is_measured_toward_the_limit_that_the_value_misses(value, before, is_progress):
+def test_a_value_is_compared_at_the_limit_that_it_misses(value, before, comparison):
     times = {"initial_delay_seconds": 0, "duration_seconds": 1, "interval_seconds": 1}
     check = PlannedCheck(name="a", query="a", at_least=1, at_most=2, **times)
-    assert check.is_progress(value, before) == is_progress
+    assert check.failed_alike(value, before) == (comparison != "unlike")
+    assert comparison == "unlike" or check.is_clearly_worse(value, before) == (
+        comparison == "worse"
+    )
 
 
 @pytest.mark.parametrize(
     ("before", "health", "told"),
-    [(0.4, "Failing", "It needs another fix."), (0, "Unknown", "not checked after the rollback")],
+    [(0.1, "Failing", "It needs another fix."), (0, "Unknown", "not checked after the rollback")],
 )
 @in_virtual_time
 async def test_a_rollback_does_not_make_a_failed_metric_healthy(before, health, told):
@@ -140,8 +152,8 @@ async def test_a_rollback_does_not_make_a_failed_metric_healthy(before, health, 
     ("after", "verdict"), [([0.03, 0.03], KEPT), ([0.03, 1], ROLLED_BACK), ([1, 0.03], ROLLED_BACK)]
 )
 @in_virtual_time
-async def test_each_series_outside_the_threshold_has_to_improve(after, verdict):
-    assert (await repaired([1, 1], after)).verdict == verdict
+async def test_one_series_that_is_clearly_worse_rolls_back(after, verdict):
+    assert (await repaired([0.2, 0.2], after)).verdict == verdict
 
 
 @pytest.mark.parametrize(

@@ -13,7 +13,7 @@ from countersign.timing.stopping import Stop
 from countersign.view.offers import UNDO, offers
 from countersign.view.state import label_of
 from tests.support.fakes.incident_cluster import IncidentCluster
-from tests.support.fakes.metrics import CHECK, StoredMetrics
+from tests.support.fakes.metrics import CHECK, StoredMetrics, since_the_change
 from tests.support.harnesses.incidents import IncidentHarness, incident
 from tests.support.objects.builders import policy, under, workload
 from tests.support.objects.messages import message_after
@@ -231,7 +231,7 @@ async def test_pods_that_are_ready_only_for_a_moment_are_no_gain(limit):
 async def test_an_early_failure_does_not_avoid_the_metric_checks(errors, outcome):
     harness = harness_of()
     harness.policies.circumstances = under(policy(rollbackOnFailure=True, checks=[CHECK]))
-    harness.prometheus = metrics = StoredMetrics(lambda _: [errors])
+    harness.prometheus = metrics = StoredMetrics(since_the_change(harness, [errors]))
     harness.reconciler = harness.started()
     await harness.repaired()
     assert metrics.answered
@@ -271,7 +271,7 @@ async def test_a_cancellation_after_the_decision_rolls_back_what_was_kept():
 async def test_a_failed_metric_check_rolls_back_a_repair_with_all_pods_ready():
     harness = harness_of(incident(state="down", fault="image"))
     harness.policies.circumstances = under(policy(rollbackOnFailure=True, checks=[CHECK]))
-    harness.prometheus = StoredMetrics(lambda _: [1])
+    harness.prometheus = StoredMetrics(since_the_change(harness, [1]))
     harness.reconciler = harness.started()
     await harness.repaired()
     assert harness.condition("Verified") == "False/CheckFailed"

@@ -29,6 +29,7 @@ from countersign.lifecycle.execution.observation.health_watch import new_evidenc
 from countersign.lifecycle.execution.observation.url_watch import UrlWatch
 from countersign.lifecycle.execution.watch.loop import Loop, watch
 from countersign.lifecycle.execution.watch.stages import Stage
+from countersign.operations.impact.affected_workloads import untouched_workloads
 from countersign.operations.impact.early_rounds import steps_with_early_rounds
 from countersign.operations.objects.rollout_status import updated_and_total_pods
 
@@ -77,7 +78,9 @@ class EarlyRounds:
     def _candidates(self) -> list[UrlWatch]:
         """Return the URLs that can have early rounds, because all was well before the request."""
         plan, progress = self._journal.plan, self._journal.progress
-        baselines = [record.baseline for record in self._journal.workloads if record.baseline]
+        untouched = {workload.described for workload in untouched_workloads(plan)}
+        records = (record for record in self._journal.workloads if record.name not in untouched)
+        baselines = [record.baseline for record in records if record.baseline]
         if not baselines or any(pods.fault or pods.ready < pods.desired for pods in baselines):
             return []
         urls = zip(plan.safeguards.url_checks, progress.url_checks, strict=False)

@@ -149,9 +149,9 @@ class MetricChecks:
                 )
                 return Problem(Cause.METRIC_FAILED, message)
         for check, done in self._pairs:
-            if done.state == "Failed" or done.improved:
+            if done.state == "Failed" or done.as_before:
                 message = f"Check {check.label} was not {check.threshold} in all measurements."
-                return Problem(Cause.METRIC_FAILED, message, has_helped=True)
+                return Problem(Cause.METRIC_FAILED, message, is_harmless=True)
         for check, done in self._pairs:
             if done.state != "Passed":
                 message = (

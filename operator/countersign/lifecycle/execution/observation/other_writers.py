@@ -13,10 +13,14 @@ from countersign.cluster.interface import JsonObject
 from countersign.evidence.changed_workloads import pod_spec_digest
 from countersign.evidence.effect import Effect
 from countersign.evidence.failure_cause import problem_of
+from countersign.evidence.net_change import watched_steps
 from countersign.evidence.overwrites import changes_only
+from countersign.evidence.reader import Evidence
 from countersign.lifecycle.execution.actions import StepRef
+from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.later_requests import LaterRequests
+from countersign.lifecycle.execution.observation.health_watch import new_evidence
 from countersign.operations.impact.affected_workloads import workload_of
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import MAX_NAMES
@@ -70,6 +74,21 @@ async def note_other_writers(
             # No other release has changed the pods, so they remain evidence for the other changes.
             digest = {step.described: pod_spec_digest(live)}
             journal.update(pod_specs=journal.progress.pod_specs | digest)
+
+
+async def read_if_replaced(execution: Execution, index: int) -> Evidence | None:
+    """Read the target of a step, and return that if a later request has set the step's fields."""
+    journal = execution.journal
+    step = watched_steps(journal.plan, {*journal.progress.in_effect, index}).get(index)
+    if step is None:
+        return None
+    evidence, steps = new_evidence(execution.cluster, journal), {index: step}
+    await evidence.add_effects(journal.plan, steps, journal.request.metadata.uid)
+    effects, targets, now = evidence.effects, evidence.targets, journal.clock.now()
+    found = await execution.later_requests.updated(
+        journal.request, (), steps=steps, effects=effects, targets=targets, now=now
+    )
+    return evidence if any(record.request for record in found) else None
 
 
 def _wait_for(journal: Journal, later: ApprovalRequest, index: int) -> bool:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime
 
@@ -43,6 +44,7 @@ from countersign.lifecycle.execution.observation.other_writers import (
 from countersign.lifecycle.execution.watch.decision import Ending
 from countersign.lifecycle.execution.watch.loop import Sources, watch
 from countersign.lifecycle.execution.watch.stages import Stage
+from countersign.operations.impact.affected_workloads import existing_workloads, untouched_workloads
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import MAX_NAMES, VALUE_LIMIT
 from countersign.text.untrusted import clip
@@ -267,6 +269,20 @@ async def record_lost_neighbors(execution: Execution) -> None:
     except ApiError:
         return  # The later check looks again.
     journal.update(outages=tuple(clip(name, _NAME_LIMIT) for name in lost[:MAX_NAMES]) or None)
+
+
+async def count_untouched_workloads(execution: Execution) -> None:
+    """Count the pods of those that lacked some before. The change may have helped them."""
+    journal, now = execution.journal, execution.clock.now()
+    evidence = new_evidence(execution.cluster, journal)
+    for workload in untouched_workloads(journal.plan):
+        record = evidence.records.get(workload.described)
+        if record is None or workload in existing_workloads(journal.plan):
+            continue
+        with suppress(ApiError):
+            if snapshot := await evidence.snapshot(workload, (), now):
+                evidence.records[record.name] = with_starting_pods(with_snapshot(record, snapshot))
+                journal.note_workloads(evidence.records.values())
 
 
 def note_verified_workloads(execution: Execution) -> None:

@@ -277,12 +277,16 @@ class UrlWatch:
         self.update(result=result, other_request=self._other_request())
 
     def _other_request(self) -> str | None:
-        """Return another request with this URL that has made a change since the baseline."""
-        since, uid = self.progress.rounds[0].at, self._journal.request.metadata.uid
+        """Return another request with this URL that has made a change since the baseline.
+
+        One that waits for this request makes no change meanwhile, even if its steps are not over.
+        """
+        since, own = self.progress.rounds[0].at, self._journal.request.metadata
         others = (
             f"{past.facts.namespace}/{past.facts.name}"
             for past in self.execution.sources.current_approvals(self.execution.clock.now())
-            if past.facts.uid != uid and past.has_changed(self.check.page, since)
+            if past.facts.uid != own.uid and past.has_changed(self.check.page, since)
+            if not (past.facts.namespace == own.namespace and own.name in past.waited_for)
         )
         return min(others, default=None)
 

@@ -21,6 +21,7 @@ from countersign.errors import (
 from countersign.evidence.diagnosis.next_step import continuation
 from countersign.lifecycle.api_errors import explanation
 from countersign.lifecycle.execution import messages
+from countersign.lifecycle.execution.observation.other_writers import read_if_replaced
 from countersign.lifecycle.execution.status import retry_delay
 from countersign.lifecycle.execution.steps.crash_recovery import CrashRecovery
 from countersign.lifecycle.execution.steps.running_step import RunningStep
@@ -62,7 +63,11 @@ class StepFailures:
             if self._step.can_return_to_pending:
                 raise
             self._execution.error = error
-            await self.fail("Stale", str(error))
+            # It makes no difference whether a later request sets a field before the step or after.
+            replaced = not self._ref.is_rollback and await read_if_replaced(
+                self._execution, self._ref.index
+            )
+            await self.fail("Stale", str(error), is_harmless=bool(replaced))
         except (ApiError, RejectedError) as error:
             self._execution.error = error
             await self._after_error(error)
@@ -103,14 +108,15 @@ class StepFailures:
         is_over = entry is not None and entry.retries and now >= entry.started_at + period
         return None if is_over else retry_delay(error, 1, _ROLLBACK_RETRY)
 
-    async def fail(self, reason: str, message: str) -> None:
+    async def fail(self, reason: str, message: str, *, is_harmless: bool = False) -> None:
         """Record that the step has failed, and whether it has changed its target nevertheless."""
         if self._ref.is_rollback or self._journal.may_have_started(self._ref):
             changed = await self._crash_recovery.has_changed(self._ref, self._step.planned_if_known)
             self._step.note(changed=changed or (None if reason == OUTCOME_UNKNOWN else changed))
             if not self._ref.is_rollback and (changed or not self._step.planned.changes):
                 await self._crash_recovery.record_steps_after(self._ref.index)
-        problem = Problem(cause_of_error(reason), message, error_reason=reason)
+        cause = cause_of_error(reason)
+        problem = Problem(cause, message, error_reason=reason, is_harmless=is_harmless)
         if self._step.operation.is_test and reason != STOPPED:  # The error is only about its pod.
             problem = Problem(Cause.UNTESTED, message)
         self.record(problem)
