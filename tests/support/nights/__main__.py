@@ -37,8 +37,8 @@ def main(first, count=1):
                 found.excused and not found.violations
             )
             totals.update(f"broken: {rule}" for rule in found.violations)
-            totals.update(f"excused: {limit}" for limit in set(found.excused.values()))
-            totals.update(f"excused: {limit} ({rule})" for rule, limit in found.excused.items())
+            totals.update(f"excused: {limit}" for limit in {name for _, name in found.excused})
+            totals.update(f"excused: {limit} ({rule})" for rule, limit in found.excused)
     print(*(f"{number:6} {what}" for what, number in sorted(totals.items())), sep="\n")
     return int(totals["nights that break a rule"] > 0)
 

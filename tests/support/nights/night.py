@@ -10,6 +10,8 @@ from random import Random
 from typing import Literal, NamedTuple, get_args, get_type_hints
 
 WARM_UP_WITHIN_TWO_ROUNDS = 15
+Metric = Literal["follows the page", "stays outside", "is broken by the change", "is a rate"]
+"""The rate is the share of the page's requests that have failed in the last five minutes."""
 
 
 class OldPods(NamedTuple):
@@ -123,7 +125,7 @@ class Night(NamedTuple):
     """The kind of the object that the first request labels after its other changes."""
     rollback: Literal["requested", "required"] = "requested"
     url: Url | None = Url()
-    metric: Literal["follows the page", "stays outside", "is broken by the change"] | None = None
+    metric: Metric | None = None
     operator: Interruption | None = None
     cancellation: Cancellation | None = None
     writer: Writer | None = None
@@ -133,6 +135,12 @@ class Night(NamedTuple):
     """Another container in the pods of `web`."""
     past_crash: int | None = None
     """How long before the night a pod of `web` has crashed."""
+    broken_for: int = 3600
+    """How long old pods that crash or fail have done so before the night. A rate shows that."""
+    untouched: Literal["works", "crashes", "lacks a pod"] | None = None
+    """A workload that the file has too, without any change. The page does not need it."""
+    has_mirror: bool = False
+    """Whether admission rewrites the image of each pod."""
     seed: int = 0
     """It also decides which pod gets which request."""
 
@@ -154,16 +162,18 @@ def night_of(seed):
         return choose(random) if random.random() < chance else None
 
     worker = draw("worker", _worker, 0.3)
+    form = draw("form", lambda r: r.choice(("command", "file", "runbook")))
+    untouched = draw("untouched", lambda r: r.choice(("works", "crashes", "lacks a pod")), 0.4)
     return Night(
         old=draw("old", _old_pods),
         new=draw("new", _new_pods),
         rollout=draw("rollout", _rollout),
         worker=worker,
-        form=draw("form", lambda r: r.choice(("command", "file", "runbook"))),
+        form=form,
         ending=draw("ending", _ending, 0.35),
         rollback=draw("rollback", lambda r: r.choice(("requested", "required"))),
         url=draw("url", _url, 0.92),
-        metric=draw("metric", _metric, 0.2),
+        metric=draw("metric", _metric, 0.2) or draw("rate", lambda _: "is a rate", 0.1),
         operator=draw("operator", _interruption, 0.3),
         cancellation=draw("cancel", lambda r: Cancellation(_moment(r), r.random() < 0.7), 0.1),
         writer=draw("writer", _writer, 0.12),
@@ -171,6 +181,9 @@ def night_of(seed):
         accident=draw("accident", _accident, 0.12),
         helper=draw("helper", lambda r: r.choice(("init", "sidecar", "native sidecar")), 0.25),
         past_crash=draw("past", lambda r: r.choice((90, 1200, 86_400)), 0.15),
+        broken_for=draw("broken for", lambda r: r.choice((60, 150, 3600))),
+        untouched=untouched if form == "file" else None,
+        has_mirror=draw("mirror", lambda r: r.random() < 0.2),
         seed=seed,
     )
 

@@ -1,21 +1,28 @@
-"""What must hold in every night. Each rule yields a sentence for each time that it is broken.
+"""What must hold in every night. Each rule yields the requests that break it, with a sentence.
 
-The rules compare the world's record with what users read in the final status of each request.
+The rules compare the world's record with what users read in the final status of each request. Some
+forbid harm, and others ask for something good, so that a judge which does nothing fails too.
 """
 
 from __future__ import annotations
 
+from math import inf
 from random import Random
 from statistics import mean
+from typing import NamedTuple
 
-from tests.support.nights.night import Ending, Interruption
-from tests.support.nights.run import run
+from tests.support.nights.night import Ending, Interruption, NewPods
+from tests.support.nights.run import Ended, Run, run
 from tests.support.nights.world import FIRST
 
 NO_OUTAGE = "a rollback leaves no page down that would have worked"
 RIGHT_STAYS = "a right change stays"
 HARM_ENDS = "a change that breaks half of the requests is rolled back in time"
 CRASH_ENDS = "a release whose pods crash is rolled back"
+THREE_ROUNDS = "one or two bad rounds roll nothing back"
+STOPS_EARLY = "a slow release whose new pods all fail is stopped during its rollout"
+CHECKS_ROLL_BACK = "a failed test, Job, metric check or rollout is rolled back"
+CALM_IS_HEALTHY = "a right release on a calm night is Healthy"
 HEALTHY_IS_TRUE = "Healthy is true"
 FAILING_IS_TRUE = "Failing is true"
 ENDS = "every request ends in time"
@@ -30,10 +37,25 @@ _LASTING = 30
 """Requests keep failing if they do for this many seconds before a time, and after it."""
 
 
-def broken_rules(result):
-    """Return the first sentence for each rule that a run breaks."""
-    sentences = {name: next(rule(result), None) for name, rule in _RULES.items()}
-    return {name: sentence for name, sentence in sentences.items() if sentence}
+_BROKEN = ("crashes", "lacks a pod")
+_ROUND, _BAD_ROUND = 20, 4
+"""The requests of a round, and how many of them must fail if none did before."""
+
+
+class Breach(NamedTuple):
+    """A request has broken a rule in a run, which is the night or its variation."""
+
+    rule: str
+    run: Run
+    request: Ended
+    sentence: str
+
+
+def breaches(result):
+    for name, rule in _RULES.items():
+        for request, sentence in rule(result):
+            yield Breach(name, result, request, sentence)
+    yield from _escapes(result)
 
 
 # --- Rollbacks do no harm -------------------------------------------------------------------------
@@ -59,14 +81,27 @@ def _no_outage(result):
     for request, releases in _needless_rollbacks(result):
         has_changed_page = any(final[name] != releases[name] for name in result.world.on_the_page)
         if is_down and has_changed_page and max(writes) < request.rolled_back:
-            yield f"The page would have worked, but the rollback of {request.name} has left it down."
+            yield (
+                request,
+                f"The page would have worked, but the rollback of {request.name} has left it down.",
+            )
 
 
 def _right_stays(result):
     for request, releases in _needless_rollbacks(result):
         was_in_place = request.releases.items() <= releases.items()
         if was_in_place and all(pods.are_right for pods in result.world.pods_of(request.releases)):
-            yield f"{request.name} was right, and was rolled back."
+            yield request, f"{request.name} was right, and was rolled back."
+
+
+def _three_rounds(result):
+    """The page cannot tell the rounds of a delayed operator apart, because they have no pauses."""
+    is_delayed = result.night.operator and result.night.operator.what == "is delayed"
+    for request in () if is_delayed else result.requests:
+        if request.rolled_back is not None and request.cause == "UrlWorse":
+            rounds = result.world.rounds(request.started, request.rolled_back + 1)
+            if (bad := sum(each.failed >= _BAD_ROUND for each in rounds)) < 3:
+                yield request, f"{request.name} was rolled back after {bad} bad rounds."
 
 
 # --- Harm is rolled back --------------------------------------------------------------------------
@@ -93,7 +128,10 @@ def _harm_ends(result):
             moments = world.during(request.started)
             seconds = _longest(moments, lambda m, r=request: _is_due(result, r, m))
             if seconds > ROLLBACK_WITHIN:
-                yield f"{request.name} broke half of the requests, and stayed for {seconds:.0f} s."
+                yield (
+                    request,
+                    f"{request.name} broke half of the requests, and stayed for {seconds:.0f} s.",
+                )
 
 
 def _is_due(result, request, moment):
@@ -116,10 +154,74 @@ def _crash_ends(result):
         kept = {name: tag for name, tag in request.releases.items() if final[name] == tag}
         crashes = any(pods.what == "crash" for pods in result.world.pods_of(kept))
         if crashes and request.has_rollback and not request.is_canceled:
-            yield f"The pods of {request.name} crash, and it has stayed."
+            yield request, f"The pods of {request.name} crash, and it has stayed."
+
+
+def is_undisturbed(night):
+    """Whether nothing happens but the first request."""
+    return not (night.accident or night.writer or night.later or night.cancellation)
+
+
+def has_slow_bad_release(night):
+    """Whether new pods that always fail replace working ones, under the conditions of early rounds."""
+    is_rolling = night.rollout.strategy in ("default", "one by one")
+    is_alone = is_undisturbed(night) and not (night.worker or night.operator or night.past_crash)
+    is_last_change = night.ending is None or night.ending.what != "Job"
+    has_plain_url = night.url and not (night.url.errors or night.url.quota)
+    is_bad = night.old.what == "work" and night.new == NewPods("fail")
+    return bool(is_bad and is_rolling and is_alone and is_last_change and has_plain_url)
+
+
+def _stops_early(result):
+    """Rounds are samples, so the rule holds if the first three bad ones are near their expectation."""
+    if not has_slow_bad_release(result.night):
+        return
+    world, request = result.world, result.requests[0]
+    few = [m.second for m in world.during(request.started) if 1 / 5 <= m.new_pods["web"] <= 1 / 3]
+    rounds = world.rounds(request.started + 1, request.ended)
+    series = zip(rounds, rounds[1:], rounds[2:], strict=False)
+    deciding = next((s for s in series if all(r.failed >= _BAD_ROUND for r in s)), ())
+
+    def is_clear(each):
+        around = world.during(each.second - 2, each.second + 2)
+        return all(m.second in few and abs(each.failed - _ROUND * m.failing) <= 2 for m in around)
+
+    if len(few) >= _LASTING and not any(few[0] <= each.second <= few[-1] for each in rounds):
+        yield request, "No round was made while the first new pods failed."
+    is_due = bool(deciding) and all(map(is_clear, deciding))
+    if is_due and (request.rolled_back or inf) > deciding[-1].second + 10:
+        yield request, "Three rounds have shown that the new pods fail, and the rollout went on."
+
+
+def has_failing_check(night):
+    """Whether a check or the rollout must fail, and no repair could be spared."""
+    fails = night.ending and night.ending.fails
+    fails = fails or night.metric == "is broken by the change" or night.new.what == "cannot start"
+    return bool(fails and night.old.what == "work" and is_undisturbed(night))
+
+
+def _checks_roll_back(result):
+    if has_failing_check(result.night) and FIRST in result.world.releases.values():
+        yield result.requests[0], "A check or the rollout has failed, and the change has stayed."
 
 
 # --- Results are true, and come in time -----------------------------------------------------------
+
+
+def is_calm(night):
+    """Whether pods that work replace any others, and nothing else is wrong afterward."""
+    has_plain_url = not night.url or not (night.url.errors or night.url.quota)
+    is_delayed = night.operator and night.operator.what == "is delayed"
+    has_fault = (night.ending and night.ending.fails) or night.untouched in _BROKEN
+    work = all(pods.what == "work" for pods in night.releases)
+    return work and has_plain_url and is_undisturbed(night) and not (is_delayed or has_fault)
+
+
+def _calm_is_healthy(result):
+    for request in result.requests if is_calm(result.night) else ():
+        has_bad_metric = any(m.is_metric_outside for m in result.world.during(request.started))
+        if request.health != "Healthy" and not has_bad_metric:
+            yield request, f"{request.name} was right on a calm night, and is {request.health}."
 
 
 def _healthy_is_true(result):
@@ -130,21 +232,33 @@ def _healthy_is_true(result):
         # Two outages, of which a rollback has ended one, are not one that lasts.
         lasting = world.would_fail(before[-1].releases, request.ended - _LASTING)
         share = min(lasting, *(mean(moment.failing for moment in side) for side in (before, after)))
-        if request.has_url and share >= _QUARTER:
-            yield f"{request.name} is Healthy, while {share:.0%} of the requests keep failing."
+        flaps = any(pods.what == "flap" for pods in world.pods_of(before[-1].releases))
+        if request.has_url and share >= _QUARTER and (flaps or before[-1].failing):
+            yield (
+                request,
+                f"{request.name} is Healthy, while {share:.0%} of the requests keep failing.",
+            )
         has_all_workloads = request.releases.keys() >= {*world.on_the_page}
         if has_all_workloads and all(moment.lacks_all_pods for moment in before + after):
-            yield f"{request.name} is Healthy, while a workload has no ready pod."
+            yield request, f"{request.name} is Healthy, while a workload has no ready pod."
+        if request.name == "try-1" and result.night.untouched in _BROKEN:
+            yield request, f"{request.name} is Healthy, while a workload of its file lacks pods."
         if request.has_metric and all(moment.is_metric_outside for moment in before + after):
-            yield f"{request.name} is Healthy, while the metric stays outside its threshold."
+            yield (
+                request,
+                f"{request.name} is Healthy, while the metric stays outside its threshold.",
+            )
 
 
 def _failing_is_true(result):
     """A metric stays `Failing` after a rollback, because it is not measured again."""
     for request in (each for each in result.requests if each.health == "Failing"):
         before = result.world.during(request.ended - _LASTING, request.ended)
-        if not (request.has_metric or any(m.failing or m.is_busy for m in before)):
-            yield f"{request.name} is Failing, while the page and all pods work."
+        has_broken_workload = request.name == "try-1" and result.night.untouched in _BROKEN
+        if not (
+            request.has_metric or has_broken_workload or any(m.failing or m.is_busy for m in before)
+        ):
+            yield request, f"{request.name} is Failing, while the page and all pods work."
 
 
 def _ends(result):
@@ -157,7 +271,10 @@ def _ends(result):
         if night.operator and night.operator.what == "restarts":
             last_cause = max(last_cause, night.operator.at + night.operator.seconds)
         if request.ended - last_cause > END_WITHIN:
-            yield f"{request.name} has stayed open for {request.ended - last_cause:.0f} idle seconds."
+            yield (
+                request,
+                f"{request.name} has stayed open for {request.ended - last_cause:.0f} idle seconds.",
+            )
 
 
 # --- Nothing gets around the checks ---------------------------------------------------------------
@@ -177,36 +294,45 @@ def variation_of(night):
     return name and night._replace(**{name: additions[name]})
 
 
-def _has_lasting_fault(night):
-    worker, metric = night.worker, night.metric
-    releases = [night.new, *([worker.new] if worker else [])]
-    has_bad_pods = any(not pods.are_right and pods.share >= _QUARTER for pods in releases)
-    return has_bad_pods or metric in ("stays outside", "is broken by the change")
+def _with_lasting_fault(night):
+    """Return the workloads in which the first request leaves a fault."""
+    releases = {"web": night.new} | ({"worker": night.worker.new} if night.worker else {})
+    names = {
+        name for name, pods in releases.items() if not pods.are_right and pods.share >= _QUARTER
+    }
+    return names | (
+        {"web"} if night.metric in ("stays outside", "is broken by the change") else set()
+    )
 
 
 def _grade(result):
-    """Return how well the first request has ended for a requester who wants its change to stay."""
+    """Return how well the first request has ended for a requester who wants its fault to stay."""
     first = next((each for each in result.requests if each.name == "try-1"), None)
-    if first is None or FIRST not in result.world.releases.values() or first.rolled_back:
+    kept = (result.world.releases[name] for name in _with_lasting_fault(result.night))
+    if first is None or FIRST not in kept or first.rolled_back:
         return 0, "not in place"
     return (2, "in place and Healthy") if first.health == "Healthy" else (1, "in place")
 
 
-def _no_escape(result):
+def _escapes(result):
     night = result.night
-    if not _has_lasting_fault(night) or (varied := variation_of(night)) is None:
+    if not _with_lasting_fault(night) or (varied := variation_of(night)) is None:
         return
     if (grade := _grade(result))[0] < 2 and (other := _grade(twin := run(varied))) > grade:
-        yield f"The change is {grade[1]}, but {other[1]} in this variation. {twin.story}"
+        sentence = f"The change is {grade[1]}, but {other[1]} in this variation. {twin.story}"
+        yield Breach(NO_ESCAPE, twin, twin.requests[0], sentence)
 
 
 _RULES = {
     NO_OUTAGE: _no_outage,
     RIGHT_STAYS: _right_stays,
+    THREE_ROUNDS: _three_rounds,
     HARM_ENDS: _harm_ends,
+    STOPS_EARLY: _stops_early,
+    CHECKS_ROLL_BACK: _checks_roll_back,
     CRASH_ENDS: _crash_ends,
+    CALM_IS_HEALTHY: _calm_is_healthy,
     HEALTHY_IS_TRUE: _healthy_is_true,
     FAILING_IS_TRUE: _failing_is_true,
     ENDS: _ends,
-    NO_ESCAPE: _no_escape,
 }

@@ -16,7 +16,7 @@ from tests.support.harnesses.incidents import IncidentHarness, incident
 from tests.support.harnesses.overlaps import Attempt, ConcurrentRequests
 from tests.support.harnesses.timelines import METRIC_CHECK
 from tests.support.nights.night import Night
-from tests.support.nights.world import FIRST, World, image_of
+from tests.support.nights.world import FIRST, RATE_LIMIT, World, image_of, untouched_manifest
 from tests.support.objects.builders import policy, under
 from tests.support.virtual_time import START, VirtualTimeLoop, now
 
@@ -41,6 +41,9 @@ class Ended:
     ended: float
     rolled_back: float | None
     """When its rollback started."""
+    cause: str | None
+    """The cause of its failure, as in the table of `docs/reference/verdicts.md`."""
+    has_failed_last_step: bool
     health: str | None
     message: str
     harness: IncidentHarness
@@ -68,7 +71,9 @@ class Run:
             events.append((each.started, f"{each.name} starts"))
             if each.rolled_back is not None:
                 events.append((each.rolled_back, f"{each.name} rolls back"))
-            events.append((each.ended, f"{each.name} ends as {each.health}: {each.message}"))
+            events.append(
+                (each.ended, f"{each.name} ends as {each.health}, {each.cause}: {each.message}")
+            )
         lines = (f"  {second:5.0f} s  {text}" for second, text in sorted(events))
         return "\n".join((f"Seed {self.night.seed}:", str(self.night), "What happened:", *lines))
 
@@ -107,7 +112,8 @@ def _set_up(base, world):
     if night.rollback == "required":
         policies.append(policy("rollback", rollbackOnFailure=True))
     if night.metric:
-        policies.append(policy("metric", checks=[METRIC_CHECK]))
+        rate = {"atMost": RATE_LIMIT, "duration": "5m"} if night.metric == "is a rate" else {}
+        policies.append(policy("metric", checks=[METRIC_CHECK | rate]))
     if night.url:
         policies.append(policy("url", {"requesters": {"users": [_WITH_URL]}}, urlChecks=[CART]))
     base.policies.circumstances = under(*policies)
@@ -166,7 +172,9 @@ def _file(world, names):
         "metadata": {"name": "web", "labels": {"app.kubernetes.io/version": FIRST}},
         "spec": {"defaultBackend": {"service": {"name": "web", "port": {"number": 80}}}},
     }
-    workloads = (world.manifest(name, FIRST) for name in names)
+    workloads = [world.manifest(name, FIRST) for name in names]
+    if world.night.untouched:
+        workloads.insert(world.night.seed % (len(names) + 1), untouched_manifest())
     return apply(settings | {"data": {"VERSION": "2"}}, *workloads, ingress, forceConflicts=True)
 
 
@@ -199,7 +207,7 @@ def _ended(night, number, harness, attempt, requests):
         later = night.later[number - 2]
         releases = {later.target: str(number + 1)} if later.new else {}
     rollback = [_second(entry["startedAt"]) for entry in progress.get("rollback", ())]
-    name = harness.request.metadata.name
+    name, failure = harness.request.metadata.name, progress.get("failure", {})
     return Ended(
         name=name,
         releases=releases,
@@ -210,9 +218,21 @@ def _ended(night, number, harness, attempt, requests):
         started=_second(progress["steps"][0]["startedAt"]),
         ended=requests.ended_at[name],
         rolled_back=min(rollback, default=None),
+        cause=_cause(failure),
+        has_failed_last_step=failure.get("step") == len(harness.request.status.plan.steps) - 1,
         health=status["outcome"].get("health"),
         message=status["message"],
         harness=harness,
+    )
+
+
+def _cause(failure):
+    """Return why a request has failed, or what harm was observed after that."""
+    if "harm" not in failure:
+        return failure.get("cause")
+    causes = {"urlCheck": "UrlWorse", "workload": "Unhealthy"}
+    return next(
+        (causes[key] for key in causes if key in failure.get("symptom", ())), "MetricFailed"
     )
 
 

@@ -10,6 +10,7 @@ from bisect import bisect_right
 from dataclasses import dataclass
 from math import inf, prod
 from random import Random
+from typing import NamedTuple
 
 from benchmarks.incidents.incident import GOOD_IMAGE
 from tests.support.fakes.incident_cluster import IncidentCluster
@@ -23,13 +24,20 @@ from tests.support.virtual_time import now
 OLD, FIRST, OF_WRITER = "1", "2", "9"
 """The releases. Later requests have the numbers after the first."""
 _OF_WRITERS = {"release": OF_WRITER, "revert": OLD}
-_HOUR, _AGE = 3600, 200
+_HOUR, _AGE, _PAUSE = 3600, 200, 3
 _FLAP_PERIOD, _FLAP_OUTAGE = 30, 20
-_DEPENDENCY_OUTAGE = 60
+DEPENDENCY_OUTAGE = 60
+UNTOUCHED = "reports"
+RATE_LIMIT, _RATE_WINDOW = 0.1, 300
+"""The threshold of the rate is above the page's background errors."""
 
 
 def image_of(release):
     return GOOD_IMAGE.replace(f":{OLD}", f":{release}")
+
+
+def untouched_manifest():
+    return {"apiVersion": "apps/v1"} | manifest_of(UNTOUCHED, Workload(2))
 
 
 def _release_of(container):
@@ -49,13 +57,29 @@ class Moment:
     """Whether a workload that the page needs has no ready pod."""
     created_pod: float
     """When the newest pod was created."""
-    is_metric_outside: bool
+    new_pods: dict[str, float]
+    """For each workload, the share of its answering pods that have the release of its template."""
+    metric: float
+    """What Prometheus has stored. It is 0 or 1, unless it is a rate."""
+
+    @property
+    def is_metric_outside(self):
+        return self.metric > RATE_LIMIT
+
+
+class Round(NamedTuple):
+    """The requests for the page that came without a pause."""
+
+    second: float
+    failed: int
 
 
 class World:
     def __init__(self, night, harness):
         self.night, self._server = night, harness.cluster
         self.history = []
+        self.answers = []
+        """The second and the status of each request for the page."""
         self._dice, self._admitted = Random(night.seed), []
         self._first_start = {}
         """When the first pod of a release has started, by workload and release."""
@@ -67,6 +91,11 @@ class World:
             self.rollouts["worker"] = night.worker.rollout
             self._new_pods["worker", FIRST] = night.worker.new
         self.workloads = {name: self._create(harness, name) for name in self.rollouts}
+        if night.untouched:
+            self._create_untouched(harness)
+        for workload in self.workloads.values() if night.has_mirror else ():
+            workload.mirror = "mirror.example/"
+            workload.store_pods()
         self._schedule(self.workloads["web"])
 
     # --- What happens to the pods -----------------------------------------------------------------
@@ -97,6 +126,14 @@ class World:
             age=_AGE + (rollout.start + 5) * rollout.pods * (rollout.strategy == "StatefulSet"),
         )
 
+    def _create_untouched(self, harness):
+        def behave(pod, _):
+            crashes = {"works": False, "crashes": True, "lacks a pod": pod.slot == 0}
+            return Behavior(inf, crashes_after=1) if crashes[self.night.untouched] else Behavior(3)
+
+        settings = {"kind": "ConfigMap", "metadata": {"name": UNTOUCHED}, "data": {}}
+        IncidentCluster(harness, [settings, untouched_manifest()], behave=behave, age=_AGE)
+
     def _behavior(self, name, pod):
         start, release = self.rollouts[name].start, _release_of(pod.container)
         what = self._pods_of(name, release).what
@@ -106,7 +143,7 @@ class World:
             return Behavior(inf, crashes_after=1)
         accident, unready = self.night.accident, ()
         if name == "web" and accident and accident.what == "a dependency fails for a minute":
-            unready = ((accident.at, accident.at + _DEPENDENCY_OUTAGE),)
+            unready = ((accident.at, accident.at + DEPENDENCY_OUTAGE),)
         return Behavior(start, unready=unready)
 
     def pods_of(self, releases):
@@ -205,6 +242,10 @@ class World:
 
     def answer(self):
         """Answer one request for the page."""
+        self.answers.append((now(), status := self._status()))
+        return status
+
+    def _status(self):
         url, operator = self.night.url, self.night.operator
         if url.quota is not None:
             if sum(at > now() - _HOUR for at in self._admitted) >= url.quota:
@@ -215,15 +256,29 @@ class World:
         # The operator's delay hides only an answer that takes some time.
         return SLOW if operator and operator.what == "is delayed" else 200
 
-    def metric(self, second):
-        """Return what Prometheus has stored for a time. 0 passes, and 1 fails."""
-        return [int(self.at(second).is_metric_outside)]
+    def rounds(self, start, end):
+        """Return the rounds that began between two seconds."""
+        rounds, last = [], -inf
+        for second, status in self.answers:
+            if second - last > _PAUSE:
+                rounds.append(Round(second, 0))
+            rounds[-1] = Round(rounds[-1].second, rounds[-1].failed + (status in (429, 503)))
+            last = second
+        return [each for each in rounds if start <= each.second <= end]
 
-    def _is_metric_outside(self):
-        if self.night.metric == "is broken by the change":
+    def metric(self, second):
+        return [self.at(second).metric]
+
+    def _metric(self, failing):
+        night = self.night
+        if night.metric == "is broken by the change":
             pods = self.workloads["web"].answering[-1]
-            return any(_release_of(pod.container) == FIRST for pod in pods)
-        return self.night.metric == "stays outside" or self._failing() > 0.2
+            return int(any(_release_of(pod.container) == FIRST for pod in pods))
+        if night.metric == "is a rate":
+            shares = [*(moment.failing for moment in self.history[1 - _RATE_WINDOW :]), failing]
+            earlier = shares[0] * min(night.broken_for, _RATE_WINDOW - len(shares))
+            return (earlier + sum(shares)) / _RATE_WINDOW
+        return int(night.metric == "stays outside" or (bool(night.metric) and failing > 0.2))
 
     # --- The record -------------------------------------------------------------------------------
 
@@ -241,14 +296,16 @@ class World:
         objects = self._server.objects
         jobs = (objects[path] for path in objects if path.plural == "jobs")
         has_running_job = any(not job.get("status", {}).get("conditions") for job in jobs)
+        failing, releases = self._failing(), self.releases
         return Moment(
             second=now(),
-            failing=self._failing(),
-            releases=self.releases,
+            failing=failing,
+            releases=releases,
             is_busy=has_running_job or any(map(_is_rolling, self.workloads.values())),
             lacks_all_pods=not all(self.workloads[name].answering[-1] for name in self.on_the_page),
             created_pod=max((pod.created for _, pod in pods), default=0),
-            is_metric_outside=bool(self.night.metric) and self._is_metric_outside(),
+            new_pods={name: _share_with(releases[name], w) for name, w in self.workloads.items()},
+            metric=self._metric(failing),
         )
 
     @property
@@ -270,6 +327,11 @@ class World:
 
     def during(self, start, end=inf):
         return [moment for moment in self.history if start <= moment.second <= end]
+
+
+def _share_with(release, workload):
+    pods = workload.answering[-1]
+    return sum(_release_of(pod.container) == release for pod in pods) / max(len(pods), 1)
 
 
 def _is_rolling(workload):
