@@ -250,7 +250,10 @@ class Verifier:
         if not self._is_untouched or outcome.live is None:
             return None
         progress = self._judged(outcome, outcome.live)
-        if progress.state not in ("underway", "degraded") or progress.overwritten:
+        record = next((r for r in self.position.records if r.name == self.step.described), None)
+        had_fault = record and (record.lacked_pods or (record.baseline and record.baseline.fault))
+        is_broken = progress.state == "degraded" or (progress.state == "underway" and had_fault)
+        if not is_broken or progress.overwritten:  # A rollout that is only slow is awaited.
             return None
         compared = await self._compared(progress)
         return compared if compared.state == "unverified" else None

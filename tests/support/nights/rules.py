@@ -173,24 +173,33 @@ def has_slow_bad_release(night):
 
 
 def _stops_early(result):
-    """Rounds are samples, so the rule holds if the first three bad ones are near their expectation."""
     if not has_slow_bad_release(result.night):
         return
     world, request = result.world, result.requests[0]
-    few = [m.second for m in world.during(request.started) if 1 / 5 <= m.new_pods["web"] <= 1 / 3]
+    mixed = [m.second for m in world.during(request.started) if 0 < m.failing < 1]
+    mixed = [second for second in mixed if second < (request.rolled_back or inf)]
     rounds = world.rounds(request.started + 1, request.ended)
-    series = zip(rounds, rounds[1:], rounds[2:], strict=False)
-    deciding = next((s for s in series if all(r.failed >= _BAD_ROUND for r in s)), ())
-
-    def is_clear(each):
-        around = world.during(each.second - 2, each.second + 2)
-        return all(m.second in few and abs(each.failed - _ROUND * m.failing) <= 2 for m in around)
-
-    if len(few) >= _LASTING and not any(few[0] <= each.second <= few[-1] for each in rounds):
+    if len(mixed) >= _LASTING and not any(mixed[0] <= each.second <= mixed[-1] for each in rounds):
         yield request, "No round was made while the first new pods failed."
-    is_due = bool(deciding) and all(map(is_clear, deciding))
-    if is_due and (request.rolled_back or inf) > deciding[-1].second + 10:
+    series = zip(rounds, rounds[1:], rounds[2:], strict=False)
+    first = next((three for three in series if all(r.failed >= _BAD_ROUND for r in three)), None)
+    if (
+        first
+        and _blame_new_pods(world, first)
+        and (request.rolled_back or inf) > first[-1].second + 10
+    ):
         yield request, "Three rounds have shown that the new pods fail, and the rollout went on."
+
+
+def _blame_new_pods(world, rounds):
+    """Apply the arithmetic of "Early rounds" in the manual to the true shares of the new pods."""
+    shares = [{m.new_pods["web"] for m in world.during(r.second - 2, r.second + 2)} for r in rounds]
+    if any(len(around) > 1 or around == {1} for around in shares):
+        return False  # The operator may have counted the pods before or after a change.
+    pairs = [(each.failed, _ROUND * share) for each, (share,) in zip(rounds, shares, strict=True)]
+    is_explained = sum(failed - expected for failed, expected in pairs) < 3 * len(rounds)
+    lead = sum(abs(failed - (_ROUND - new)) - abs(failed - new) for failed, new in pairs)
+    return is_explained and lead > 6.5
 
 
 def has_failing_check(night):

@@ -199,7 +199,7 @@ async def test_a_request_that_is_canceled_during_its_checks_does_not_succeed() -
 @in_virtual_time
 async def test_a_failed_check_rolls_back_without_waiting_for_a_longer_one() -> None:
     longer = CHECK | {"name": "longer", "atMost": 5, "duration": "5m"}
-    harness = await approved(StoredMetrics(lambda _: [1]), checks=[longer, CHECK])
+    harness = await approved(StoredMetrics(lambda time: [int(time > 0)]), checks=[longer, CHECK])
     await harness.reconcile()
     assert (harness.condition("Verified"), harness.replicas) == ("False/CheckFailed", 3)
     assert harness.request.progress.rollback[0].started_at == after(60)
@@ -210,7 +210,7 @@ async def test_a_rejected_query_is_not_repeated_and_later_measurements_still_cou
     def values(time: float) -> list[float]:
         if time == 60:
             raise QueryError("Prometheus returned HTTP status 422", may_recover=False)
-        return [1]
+        return [int(time > 0)]
 
     harness = await approved(StoredMetrics(values))
     await harness.reconcile()
