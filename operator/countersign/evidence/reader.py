@@ -167,6 +167,9 @@ class Evidence:
         is_required = bool(plan.safeguards.rollback_required)
         baseline = baseline_of(snapshot, limit or DEFAULT_TIMEOUT, is_required=is_required)
         neighbors = self._neighbors.get(workload.namespace)
+        if neighbors is not None:  # No request writes the copy that Flagger manages.
+            written = {step.described for step in plan.steps}
+            neighbors = [other for other in neighbors if other.workload.described not in written]
         is_changed = any(entry.how == "Spec" for entry in entries)
         if limit and await is_template(self.api, snapshot, neighbors if is_changed else ()):
             baseline = baseline.model_copy(update={"has_canaries": True})

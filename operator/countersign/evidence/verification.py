@@ -28,7 +28,7 @@ from countersign.evidence.reader import Evidence
 from countersign.evidence.step_position import StepPosition
 from countersign.evidence.verdicts import progress_of, with_advice
 from countersign.operations.bases.pod_test import PodTest
-from countersign.operations.impact.affected_workloads import untouched_workloads, workload_of
+from countersign.operations.impact.affected_workloads import unchanged_workloads, workload_of
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress, StepContext
 from countersign.operations.model.plan import Plan, PlanStep
@@ -144,7 +144,7 @@ class Verifier:
         """Reconsider the failure of a rollout by comparing the workload with its baseline.
 
         The step does not fail if it has replaced every pod, and lacks only as many as were missing
-        before. Neither does it for an untouched workload that is no worse. Otherwise, the failure
+        before. Neither does it for an unchanged workload that is no worse. Otherwise, the failure
         gets the pod counts.
         """
         step, live, workload = self.step, self.live, workload_of(self.step)
@@ -169,7 +169,7 @@ class Verifier:
         resizes = step.replicas or selects_nodes(step)
         had = min(baseline.ready, snapshot.desired)
         needed = needed_pods(had, has_unready_pod=False, is_required=False)
-        is_as_before = self._is_untouched and snapshot.ready >= needed
+        is_as_before = self._is_unchanged and snapshot.ready >= needed
         if is_as_before or (is_replaced and is_no_worse and not resizes):
             return Progress("unverified", counts)
         return replace(failure, message=f"{with_period(failure.message)} {counts}")
@@ -219,7 +219,7 @@ class Verifier:
             return await self._wait_for_test(outcome)
         if self.step.changes and self.position.net and not self.position.net.changes:
             return Progress("done", "")  # Later steps have replaced its values, and were verified.
-        if (as_before := await self._if_untouched_and_no_worse(outcome)) is not None:
+        if (as_before := await self._if_unchanged_and_no_worse(outcome)) is not None:
             return as_before
         loop = asyncio.get_running_loop()
         own = await self._wait_for_target(outcome)
@@ -245,9 +245,9 @@ class Verifier:
             await asyncio.sleep(min(pause, self._deadline - loop.time()))
             pause = min(_MAX_POLL_SECONDS, pause * 1.5)
 
-    async def _if_untouched_and_no_worse(self, outcome: Outcome) -> Progress | None:
+    async def _if_unchanged_and_no_worse(self, outcome: Outcome) -> Progress | None:
         """Return the result for a workload that was broken before, since no wait will repair it."""
-        if not self._is_untouched or outcome.live is None:
+        if not self._is_unchanged or outcome.live is None:
             return None
         progress = self._judged(outcome, outcome.live)
         record = next((r for r in self.position.records if r.name == self.step.described), None)
@@ -259,8 +259,8 @@ class Verifier:
         return compared if compared.state == "unverified" else None
 
     @property
-    def _is_untouched(self) -> bool:
-        return workload_of(self.step) in untouched_workloads(self.plan)
+    def _is_unchanged(self) -> bool:
+        return workload_of(self.step) in unchanged_workloads(self.plan)
 
     async def _wait_for_test(self, outcome: Outcome) -> Progress:
         """Poll the pod of a test until it has a result."""

@@ -15,10 +15,10 @@ from countersign.evidence.outcome import outcome_of
 from countersign.incidents.knowledge import execution_record
 from countersign.notifications.message import message_of
 from countersign.notifications.text import payload
-from countersign.view.state import state_of
 from tests.support.cluster.steps import smoke
 from tests.support.fakes.commands import TOOLBOX
 from tests.support.fakes.pages import served_by_pods
+from tests.support.harnesses.interfaces import state_of
 from tests.support.harnesses.timelines import (
     NEW_IMAGE,
     OK,
@@ -276,6 +276,18 @@ async def test_a_canary_of_flagger_is_not_taken_for_an_idle_worker(scaled):
     await harness.execute()
     assert (harness.phase, outcome_of(harness.request).health) == ("Succeeded", "Unknown")
     assert "Another controller decides whether worker is promoted." in harness.message
+
+
+@in_virtual_time
+async def test_a_primary_that_the_request_changes_too_is_not_one_of_flagger():
+    harness = await proposed(
+        Timeline("", (), RELEASE, then="kubectl scale deployment/web-primary --replicas=0")
+    )
+    harness.cluster.put(manifest_of("web-primary", Workload(0)))
+    await harness.approve()
+    await harness.execute()
+    assert not any(record.has_canaries for record in harness.request.status.workloads)
+    assert harness.request.status.workloads
 
 
 @pytest.mark.parametrize(

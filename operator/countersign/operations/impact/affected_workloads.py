@@ -45,22 +45,27 @@ def existing_workloads(plan: Plan) -> dict[Workload, list[Affected]]:
 
 
 def untouched_workloads(plan: Plan) -> list[Workload]:
-    """Return the workloads that steps write or leave as they are, without any effect on their pods.
+    """Return those of ``unchanged_workloads`` whose pods use nothing that the plan changes."""
+    touched = {entry.workload for _, entry in all_affected(plan) if entry.how != "Spec"}
+    return [workload for workload in unchanged_workloads(plan) if workload not in touched]
+
+
+def unchanged_workloads(plan: Plan) -> list[Workload]:
+    """Return the workloads that steps write or leave as they are, with the same pods.
 
     Most workloads of a file are such. A plan that changes nothing has none, because it is only
     about them. Neither does a command that labels a workload, as nothing is awaited for it.
     """
-    touched = {entry.workload for _, entry in all_affected(plan) if entry.how != "Spec"}
-    named = []
+    changed, named = set(), []
     for step in plan.steps if plan.changes_anything else ():
         if (workload := workload_of(step)) is None:
             continue
         is_write = step.operation.writes_fields and step.target.uid not in (None, FUTURE_UID)
         if not is_write or touches(step.in_full, *_OF_PODS):
-            touched.add(workload)
+            changed.add(workload)
         elif step.operation.manifest or _changes_content(step) or not step.changes:
             named.append(workload)
-    return [workload for workload in dict.fromkeys(named) if workload not in touched]
+    return [workload for workload in dict.fromkeys(named) if workload not in changed]
 
 
 def checks_only_readiness(plan: Plan) -> bool:
