@@ -39,7 +39,8 @@ from countersign.operations.objects.interactive import SESSION, is_interactive
 from countersign.operations.objects.node_access import node_access
 from countersign.operations.objects.output import labelled, last_line
 from countersign.operations.objects.secrets import contains_secret
-from countersign.text.untrusted import clip, one_line
+from countersign.text.quoting import command_on_one_line
+from countersign.text.untrusted import clip
 
 MAX_WORDS = 64
 _DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container"
@@ -128,7 +129,7 @@ class Exec(Operation):
         container = _container(self, live)
         for verb in _VERBS:
             await _check_permission(api, verb, path)
-        line = clip(shlex.join(self.parameters.command), _LINE_LIMIT)
+        line = clip(command_on_one_line(self.parameters.command), _LINE_LIMIT)
         return Draft(
             target=reference(path, self.one.kind, live),
             changes=_changes(self, container),
@@ -168,7 +169,7 @@ class Exec(Operation):
 
     def title(self, planned: PlannedChange) -> Phrase:
         """Return a title with the whole command or none of it: its beginning can look harmless."""
-        command = one_line(shlex.join(self.parameters.command))
+        command = command_on_one_line(self.parameters.command)
         if len(command) > _TITLE_LIMIT or contains_secret(list(self.parameters.command)):
             return self.headline
         return Phrase("Run {command} in {name}").of(command=command)
@@ -212,7 +213,7 @@ async def _check_permission(api: Api, verb: str, path: ObjectPath) -> None:
 
 
 def _changes(operation: Exec, container: str) -> tuple[Change, ...]:
-    line = shlex.join(operation.parameters.command)
+    line = shlex.join(operation.parameters.command)  # Plans of format 1 are compared by this text.
     field = f"command in container {container}"
     return (Change(field=field, after=line, signed=(container,)),)
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import timedelta
@@ -29,6 +28,7 @@ from countersign.operations.model.roles import Role
 from countersign.operations.objects.conventions import job_progress
 from countersign.operations.objects.job_output import with_job_output
 from countersign.operations.objects.secrets import without_secrets
+from countersign.text.quoting import command_text
 from countersign.text.untrusted import clip
 
 LONGEST_NAME = 63
@@ -376,7 +376,7 @@ def _words(template: JsonObject) -> str:
     parts = []
     for each in containers[:_CONTAINERS_SHOWN]:
         words = [str(word) for field in ("command", "args") for word in each.get(field) or ()]
-        runs = f": {without_secrets(shlex.join(words))}" if words else ""
+        runs = f": {without_secrets(command_text(words))}" if words else ""
         parts.append(f"{each.get('image')}{runs}")
     if len(containers) > _CONTAINERS_SHOWN:
         parts.append(f"{len(containers) - _CONTAINERS_SHOWN} more containers")

@@ -7,13 +7,13 @@ because the approved text does not contain what they run or expand to.
 from __future__ import annotations
 
 import re
-import shlex
 from collections.abc import Sequence
 from dataclasses import dataclass
 
 from countersign.parsing.characters import CJK
 from countersign.parsing.prose import ProseError, is_prose
 from countersign.parsing.rejection import APPLY, ParseError, RejectionClass, quote
+from countersign.text.quoting import quoted
 
 _VARIABLE = r"\$[\w{\[@*\#?$!-]"
 _IN_DOUBLE_QUOTES = rf'(?:[^"\\`$]|\\.|(?!{_VARIABLE}|\$\()\$)*+'
@@ -154,8 +154,7 @@ def split(text: str) -> list[Word]:
 def command_line(words: Sequence[str]) -> str:
     """Join words to a command that ``split`` and a shell split into the same words."""
     return " ".join(
-        f"'{word}'" if is_prose(word) and shlex.quote(word) == word else shlex.quote(word)
-        for word in words
+        f"'{word}'" if is_prose(word) and quoted(word) == word else quoted(word) for word in words
     )
 
 

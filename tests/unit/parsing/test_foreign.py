@@ -66,7 +66,7 @@ def test_actions_for_other_programs_and_clusters_are_only_described(text, descri
         ("ssh -tl root db-1 'uptime; reboot'", "ssh root@db-1 'uptime; reboot'"),
         ("ssh -p 2222 -i ~/.ssh/id ops@10.0.0.7 -- sudo reboot", "ssh -p 2222 ops@10.0.0.7 sudo reboot"),
         ("ssh -o StrictHostKeyChecking=no db-1 reboot", "ssh db-1 reboot"),
-        ("ssh db-1 \"echo '\\$HOME  x' > /tmp/a\"", "ssh db-1 'echo '\"'\"'$HOME  x'\"'\"' > /tmp/a'"),
+        ("ssh db-1 \"echo '\\$HOME  x' > /tmp/a\"", "ssh db-1 \"echo '\\$HOME  x' > /tmp/a\""),
         ("ssh db-1 grep -r 'to' /etc", "ssh db-1 grep -r 'to' /etc"),
     ],
 )  # fmt: skip

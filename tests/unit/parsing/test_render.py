@@ -23,7 +23,7 @@ POD = {"kind": "Pod", "name": "web-0"}
                 "target": POD,
                 "exec": {"command": ["sh", "-c", "echo 'a b' | wc; $X"]},
             },
-            "kubectl exec web-0 -- sh -c 'echo '\"'\"'a b'\"'\"' | wc; $X'",
+            "kubectl exec web-0 -- sh -c \"echo 'a b' | wc; \\$X\"",
         ),
         (
             {
