@@ -35,6 +35,7 @@ from countersign.view.request import view_of
 from countersign.view.result.message import result_text
 from countersign.view.review import decision_sentence, review_sentence
 from countersign.view.state import aftermath_of, is_finished_dry_run, label_of
+from countersign.view.summary import summary_of
 
 _MAX_TEXT = 2000
 """The most characters of a text that another user wrote."""
@@ -151,6 +152,7 @@ class RequestSummary(Answer):
     change_state: str = Field(
         description="None, Applied, Partial, RolledBack, Undone, Overwritten or Unknown."
     )
+    state: str = Field(default="", description="For humans: Rolled back, now healthy.")
     outcome: str = Field(
         default="", description="The phase with a note, if there is one: Failed, rolled back."
     )
@@ -158,6 +160,12 @@ class RequestSummary(Answer):
     message: str
     requested_by: str = ""
     created_at: Time
+
+
+class ListedRequest(RequestSummary):
+    """A row of ``list_requests``, whose answer has to remain a list for older clients."""
+
+    omitted: str = Field(default="", description="In the last row: that older ones are omitted.")
 
 
 class RequestAnswer(RequestSummary):
@@ -182,9 +190,9 @@ class RequestAnswer(RequestSummary):
     exit_code: int | None = None
 
 
-def summary(request: ApprovalRequest) -> RequestSummary:
+def summary(request: ApprovalRequest) -> ListedRequest:
     """Return the short form of a request, for answers that list several requests."""
-    return RequestSummary(**_summary(request))
+    return ListedRequest(**_summary(request))
 
 
 def repeated(proposal: Proposal) -> str:
@@ -214,16 +222,17 @@ def details(request: ApprovalRequest, page: str | None, *, brief: bool = False) 
     comments = [(each.signer, each.comment) for each in spec.signatures]
     if (review := request.review) is not None:
         comments.append((review.reviewer, review.comment))
+    needs_approval = status.missing_signatures and not spec.dry_run
     limit = OUTPUT_LIMIT if command else _MAX_TEXT  # An agent runs a command for its output.
     return RequestAnswer(
-        **_summary(request) | ({"action": view.title} if status.plan else {}),
+        **_summary(request),
         risk=status.risk_level,
         trouble=request.trouble or "",
         helped=_helped(request),
         review=" ".join(filter(None, (decision_sentence(request), review_sentence(request)))),
         plan=_plan(status.plan, view, brief=brief) if status.plan is not None else None,
         missing=view.missing,
-        tell_the_human=_approval(request, page) if status.missing_signatures else "",
+        tell_the_human=_approval(request, page) if needs_approval else "",
         reason=_quote(spec.requested_by or "unknown", spec.description),
         comments=tuple(_quote(name, comment) for name, comment in comments if comment),
         output=_quote("the command", output, limit) if output else None,
@@ -295,7 +304,7 @@ def _summary(request: ApprovalRequest) -> dict[str, Any]:
     if message == status.message and (blocks := block_sentences(request)):
         lacks_approvals = ("Waiting for approval.",) if status.missing_signatures else ()
         message = "\n".join((*lacks_approvals, *blocks))
-    outcome = outcome_of(request)
+    outcome, brief = outcome_of(request), summary_of(request)
     if request.phase is Phase.SUCCEEDED and outcome.change not in _IN_PLACE:
         message = result_text(request)  # The status message describes the time of the success.
     has_note = aftermath_of(request) is not None or is_finished_dry_run(request)
@@ -307,7 +316,8 @@ def _summary(request: ApprovalRequest) -> dict[str, Any]:
         "health": outcome.health,
         "change_state": outcome.change,
         "outcome": label_of(request) if has_note else "",
-        "action": status.plan.summary if status.plan is not None else understood,
+        "state": brief.state if brief.state != request.phase else "",
+        "action": brief.title if status.plan is not None else understood,
         "message": failure_message(request) or message,
         "requested_by": request.spec.requested_by or "",
         "created_at": request.metadata.creation_timestamp,

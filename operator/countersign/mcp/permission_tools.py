@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
-
 from mcp.server.mcpserver import Context
 from pydantic import Field
 
@@ -18,6 +16,7 @@ from countersign.operations.model.operation import OPERATIONS
 from countersign.operations.model.roles import EXECUTOR
 from countersign.policy.approval_policy import ParsedPolicy
 from countersign.policy.requirements.justification import RequiredLink
+from countersign.text.quoting import command_text
 
 _NEXT = "A request that lacks a permission fails with what an administrator has to grant."
 _POLICIES_UNKNOWN = (
@@ -105,7 +104,7 @@ def _required(policy: ParsedPolicy) -> RequiredArguments:
 
 
 def _listed(policy: ParsedPolicy) -> ListedCommands:
-    commands = tuple(map(shlex.join, policy.require.approved_commands))
+    commands = tuple(map(command_text, policy.require.approved_commands))
     return ListedCommands(policy=policy.name, commands=commands, only_if=_conditions(policy))
 
 

@@ -28,7 +28,7 @@ from countersign.client.targets import origins
 from countersign.client.transport.decoding import is_listed_command
 from countersign.cluster.interface import JsonObject
 from countersign.mcp import answers
-from countersign.mcp.answers import Explained, RequestAnswer, RequestSummary
+from countersign.mcp.answers import Explained, ListedRequest, RequestAnswer
 from countersign.mcp.page import Page, as_answer, as_request
 from countersign.mcp.server import LIMIT, ClientOf, Namespace, Text, Tools
 from countersign.text.untrusted import one_line
@@ -183,6 +183,9 @@ class RequestTools(Tools):
         not_passwords: Annotated[
             tuple[str, ...], Field(description="Names that were wrongly rejected as passwords.")
         ] = (),
+        dry_run: Annotated[
+            bool, Field(description="Only return the plan. No approver is asked, and nothing runs.")
+        ] = False,
         brief: Brief = False,
     ) -> RequestAnswer:
         """Propose a change to the cluster. Approvers review its plan and approve or deny it.
@@ -198,7 +201,7 @@ class RequestTools(Tools):
         """
         spec = _common_fields(reason, links, verify_timeout_seconds, hold_minutes)
         spec |= {"incident": incident.lower(), "confidence": confidence}
-        spec |= {"notPasswords": list(not_passwords) or None}
+        spec |= {"notPasswords": list(not_passwords) or None, "dryRun": dry_run or None}
         async with self.client(context) as client:
             spec |= _safeguards(observe_seconds, rollback=rollback_on_failure)
             proposed = steps.read_steps(action if isinstance(action, list) else [action])
@@ -381,7 +384,7 @@ class RequestTools(Tools):
         ] = False,
         namespace: Namespace = "",
         text: Text = "",
-    ) -> list[RequestSummary]:
+    ) -> list[ListedRequest]:
         """List requests, including those of other users, newest first.
 
         Check this list before you propose a change, to avoid duplicates. Commands that a policy
@@ -395,7 +398,10 @@ class RequestTools(Tools):
         async with self.client(context) as client:
             where = namespace or client.namespace
             items = await client.requests(
-                where, wanted, phases=ENDED if finished else OPEN, newest=LIMIT
+                where, wanted, phases=ENDED if finished else OPEN, newest=LIMIT + 1
             )
-        requests = map(read, reversed(items))
-        return [answers.summary(request) for request in requests]
+        rows = [answers.summary(read(item)) for item in reversed(items[-LIMIT:])]
+        if len(items) > LIMIT:
+            more = f"Only the newest {LIMIT} are listed, and there are more. Search with text."
+            rows[-1] = rows[-1].model_copy(update={"omitted": more})
+        return rows

@@ -31,6 +31,21 @@ async def test_an_agent_proposes_a_hold() -> None:
     assert spec == {"steps": [{"action": action}], "description": "Load.", "hold": "240m"}
 
 
+async def test_an_agent_tries_a_plan_as_a_dry_run() -> None:
+    action = "kubectl scale deployment/web --replicas=5"
+    async with connected(item()) as (agent, server):
+        await agent.call("propose_action", action=action, reason="Load.", dry_run=True)
+    assert server.calls[0].body["spec"]["dryRun"] is True
+
+
+@pytest.mark.parametrize(("count", "is_cut"), [(20, False), (21, True)])
+async def test_a_list_says_if_it_has_omitted_requests(count: int, is_cut: bool) -> None:
+    items = [item(metadata={"name": f"r-{n}", "uid": str(n)}) for n in range(count)]
+    async with connected({"items": items}) as (agent, _):
+        rows = await agent.call("list_requests")
+    assert ["omitted" in row for row in rows] == [False] * 19 + [is_cut]
+
+
 async def test_an_agent_states_that_a_value_is_no_password() -> None:
     action = "kubectl set env deployment/web STOP_TOKEN=end-of-sentence"
     call = {"action": action, "reason": "Answers never end."}
