@@ -3654,6 +3654,56 @@ spec:
                           description: 'For a rollout undo: the revision that it restores. Absent in older
                             plans.'
                           minimum: 1
+                        shown:
+                          type: object
+                          description: What summaries show instead of changes, if those would mislead
+                            or bury the difference. Not part of the digest.
+                          properties:
+                            changes:
+                              type: array
+                              description: 'With replaces or like: the fields that differ from that object,
+                                whose new values are those of the step. Otherwise: the changes of lists
+                                whose entries have no names, matched by their content.'
+                              maxItems: 64
+                              items:
+                                type: object
+                                description: One field that the action changes.
+                                properties:
+                                  field:
+                                    type: string
+                                    description: Path of the field, for example spec.replicas.
+                                    maxLength: 524288
+                                  before:
+                                    type: string
+                                    description: The value before the change. Absent if the field is not
+                                      set.
+                                    maxLength: 524288
+                                  after:
+                                    type: string
+                                    description: The value after the change. Absent if the field is removed.
+                                    maxLength: 524288
+                                required:
+                                - field
+                            replaces:
+                              type: string
+                              description: 'For a generated ConfigMap: the name of the one that workloads
+                                used before.'
+                              maxLength: 253
+                            replacesUid:
+                              type: string
+                              description: The UID of that ConfigMap.
+                              maxLength: 64
+                            like:
+                              type: string
+                              description: 'For a new Job: the name of the plan''s existing workload that
+                                it is compared with, which has a container from the same image repository.'
+                              maxLength: 253
+                            sharesSecrets:
+                              type: boolean
+                              description: True if that Job reads Secrets of that workload.
+                            sharesPrivileges:
+                              type: boolean
+                              description: True if that Job has other dangers of that workload.
                         dangers:
                           type: array
                           description: The dangerous changes of this step. Absent in older plans. Not

@@ -100,7 +100,7 @@ def test_a_repair_without_a_hold_is_warned_of_and_fails(release):
 def test_a_held_limit_outlasts_an_image_updater_and_a_higher_request(release):
     release.deploy(tag=2)
     status = held(release.team, "fix", "kubectl set image deployment/web main=example/web:1", LIMIT)
-    assert "may not be the one in Git" not in str(status["plan"].get("warnings"))
+    assert "works only if Git has" not in str(status["plan"].get("warnings"))
     assert release.healed()[1:] == ("example/web:1", "64Mi", "1Gi")
     assert release.deploy(tag=3, request="96Mi")[1:] == ("example/web:3", "96Mi", "1Gi")
 

@@ -241,7 +241,7 @@ def test_an_undo_breaks_the_glass_again(night):
     night.repair("r", action=QUEUE)
     said = People(night.team).run("admin", "undo", "r", "--as=olga", "--as-group=on-call")
     [undo] = night.team.requests().keys() - {"r"}
-    assert (f"approve {undo}" in said.err, "sole approver" in said.err) == (True, False)
+    assert (f"approve {undo}" in said.err, "did not approve" in said.err) == (True, False)
     assert night.team.planned(undo)["phase"] == "Pending"
     night.sign(undo).accepted()
     assert night.team.ended(undo)["review"]["state"] == "Open"

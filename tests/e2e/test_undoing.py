@@ -37,7 +37,7 @@ def test_alice_can_undo_what_she_approved_without_a_second_approver(web: Team) -
     assert "undoAlone" in status["approval"]["reason"]
     assert replicas(web) == 1
     assert web.request("more")["status"]["undoneBy"] == name
-    assert "Succeeded, undone" in People(web).run("alice", "history").out
+    assert "Undone" in People(web).run("alice", "history").out
     # Neither the same again, nor the undo of the undo.
     web.patch("Deployment", "web", {"spec": {"replicas": 2}})
     for again in ("more", name):

@@ -19,11 +19,18 @@ from countersign.i18n.language import Language, Locale
 from countersign.notifications.request_updates import news
 from countersign.view.offers import KEEP, offers
 from countersign.view.result.build import result_of
-from countersign.view.state import state_of
+from countersign.view.state import label_of
+from countersign.view.summary import summary_of
 from tests.support.fakes.api_server.clients import body_of
 from tests.support.fakes.pages import served_by_pods
 from tests.support.harnesses import timelines
-from tests.support.harnesses.interfaces import in_text, shown_outcomes
+from tests.support.harnesses.interfaces import (
+    chat_headline,
+    in_text,
+    shown_outcomes,
+    shown_states,
+    state_of,
+)
 from tests.support.harnesses.timelines import NEW_IMAGE, Timeline, Workload, proposed, timed_verdict
 from tests.support.objects.builders import incident
 from tests.support.properties import sampled
@@ -152,6 +159,19 @@ async def check_interfaces(harness, request):
     stored = request.status.outcome
     shown = await shown_outcomes(request, harness.clock.now())
     assert shown == dict.fromkeys(shown, (stored.health, stored.change))
+    summary = summary_of(request)
+    states = await shown_states(request, harness.clock.now())
+    assert {
+        name: text
+        for name, text in states.items()
+        if text not in (summary.state, summary.short_state)
+    } == {}
+    assert summary.tone != "good" or request.phase == "Succeeded"
+    if request.phase.terminal and label_of(request).endswith("rolled back"):
+        assert summary.state.startswith("Rolled back")
+        assert summary.short_state.startswith("Rolled back")
+        in_chat = chat_headline(request, harness.clock.now())
+        assert re.match("[🟠🔴] Rolled back", in_chat), in_chat
     if stored.health == "Failing":
         assert state_of(request)[1] == "bad"
         assert KEEP not in offers(request)

@@ -5543,6 +5543,62 @@ spec:
                             type: string
                           maxItems: 128
                           type: array
+                        shown:
+                          description: What summaries show instead of changes, if
+                            those would mislead or bury the difference. Not part of
+                            the digest.
+                          properties:
+                            changes:
+                              description: 'With replaces or like: the fields that
+                                differ from that object, whose new values are those
+                                of the step. Otherwise: the changes of lists whose
+                                entries have no names, matched by their content.'
+                              items:
+                                description: One field that the action changes.
+                                properties:
+                                  after:
+                                    description: The value after the change. Absent
+                                      if the field is removed.
+                                    maxLength: 524288
+                                    type: string
+                                  before:
+                                    description: The value before the change. Absent
+                                      if the field is not set.
+                                    maxLength: 524288
+                                    type: string
+                                  field:
+                                    description: Path of the field, for example spec.replicas.
+                                    maxLength: 524288
+                                    type: string
+                                required:
+                                - field
+                                type: object
+                              maxItems: 64
+                              type: array
+                            like:
+                              description: 'For a new Job: the name of the plan''s
+                                existing workload that it is compared with, which
+                                has a container from the same image repository.'
+                              maxLength: 253
+                              type: string
+                            replaces:
+                              description: 'For a generated ConfigMap: the name of
+                                the one that workloads used before.'
+                              maxLength: 253
+                              type: string
+                            replacesUid:
+                              description: The UID of that ConfigMap.
+                              maxLength: 64
+                              type: string
+                            sharesPrivileges:
+                              description: True if that Job has other dangers of that
+                                workload.
+                              type: boolean
+                            sharesSecrets:
+                              description: True if that Job reads Secrets of that
+                                workload.
+                              type: boolean
+                          type: object
                         state:
                           description: The state of the target when the plan was made.
                             Not part of the digest.

@@ -19,6 +19,10 @@ _OPERATOR_FORBIDDEN = ("cannot impersonate", 'cannot get resource "serviceaccoun
 """Errors if the operator may not impersonate or read a service account."""
 _ESCALATION = "is attempting to grant RBAC permissions not currently held"
 _UNKNOWN_FIELD = 'strict decoding error: unknown field "'
+_MISSING_PERMISSION = re.compile(
+    r'cannot (\w+) resource "([^"]+)" in API group "([^"]*)" '
+    r'(?:in the namespace "([^"]+)"|at the cluster scope)$'
+)
 _FIELDS_LIMIT = 300
 _REJECTIONS = (HTTPStatus.BAD_REQUEST, HTTPStatus.FORBIDDEN, HTTPStatus.UNPROCESSABLE_ENTITY)
 
@@ -109,7 +113,17 @@ def _explain_missing_permission(
         f"Ask an administrator to bind service account {account} to a role that allows it (see "
         "kubectl get clusterroles -l app.kubernetes.io/component=executor)."
     )
-    return _with_next_step(request, f"{error}.", advice)
+    return _with_next_step(request, _without_jargon(error, account), advice)
+
+
+def _without_jargon(error: ApiError, account: ServiceAccount) -> str:
+    """Shorten the API server's sentence on a missing permission, if it has the usual form."""
+    if (found := _MISSING_PERMISSION.search(str(error))) is None:
+        return f"{error}."
+    verb, resource, group, namespace = found.groups()
+    name = f"{resource}.{group}" if group else resource
+    place = f" in {namespace}" if namespace else ""
+    return f"Service account {account} does not have permission to {verb} {name}{place}."
 
 
 def _with_next_step(request: ApprovalRequest, problem: str, for_other_account: str) -> str:

@@ -194,10 +194,9 @@ class Scale(PatchOperation):
     def effect(self, steps: Sequence[PlannedChange], pods: int) -> tuple[Phrase, ...]:
         scaled = filter(None, (replica_change(step.changes) for step in steps))
         added = [replicas.after - (replicas.before or 0) for replicas in scaled]
-        adds = Phrase("Adds {count} pod.", "Adds {count} pods.")
         return (
             *phrases.unless_zero(phrases.REMOVES, -sum(count for count in added if count < 0)),
-            *phrases.unless_zero(adds, sum(count for count in added if count > 0)),
+            *phrases.added_pods(step.changes for step in steps),
         )
 
 

@@ -30,6 +30,18 @@ def action_text(request: ApprovalRequest) -> str:
     return "\n".join(_step_text(each, namespace) for each in request.spec.all_steps)
 
 
+def action_title(request: ApprovalRequest) -> str:
+    """Like ``action_text``, on one line. A manifest has no command, so its object is named."""
+    namespace = request.metadata.namespace
+    texts = (
+        step.operation.short
+        if step.operation and step.operation.manifest
+        else _step_text(step, namespace)
+        for step in request.spec.all_steps
+    )
+    return on_one_line("\n".join(texts))
+
+
 def on_one_line(steps: str) -> str:
     """Join steps that have a line each with ``&&``, unless a line ends in a separator."""
     return steps.replace("&&\n", "&& ").replace(";\n", "; ").replace("\n", " && ")

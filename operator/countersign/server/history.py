@@ -12,6 +12,7 @@ from urllib.parse import urlencode
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import ENDED, MOVING, Phase
+from countersign.api.status import ApprovalMode
 from countersign.client.api import gather, read_or_none
 from countersign.client.errors import ClientError
 from countersign.client.namespaces import NONE_READABLE, read_permitted
@@ -20,12 +21,15 @@ from countersign.client.records.archive_report import read_report
 from countersign.client.records.text_search import mentions
 from countersign.client.transport.decoding import is_listed_command
 from countersign.cluster.interface import JsonObject
+from countersign.cluster.objects import part
 from countersign.server import pages
-from countersign.server.entries import entry_of, is_cancelled
+from countersign.server.entries import entry_of
 from countersign.server.pages import User
 from countersign.view.approvals import actor
+from countersign.view.summary import is_cancelled
 
 _CANCELLED, _DRY_RUNS = "cancelled", "dry-runs"
+_BREAK_GLASS, _OWN = "break-glass", "own"
 OUTCOMES: dict[str, tuple[Phase, ...]] = {
     "waiting": (Phase.PENDING,),
     "running": MOVING,
@@ -52,6 +56,8 @@ class Filter:
     person: str = ""
     outcome: str = ""
     days: str = ""
+    approval: str = ""
+    """``break-glass``, or ``own`` for those of them that their requester has approved alone."""
     older: str = ""
     """Any value reads old requests too, as every other field does."""
 
@@ -62,6 +68,8 @@ class Filter:
         found = cls(**{name: query[name] for name in cls.__dataclass_fields__ if name in query})
         if found.outcome and found.outcome not in OUTCOMES:
             raise ClientError(f"Unknown outcome. Valid outcomes: {', '.join(OUTCOMES)}.")
+        if found.approval not in ("", _BREAK_GLASS, _OWN):
+            raise ClientError(f"approval must be {_BREAK_GLASS} or {_OWN}.")
         if found.days and not re.fullmatch("[0-9]{1,4}", found.days):
             raise ClientError("days must be a number.")
         return found
@@ -103,9 +111,11 @@ class Filter:
             return False
         if self.outcome == _DRY_RUNS and not spec.get("dryRun"):
             return False
-        people = [spec.get("requestedBy")]
-        people += [each.get("signer") for each in spec.get("signatures") or ()]
-        if self.person and self.person not in people:
+        if self.person and self.person not in _people(item):
+            return False
+        approval = part(item, "status", "approval")
+        is_emergency = approval.get("mode") == ApprovalMode.BREAK_GLASS
+        if not {_BREAK_GLASS: is_emergency, _OWN: approval.get("ownRequest")}.get(self.approval, 1):
             return False
         return datetime.fromisoformat(metadata["creationTimestamp"]) >= self.start(now)
 
@@ -114,6 +124,12 @@ class Filter:
         if self.outcome == _CANCELLED and not is_cancelled(request):
             return False
         return not self.q or mentions(request, self.q)
+
+
+def _people(item: JsonObject) -> list[str]:
+    """Return the requester of a request, and everyone who has approved or denied it."""
+    signers = (each.get("signer", "") for each in item["spec"].get("signatures") or ())
+    return [item["spec"].get("requestedBy", ""), *signers]
 
 
 @dataclass
@@ -125,7 +141,7 @@ class _Choices:
 
     def add(self, item: JsonObject) -> None:
         self.namespaces.add(item["metadata"]["namespace"])
-        self.people.add(item["spec"].get("requestedBy", ""))
+        self.people.update(_people(item))
 
 
 @dataclass(frozen=True)
@@ -162,7 +178,7 @@ async def _archived(user: User, start: datetime) -> Archived | None:
 
 
 async def history(user: User, chosen: Filter, number: int = 1) -> str:
-    """A page of the wanted requests, the newest first; pages are numbered from 1.
+    """A page of the wanted requests, the running and then the newest first. The first is 1.
 
     Listed commands would hide the changes, so only a search or a filter by user shows them. Dry
     runs appear only in a search, and under their own filter.
@@ -192,19 +208,20 @@ async def history(user: User, chosen: Filter, number: int = 1) -> str:
     result = recent.merged(user.client, permitted.results.values(), most)
     newest = result.items
     shown = newest[(number - 1) * _PER_PAGE : number * _PER_PAGE]
-    found = (read_or_none(each) for each in shown)
+    found = sorted(filter(None, map(read_or_none, shown)), key=lambda own: own.phase not in MOVING)
     return pages.render(
         "history.html",
         user,
         menu,
         here="requests",
         chosen=chosen,
-        rows=[entry_of(each) for each in found if each is not None],
+        rows=list(map(entry_of, found)),
         readable=permitted.namespaces,
         namespaces=_offered(choices.namespaces, chosen.namespace),
         people={each: actor(each, "").short for each in _offered(choices.people, chosen.person)},
         outcomes=list(OUTCOMES),
         periods=DAYS,
+        approvals=(_BREAK_GLASS, _OWN),
         number=number,
         has_more=len(newest) > number * _PER_PAGE and number < _MOST_PAGES and not result.is_cut,
         only_days=recent.RECENT_DAYS if result.is_cut else 0,

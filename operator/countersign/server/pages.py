@@ -24,6 +24,7 @@ from countersign.server import states, words
 from countersign.text.suggestions import cluster_name, suggested
 from countersign.text.untrusted import visible
 from countersign.view.approvals import actor
+from countersign.view.summary import summary_of
 from countersign.view.title import operation_title, reason_of, title
 
 
@@ -51,7 +52,7 @@ _templates.globals |= {
     "moment": words.moment,
     "clock": words.clock,
     "countdown": words.countdown,
-    "phase_text": states.phase_text,
+    "summary": lambda request: summary_of(request, words.current()),
     "health_text": states.health_text,
     "change_text": states.change_text,
     "title": lambda request: title(request, words.current()),

@@ -41,6 +41,7 @@ from countersign.view.offers import ASK, UNDO, offers
 from countersign.view.request import view_of
 from countersign.view.result.build import result_of
 from countersign.view.review import review_sentence
+from countersign.view.summary import summary_of
 
 _EARLIER = 5
 """The most earlier requests for the same target that a page shows."""
@@ -116,7 +117,7 @@ def _first_screen(request: ApprovalRequest, view: RequestView) -> dict[str, obje
         "result": result,
         "folded_sections": [each for each in view.sections if each.is_record or each == urls],
         "outcome": outcome_of(request),
-        "symbol": symbol_of(request, result),
+        "symbol": symbol_of(summary_of(request, words.current())),
         "measures": rows_of(result),
         "object_states": object_states(request),
     }

@@ -7,9 +7,11 @@ from itertools import accumulate
 from math import ceil
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.phase import Phase
+from countersign.api.outcome import Health
 from countersign.evidence.change_state import change_state_of
+from countersign.evidence.outcome import outcome_of
 from countersign.view.result.model import Measure, ResultView
+from countersign.view.summary import Summary
 
 _LINES, _LABEL_COLUMNS = 6, 12
 """The room for the table on a phone. More lines would push the change off the first screen."""
@@ -39,11 +41,13 @@ def _lines(row: Measure) -> int:
     return max(2, ceil(len(row.label) / _LABEL_COLUMNS))
 
 
-def symbol_of(request: ApprovalRequest, result: ResultView) -> str:
-    """Return the name of a result's icon and color: its tone, but only a success gets the check."""
-    if result.tone == "good" and request.phase is not Phase.SUCCEEDED:
-        return "back" if request.progress and request.progress.rolled_back else "warn"
-    return result.tone
+def symbol_of(summary: Summary) -> str:
+    """Return the name of a request's icon, which also has its color."""
+    request = summary.request
+    if request.progress is None:
+        return "none" if request.phase.terminal else "waiting"
+    is_back = outcome_of(request).health == Health.HEALTHY and summary.rollback
+    return "back" if is_back and summary.tone == "warn" else summary.tone
 
 
 def worst_count(result: ResultView) -> str:

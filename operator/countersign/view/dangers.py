@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import json
-import shlex
 from collections.abc import Iterator, Sequence
 
 from countersign.i18n.language import Language
@@ -13,10 +11,12 @@ from countersign.operations.model.change import keys_of
 from countersign.operations.model.phrases import unless_zero
 from countersign.operations.model.plan import MAX_NAMES, MeasuredRadius, Plan, PlanStep
 from countersign.operations.objects.secrets import contains_secret
-from countersign.text.untrusted import clip, one_line
+from countersign.text.quoting import command_on_one_line
+from countersign.text.untrusted import clip
 from countersign.view.affected import emptied_services
-from countersign.view.changes.fields import LONGEST_COMMAND
+from countersign.view.changes.fields import LONGEST_COMMAND, words_of
 from countersign.view.changes.net import COMMAND, TASKS
+from countersign.view.changes.shown import shown_plan
 from countersign.view.title import MOST_NAMES, joined, some, step_title, titled_steps
 
 _MOST_SENTENCES = 3
@@ -41,6 +41,7 @@ def worst_danger(plan: Plan, language: Language) -> str:
 def _dangers(plan: Plan, language: Language) -> Iterator[Phrase]:
     if not plan.changes_anything:
         return
+    plan = shown_plan(plan)
     if deleted := [language.translate(name) for step in plan.steps for name in step.deletes]:
         yield Phrase("Can destroy the data of {names}.").of(names=some(deleted, language))
     steps = [step for step in plan.steps if step.changes]
@@ -88,16 +89,9 @@ def _commands(step: PlanStep) -> Iterator[Phrase]:
         parts = (values[part] for part in ("command", "args") if part in values)
         # The rest of a command can be in an unchanged field, or in the image.
         is_whole = step.target.uid is None and "command" in values
-        yield _command([word for part in parts for word in _words(part)], name, is_whole=is_whole)
-
-
-def _words(value: str) -> list[str]:
-    """The words of a list in a plan. A value that the plan hides or shortens is one word."""
-    try:
-        words = json.loads(value)
-    except ValueError:
-        return [value]
-    return list(map(str, words)) if isinstance(words, list) else [value]
+        yield _command(
+            [word for part in parts for word in words_of(part) or [part]], name, is_whole=is_whole
+        )
 
 
 def _command(words: Sequence[str], name: str, *, is_whole: bool = True) -> Phrase:
@@ -106,7 +100,7 @@ def _command(words: Sequence[str], name: str, *, is_whole: bool = True) -> Phras
     A command that is long or has a password is left out entirely, because its beginning can look
     harmless.
     """
-    command = one_line(shlex.join(words))
+    command = command_on_one_line(words)
     if len(command) > LONGEST_COMMAND or contains_secret(list(words)):
         return Phrase("Runs a command in {name} that is not shown here: read it.").of(name=name)
     runs = Phrase("Runs in {name}: `{command}`.")

@@ -29,7 +29,7 @@ def _has_failed_in_planning(request: ApprovalRequest) -> bool:
 
 def _planned(request: ApprovalRequest, view: RequestView, language: Language) -> Headline:
     if request.spec.dry_run and view.effect:
-        dry_run = Phrase("A dry run changes nothing. What the plan would do: {effect}")
+        dry_run = Phrase("A dry run changes nothing. If it ran: {effect}")
         effect = language.sentences((view.alarm, view.consequences)) or view.effect
         return Headline("", language.word(dry_run.of(effect=effect)))
     *text, caution = view.summary

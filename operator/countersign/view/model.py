@@ -249,13 +249,19 @@ class StepView:
     waits_before: tuple[str, ...] = ()
     folded_rows: tuple[Row, ...] = ()
     """``rows`` with one block for each added or removed part, and without version marks."""
+    shorter: StepView | None = None
+    """The view of its ``ShownChanges``, if it has them. They replace its manifest when folded."""
     changes_nothing: bool = False
     is_routine: bool = False
     """Whether it changes at most version marks, and nothing else about it needs to be read."""
 
     @property
     def folded(self) -> StepView:
-        return replace(self, rows=self.folded_rows)
+        if (own := self.shorter) is None:
+            return replace(self, rows=self.folded_rows)
+        return replace(
+            self, rows=own.folded_rows, path=own.path, compares=own.compares, new_object=""
+        )
 
     @cached_property
     def manifest(self) -> str:

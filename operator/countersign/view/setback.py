@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 from datetime import datetime, timedelta
 
 from countersign.api.approval_request import ApprovalRequest
@@ -17,6 +16,7 @@ from countersign.operations.objects.differences import unquoted
 from countersign.operations.objects.images import short_image
 from countersign.operations.objects.secrets import contains_secret
 from countersign.schema.notices import Notice
+from countersign.text.quoting import quoted
 from countersign.text.suggestions import suggested
 from countersign.view.changes.fields import field_name, short_value
 from countersign.view.headline import is_only_planned
@@ -129,4 +129,4 @@ def _command(request: ApprovalRequest, target: str, revision: int) -> str:
     (namespace, kind, name), own = Workload.parse(target), request.metadata.namespace
     action = f"kubectl rollout undo {kind.lower()}/{name} --to-revision={revision}"
     action += "" if namespace == own else f" -n {namespace}"
-    return suggested(f"propose {shlex.quote(action)} -n {own}")
+    return suggested(f"propose {quoted(action)} -n {own}")

@@ -1,6 +1,6 @@
 """The label of a request: its phase, and what has become of it, as in ``Failed, rolled back``.
 
-The CSV export and MCP have these labels as released strings. Code does not compare them.
+The CSV export and MCP have these labels as released strings. People read ``summary.py`` instead.
 """
 
 from __future__ import annotations
@@ -10,12 +10,10 @@ from enum import Enum
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.causes import Cause
 from countersign.api.conditions import DRY_RUN, ConditionType
-from countersign.api.outcome import ChangeState, Health
+from countersign.api.outcome import ChangeState
 from countersign.api.phase import Phase
 from countersign.api.progress import RollbackOutcome
 from countersign.evidence.outcome import outcome_of
-from countersign.evidence.readings import readings_of
-from countersign.view.model import Tone
 
 
 class Aftermath(Enum):
@@ -51,20 +49,6 @@ _OF_HOLD = {
     "Superseded": Aftermath.HOLD_SUPERSEDED,
     "Expired": Aftermath.HOLD_EXPIRED,
     "Ended": Aftermath.HOLD_ENDED,
-}
-_TONES: dict[Aftermath | Phase | None, Tone] = {
-    Aftermath.UNDONE: "",
-    Aftermath.PARTLY_UNDONE: "warn",
-    Aftermath.REVERTED: "bad",
-    Aftermath.OVERWRITTEN: "",
-    Aftermath.DID_NOT_HELP: "bad",
-    Aftermath.URL_FAILING: "warn",
-    Phase.PENDING: "warn",
-    Phase.APPROVED: "busy",
-    Phase.EXECUTING: "busy",
-    Phase.SUCCEEDED: "good",
-    Phase.FAILED: "bad",
-    Phase.DENIED: "bad",
 }
 
 
@@ -124,32 +108,6 @@ def label_of(request: ApprovalRequest) -> str:
         return "planned only"
     aftermath = aftermath_of(request)
     return f"{request.phase}, {aftermath.value}" if aftermath else str(request.phase)
-
-
-def state_of(request: ApprovalRequest) -> tuple[str, Tone]:
-    """Return the English label for terminals and pages, and whether it is good or bad news.
-
-    Unlike the released label, it also tells how a running request is doing.
-    """
-    label, health = label_of(request), outcome_of(request).health
-    if request.phase is Phase.FAILED and request.status.plan is None:
-        return "Failed to plan", ""
-    if request.is_rolling_back:
-        return f"{label}, rolling back", "bad"
-    if health == Health.FAILING:
-        return label if request.phase.terminal else f"{label}, failing", "bad"
-    if readings_of(request).is_worse:
-        return f"{label}, may fail", "warn"
-    if request.has_lost_hold and not request.undone_by:
-        return label, "bad"
-    # A user has ended the observation, and nothing is known against the change.
-    is_stopped = (
-        request.progress and request.progress.was_canceled_while_observed and not request.spec.keep
-    )
-    of_phase: Tone = (
-        "" if is_stopped or is_finished_dry_run(request) else _TONES.get(request.phase, "")
-    )
-    return label, _TONES.get(aftermath_of(request), of_phase)
 
 
 def is_finished_dry_run(request: ApprovalRequest) -> bool:

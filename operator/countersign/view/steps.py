@@ -14,6 +14,7 @@ from countersign.evidence.outcome import change_details_of
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.view.changes.rows import is_routine, step_view
+from countersign.view.changes.shown import shown_step
 from countersign.view.model import StepStatus, StepView
 from countersign.view.rollback import rollback_limits
 from countersign.view.title import step_title
@@ -50,6 +51,11 @@ def step_views(
     for step in steps:
         values = known.get(step.planned.target.uid or "", {})
         view = step_view(step.planned, language, values)
+        if step.planned.shown is not None:
+            short = shown_step(step.planned)
+            view = replace(
+                view, shorter=step_view(short, language, known.get(short.target.uid or "", {}))
+            )
         # A command that has failed may have done only a part of its work.
         is_unknown = (
             step.state == "Failed"

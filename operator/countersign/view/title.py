@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
@@ -12,12 +13,18 @@ from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import dangers_of_step, severity
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import Plan, PlanStep, are_written_together
-from countersign.parsing.render import action_text, on_one_line
+from countersign.parsing.render import action_title
 from countersign.view.changes.fields import short_value, tag_of
 from countersign.view.changes.net import net_change, object_lines
 from countersign.view.changes.rows import is_routine, version_marks_of
+from countersign.view.changes.shown import (
+    name_in_title,
+    only_follows_config_maps,
+    shown_plan,
+    shown_step,
+)
 from countersign.view.changes.versions import new_version
-from countersign.view.model import NetLine, NetObject, Rank
+from countersign.view.model import NetChange, NetLine, NetObject, Rank
 
 MOST_NAMES = 2
 _BOTH, _NAMED, _LONGEST_FIELDS = 2, 3, 45
@@ -28,10 +35,11 @@ _NEW_VALUE = ("after", "value", "version", "image")
 
 def title(request: ApprovalRequest, language: Language = ENGLISH) -> str:
     """What a request does, even if it could not be planned: ``Set 11 variables of checkout``."""
-    plan, operation = request.status.plan, request.spec.operation
-    if plan is None:
-        return operation.short if operation else on_one_line(action_text(request))
-    return as_undo(request, _plan_title(plan, language), language)
+    if (plan := request.status.plan) is not None:
+        return as_undo(request, _plan_title(shown_plan(plan), language), language)
+    if request.spec.operation is not None:
+        return request.spec.operation.short
+    return action_title(request)
 
 
 def as_undo(request: ApprovalRequest, text: str, language: Language) -> str:
@@ -40,11 +48,11 @@ def as_undo(request: ApprovalRequest, text: str, language: Language) -> str:
     return language.word(undo) if request.spec.undoes and request.status.plan else text
 
 
-def net_summary(request: ApprovalRequest) -> list[str]:
+def net_summary(request: ApprovalRequest, net: NetChange | None = None) -> list[str]:
     """Return the first lines of the net change that the title does not state, for lists."""
     if (plan := request.status.plan) is None:
         return []
-    net = net_change(plan, ENGLISH, {})
+    net = net or net_change(plan, ENGLISH, {})
     lines = [
         f"{changed.heading}: {line.text}"
         for changed in net.objects
@@ -67,6 +75,7 @@ def beyond_title(changed: NetObject, plan: Plan, language: Language) -> Sequence
 
     If the title has only the new value, the line is reduced to the old one: ``image was web:1``.
     """
+    plan = shown_plan(plan)
     step, *later = (step for step in plan.steps if step.described == changed.target)
     line, own = changed.lines[0], _own_title(step)
     if later or changed.lines[1:] or line.is_dangerous or step not in titled_steps(plan):
@@ -87,6 +96,7 @@ def beyond_title(changed: NetObject, plan: Plan, language: Language) -> Sequence
 
 def step_title(step: PlanStep, language: Language) -> str:
     """What one step does: ``Restart web``."""
+    step = shown_step(step)
     own = _own_title(step)
     if new_version(step):
         return language.word(_with_more_changes(own, _unstated_lines(step)))
@@ -109,7 +119,7 @@ def operation_title(operation: Operation, language: Language) -> str:
 def _own_title(step: PlanStep) -> Phrase:
     if version := new_version(step):
         return Phrase("Update {name} to {version}").of(name=step.target.name, version=version)
-    return step.operation.title(step.planned).of(name=step.target.name)
+    return step.operation.title(step.planned).of(name=name_in_title(step))
 
 
 def _unstated_lines(step: PlanStep) -> int:
@@ -117,7 +127,7 @@ def _unstated_lines(step: PlanStep) -> int:
     version = new_version(step)
     lines = object_lines([step], ENGLISH, {})
     images = (line for line in lines if line.field.partition(" (")[0] == "image")
-    return len(lines) - sum(version in line.new for line in images)
+    return len(lines) - sum(version in (line.new, *re.split("[:@]", line.new)) for line in images)
 
 
 def _with_more_changes(text: Phrase, count: int) -> Phrase:
@@ -135,13 +145,13 @@ def _by_fields(steps: Sequence[PlanStep], language: Language) -> Phrase | None:
         return None
     text, named = Phrase("Change {key} of {name}"), fields[:1]
     if lines[0].added:
-        text = Phrase("Add {key} to {name}").of(key=lines[0].added, name=steps[0].target.name)
+        text = Phrase("Add {key} to {name}").of(key=lines[0].added, name=name_in_title(steps[0]))
         return _with_more_changes(text, len(fields) - 1)
     if lines[0].is_removal:
         text = Phrase("Remove {key} from {name}")
     elif len(", ".join(fields)) <= _LONGEST_FIELDS:
         named = fields
-    text = text.of(key=joined(named, language), name=steps[0].target.name)
+    text = text.of(key=joined(named, language), name=name_in_title(steps[0]))
     return _with_more_changes(text, len(fields) - len(named))
 
 
@@ -157,7 +167,7 @@ def titled_steps(plan: Plan) -> Sequence[PlanStep]:
 
 
 def _changing(plan: Plan) -> list[PlanStep]:
-    changing = [step for step in plan.steps if step.changes]
+    changing = [s for s in plan.steps if s.changes and not only_follows_config_maps(s, plan)]
     return [step for step in changing if not is_routine(step)] or changing or list(plan.steps)
 
 
@@ -176,7 +186,8 @@ def _main_updates(steps: Sequence[PlanStep]) -> list[PlanStep]:
     """Return the steps that have the version which most workloads of a release get."""
     versions = list(map(new_version, steps))
     common = [version for version, _ in Counter(filter(None, versions)).most_common(1)]
-    return [step for step, version in zip(steps, versions, strict=True) if version in common]
+    updates = (step for step, version in zip(steps, versions, strict=True) if version in common)
+    return sorted(updates, key=lambda step: step.target.kind == "CronJob")
 
 
 def _beside(steps: Sequence[PlanStep], updates: Sequence[PlanStep]) -> PlanStep | None:
@@ -197,6 +208,10 @@ def _release_title(plan: Plan, updates: Sequence[PlanStep], language: Language) 
     text, other = _own_title(updates[0]).of(name=names), _beside(steps, updates)
     unnamed = (step for step in steps if step not in updates and step is not other)
     count = sum(len(object_lines([step], ENGLISH, {})) for step in unnamed)
+    if stopped := [step.target.name for step in updates if step.scales_to_zero]:
+        stop = Phrase("{title}, and stop all pods of {names}")
+        text = stop.of(title=text, names=some(stopped, language, MOST_NAMES))
+        count -= len(stopped)
     if other is not None:
         both = Phrase("{first} and {second}")
         texts = [language.word(text), step_title(other, language)]

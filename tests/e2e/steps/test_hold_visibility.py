@@ -42,7 +42,7 @@ def test_a_plan_names_the_holds_that_it_ends(team: Team):
     assert ends in warnings(team, "and-back", scale(0), scale(2))
     takeover = warnings(team, "held", scale(3), hold="1h")
     assert "This takes over spec.replicas of" in takeover
-    assert "may not be the one in Git" not in takeover
+    assert "works only if Git has" not in takeover
     assert "hold of" not in warnings(team, "other", "kubectl set env deployment/web A=1")
     assert ends in warnings(team, "delete", "kubectl delete deployment/web")
 
@@ -71,9 +71,9 @@ def test_a_plan_reports_what_is_not_known_about_git(team: Team):
     sync(team)
     assert warnings(team, "steps", scale(0), scale(1), scale(3), hold="1h").count("in Git") == 0
     team.executed("unheld", action=scale(2), verify={"enabled": False})
-    assert "may not be the one in Git" in warnings(team, "second", scale(3), hold="1h")
+    assert "works only if Git has" in warnings(team, "second", scale(3), hold="1h")
     team.kubectl("scale", "deployment/web", "--replicas=4")
-    assert "may not be the one in Git" in warnings(team, "third", scale(3), hold="1h")
+    assert "works only if Git has" in warnings(team, "third", scale(3), hold="1h")
 
     helm = {**in_git(), "metadata": {"name": "chart"}}
     team.kubectl("create", "--field-manager=helm-controller", "-f-", input=json.dumps(helm))
@@ -135,4 +135,4 @@ def test_a_hold_that_takes_over_a_doubtful_field_repeats_the_doubt(team: Team):
     sync(team)
     team.executed("unheld", action=scale(2), verify={"enabled": False})
     held(team, "first", scale(3))  # It takes 2 for the value in Git.
-    assert "may not be the one in Git" in warnings(team, "second", scale(4), hold="1h")
+    assert "works only if Git has" in warnings(team, "second", scale(4), hold="1h")

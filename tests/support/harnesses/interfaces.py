@@ -16,8 +16,10 @@ from countersign.notifications.bots.cards import card_of, present
 from countersign.notifications.bots.telegram import TelegramBot
 from countersign.notifications.channels.webhook import webhook_payload
 from countersign.notifications.message import message_of
+from countersign.notifications.text.payload import headline
 from countersign.server import request_page
 from countersign.server.entries import entry_of as web_row
+from countersign.view.summary import summary_of
 from tests.support.fakes.api_server.clients import body_of
 from tests.support.harnesses.pages import user_who_sees
 from tests.support.harnesses.terminals import plain
@@ -25,6 +27,12 @@ from tests.support.objects.bot_config import CONFIG
 from tests.support.objects.messages import slack_text
 
 BOT = TelegramBot(CONFIG.bots["sre"], ENGLISH)
+
+
+def state_of(request):
+    """Return the state in the plugin's tables, and its tone."""
+    summary = summary_of(request)
+    return summary.short_state, summary.tone
 
 
 def in_text(text):
@@ -66,6 +74,24 @@ def in_words(text):
 def _in_table(lines):
     *_, health, change = lines[1].plain.split()
     return None if health == "-" else health, change
+
+
+def chat_headline(request, now):
+    return headline(message_of(request, "executed", "", now))
+
+
+async def shown_states(request, now):
+    """Return the state in words by the name of the interface."""
+    item = body_of(request)
+    page = await request_page.request(user_who_sees(item), request.metadata.name)
+    return {
+        "list": re.split(" {3,}", Table(COLUMNS).add([item], now)[1].plain)[1],
+        "show": re.split("  +", next(details(request, now)).plain)[1],
+        "web list": web_row(request).result,
+        "web page": unescape(re.search('<span class="phase">(.*?)</span>', page)[1]),
+        "MCP": answers.summary(request).state or str(request.phase),
+        "CSV": dict(zip(audit.COLUMNS, audit.row(request), strict=True))["State"],
+    }
 
 
 async def shown_outcomes(request, now):

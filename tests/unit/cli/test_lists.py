@@ -236,18 +236,24 @@ def test_options_filter_the_history(capsys: pytest.CaptureFixture[str]) -> None:
     )
 
 
+HAPPENED = {"status": "True", "reason": "x", "lastTransitionTime": "2026-11-27T11:59:00Z"}
+EXECUTED = {"type": "Executed", **HAPPENED}
+
+
 def test_the_table_marks_a_rollout_whose_pods_fail() -> None:
     web = {"name": "Deployment shop/web", "ready": 2, "desired": 3, "trouble": "A pod is failing."}
-    assert "Executing, may fail" in table(item(phase="Executing", status={"workloads": [web]}))[1]
+    running = item(phase="Executing", status={"workloads": [web], "conditions": [EXECUTED]})
+    assert "Executing, failing" in table(running)[1]
 
 
 def test_history_shows_when_requests_ended_and_reverts() -> None:
-    happened = {"status": "True", "reason": "x", "lastTransitionTime": "2026-11-27T11:59:00Z"}
-    conditions = [{"type": each, **happened} for each in ("Finished", "Reverted")]
+    conditions = [{"type": each, **HAPPENED} for each in ("Executed", "Finished", "Reverted")]
     done = item(phase="Succeeded", status={"conditions": conditions})
-    assert past(done)[1].startswith("1m ago   scale-web   Succeeded, reverted   agent")
-    undone = past(item(phase="Succeeded", status={"undoneBy": "undo-web"}))
-    assert "Succeeded, undone" in undone[1]
+    assert past(done)[1].startswith("1m ago   scale-web   Overwritten   agent")
+    result = {"durationMilliseconds": 1, "message": "Done.", "changed": True}
+    undone = {"undoneBy": "undo-web", "result": result}
+    undone = past(item(phase="Succeeded", status=undone))
+    assert "Undone" in undone[1]
     assert undone[2:] == [TITLE, "  undone by undo-web"]
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import json
 from collections.abc import Callable
+from typing import Any
 
 import pytest
 
@@ -44,8 +45,8 @@ def test_wait_follows_a_request_to_its_end(
 ) -> None:
     beside_spinner = []
 
-    def update_and_draw(log: ProgressLog, request: ApprovalRequest) -> None:
-        UPDATE(log, request)
+    def update_and_draw(log: ProgressLog, request: ApprovalRequest, *old: Any) -> None:
+        UPDATE(log, request, *old)
         if not request.phase.terminal:
             beside_spinner.append(progress[-1]())
 

@@ -87,7 +87,9 @@ ROWS: tuple[tuple[dict[str, Any], str], ...] = (
 
 @for_each(("parts", "cells"), ROWS)
 def test_a_row_has_all_that_is_known_of_a_request(parts: dict[str, Any], cells: str) -> None:
-    assert "|".join(audit.row(pending(**parts))) == f"{cells}||"  # It has measured nothing.
+    *row, state = audit.row(request := pending(**parts))
+    assert "|".join(row) == f"{cells}||"  # It has measured nothing.
+    assert state.startswith(request.phase)
 
 
 def test_a_name_with_a_comma_is_not_read_as_two_approvers() -> None:

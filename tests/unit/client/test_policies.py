@@ -120,7 +120,7 @@ async def test_the_request_that_is_undone_is_read_if_a_policy_lets_users_do_that
     undo = pending(name="undo", spec={"undoes": "scale-web", "requestedBy": "alice"})
     found, paths = await explained(alone, listed(), listed(), item(), of=undo)
     assert paths[-1].endswith(path)
-    assert "alice was not the sole approver of shop/scale-web" in found.explanation.not_automatic[0]
+    assert "alice did not approve shop/scale-web alone" in found.explanation.not_automatic[0]
     found, _ = await explained(alone, listed(), listed(), FORBIDDEN, of=undo)
     assert found.unseen == ("You may not read request scale-web.",)
     for answers, of in (

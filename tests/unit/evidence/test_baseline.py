@@ -83,8 +83,8 @@ async def test_a_value_that_does_not_help_is_rolled_back_once_each_container_has
 async def test_a_value_that_no_container_has_read_stays_and_is_no_success():
     harness = await IncidentHarness(incident(state="down", fault="probe"), OTHER_SETTING).repaired()
     assert (harness.condition("Verified"), rollback_at(harness)) == ("False/OutcomeUnknown", None)
-    assert "Restart its pods" in harness.message
-    assert "If they then fail, undo this request, because no rollback will." in harness.message
+    assert "Restart them" in harness.message
+    assert "undo this request if they fail." in harness.message
 
 
 @in_virtual_time

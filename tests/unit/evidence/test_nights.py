@@ -162,6 +162,7 @@ def test_an_untouched_workload_that_was_broken_rolls_nothing_back(untouched, rol
     (request,) = run(Night(form="file", untouched=untouched, rollback=rollback)).requests
     assert (request.cause, request.rolled_back, request.health) == (None, None, "Failing")
     assert request.message.startswith("reports is still")
+    assert "this request has not changed its pods" in request.message
 
 
 @pytest.mark.parametrize(("new", "is_kept"), [("work", True), ("fail", False)])

@@ -235,7 +235,7 @@ async def test_a_later_step_whose_value_is_already_there_succeeds(action, replic
 
 @pytest.mark.parametrize(
     ("then", "says"),
-    [((), "No pod of web is known to run the change yet."), ((IMAGE,), "web is healthy.")],
+    [((), "Its pods read the change only after a restart."), ((IMAGE,), "web is healthy.")],
 )
 @in_virtual_time
 async def test_pods_that_have_not_read_a_changed_config_map_are_not_evidence(then, says):

@@ -87,10 +87,10 @@ def privileged():
 @pytest.mark.parametrize(
     ("actions", "options", "why"),
     [
-        ([f"{DF} /"], {}, 'are only "df -h", "uptime"'),
-        (["kubectl exec web-abc-1 -- df"], {}, "are only"),
+        ([f"{DF} /"], {}, 'unlike "df -h", "uptime"'),
+        (["kubectl exec web-abc-1 -- df"], {}, "needs an approval"),
         (["kubectl exec web-abc-1 -- 'df -h'"], {}, "without the quotes"),
-        ([DF, "kubectl exec web-abc-1 -- env"], {}, "are only"),
+        ([DF, "kubectl exec web-abc-1 -- env"], {}, "needs an approval"),
         ([DF, RESTART_WEB], {}, "Waiting"),
         ([DF, "kubectl rollout status deployment/web"], {}, "Waiting"),
         ([DF], {"live": privileged()}, "critical risk"),
@@ -100,11 +100,11 @@ def privileged():
         ([DF], {"live": mounting("/var/run")}, "critical risk"),
         ([DF], {"live": mounting("/var/log", hostNetwork=True)}, "critical risk"),
         ([DF], {"live": mounting("/var/log"), "risk_level": "critical"}, "critical risk"),
-        (["kubectl exec web-abc-1 -- env"], {"live": mounting("/var/log")}, "are only"),
+        (["kubectl exec web-abc-1 -- env"], {"live": mounting("/var/log")}, "needs an approval"),
         ([DF], {"required_signatures": 1}, "requiredSignatures"),
         ([DF], {"submitted_by": "velero"}, "backup"),
         ([DF], {"policies": (TEAM, policy(signatures=1))}, "has no approvedCommands"),
-        ([DF], {"policies": (TEAM, policy(approvedCommands=[["ps"]]))}, 'only "ps"'),
+        ([DF], {"policies": (TEAM, policy(approvedCommands=[["ps"]]))}, 'unlike "ps"'),
         ([DF], {"policies": (policy(match={"targetNames": ["db-*"]}, **LISTS),)}, "Waiting"),
     ],
 )

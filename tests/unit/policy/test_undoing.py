@@ -111,7 +111,7 @@ def restored(of: ApprovalRequest) -> ApprovalRequest:
     return of.model_copy(update={"metadata": marked})
 
 
-SOMEBODY_ELSES = "was not the sole approver of shop/scale-web"
+SOMEBODY_ELSES = "did not approve shop/scale-web alone"
 
 
 @pytest.mark.parametrize(

@@ -340,3 +340,28 @@ async def test_the_inbox_reports_a_stop_without_access_to_policies(site: Site) -
     page = await inbox(site.alice)
     assert page.count("<b>Suspended</b>: Failover.") == 1
     assert page.count('class="warning">Suspended') == 2
+
+
+async def test_the_history_finds_approvers_and_own_approvals(site: Site) -> None:
+    def approved(signer: str, **how: Any) -> dict[str, Any]:
+        signatures = [{"signer": signer, "decision": "Approve"}]
+        approval = {"signers": [signer], **how}
+        return {"spec": {"signatures": signatures}, "status": {"approval": approval}}
+
+    site.put("one", **approved("dana@example.com", mode="Signatures"))
+    site.put("two", **approved("erin", mode="BreakGlass"))
+    site.put("three", **approved("agent", mode="BreakGlass", ownRequest=True))
+    assert await site.names(q="dana") == {"one"}
+    assert await site.names(q="break-glass") == await site.names(approval="break-glass")
+    assert await site.names(approval="break-glass") == {"two", "three"}
+    assert await site.names(approval="own") == await site.names(q="alone") == {"three"}
+    assert "person=dana%40example.com" in await history(site.alice, Filter(older="yes"))
+
+
+async def test_running_requests_come_first_and_a_scheduled_one_says_when(site: Site) -> None:
+    site.put("one", "Executing", metadata={"creationTimestamp": "2026-11-27T10:00:00Z"})
+    scheduled = {"spec": {"notBefore": "2036-01-01T19:00:00Z"}, "status": {"missingSignatures": []}}
+    site.put("two", "Pending", **scheduled)
+    page = await history(site.alice, Filter(older="yes"))
+    assert page.index("/requests/shop/one") < page.index("/requests/shop/two")
+    assert re.search(r"Scheduled</span> <span[^>]*>starts at <time[^>]*2036-01-01T19", page)

@@ -146,9 +146,11 @@ def test_the_worst_count_is_the_lowest_share(table, worst):
     assert worst_count(replace(DOWN, table=table)) == worst
 
 
-async def test_each_tone_has_an_icon_of_its_own_shape(page_with):
-    tones = ("good", "bad", "warn", "busy", "")
-    pages = [await page_with(replace(DOWN, tone=tone), "Succeeded") for tone in tones]
+async def test_each_tone_has_an_icon_of_its_own_shape(page_with, monkeypatch):
+    tones, pages = ("good", "bad", "warn", "busy", ""), []
+    for tone in tones:
+        monkeypatch.setattr("countersign.server.request_page.symbol_of", lambda _, own=tone: own)
+        pages.append(await page_with(DOWN, "Succeeded"))
     assert len({between(page, '<svg class="icon', "</svg>") for page in pages}) == len(tones)
 
 
@@ -205,7 +207,7 @@ async def test_no_value_stands_out_after_another_writer_has_replaced_it():
 async def test_a_success_with_a_failing_url_is_red_only_in_its_health():
     item = await ended(Workload(2), url=lambda _: 503)
     page, listed = await page_of(item), await history(user_who_sees(item), Filter(older="yes"))
-    assert '<span class="phase">Succeeded</span>' in page
+    assert '<span class="phase">Applied, failing</span>' in page
     for shown in (page, listed):
         assert 'data-health="Failing" data-change="Applied"' in shown
     assert 'class="verdict bad"' in page
@@ -219,8 +221,8 @@ async def test_a_success_with_a_failing_url_is_red_only_in_its_health():
 @in_virtual_time
 async def test_only_a_success_has_the_green_check():
     good, bad = await ended(Workload(2)), await ended(Workload(2, OK, CRASHING))
-    assert await in_the_history(good) == ("good", "Applied, healthy")
-    assert await in_the_history(bad) == ("back", "Rolled back, healthy")
+    assert await in_the_history(good) == ("good", "Succeeded, healthy")
+    assert await in_the_history(bad) == ("back", "Rolled back, now healthy")
     assert 'class="verdict good"' in await page_of(good)
     assert 'class="verdict back"' in await page_of(bad)
     assert "icon good" not in await page_of(bad)
@@ -231,7 +233,7 @@ async def test_only_a_success_has_the_green_check():
 async def test_a_canceled_request_does_not_look_like_a_bad_release():
     item = await ended(Workload(2, OK, CRASHING))
     item["status"]["progress"]["failure"]["cause"] = "RollbackRequested"
-    assert await in_the_history(item) == ("back", "Cancelled, rolled back, healthy")
+    assert await in_the_history(item) == ("back", "Rolled back, cancelled, now healthy")
 
 
 @pytest.mark.slow

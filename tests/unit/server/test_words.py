@@ -13,7 +13,6 @@ import pytest
 
 from countersign.i18n.catalogue import PLACEHOLDER, read_texts
 from countersign.server import states, words
-from countersign.server.entries import NOTED
 from countersign.server.rules import PROTECTED
 from tests.support.for_each import for_each
 from tests.support.objects.builders import START
@@ -25,8 +24,6 @@ OUTCOMES = "Pending Approved Executing Succeeded Failed Denied Expired Cancelled
 MADE_OF_PARTS = {
     *OUTCOMES.split(),
     *states.HEALTH.values(),
-    *states.CHANGE.values(),
-    *(aftermath.value for aftermath in NOTED),
     *("low", "medium", "high", "critical"),
     *("low risk", "medium risk", "high risk", "critical risk"),
     *PROTECTED.values(),

@@ -11,9 +11,9 @@ from countersign.view.headline import headline
 from countersign.view.request import view_of
 from countersign.view.result.build import result_of
 from countersign.view.result.message import result_text
-from countersign.view.state import state_of
 from countersign.view.title import operation_title
 from tests.support.for_each import for_each
+from tests.support.harnesses.interfaces import state_of
 from tests.support.objects.builders import item, pending, plan_step, scaled_back
 from tests.support.objects.plans import PRIVILEGED, creation, executing, step, with_steps
 from tests.support.objects.sequences import (
@@ -80,7 +80,7 @@ def test_a_new_object_is_yaml_unless_the_plan_hides_a_value():
     ("command", "title"),
     [
         (["redis-cli", "FLUSHALL"], "Run redis-cli FLUSHALL in db"),
-        (["sh", "-c", "a\nb"], "Run sh -c 'a b' in db"),
+        (["sh", "-c", "a\nb"], "Run sh -c $'a\\nb' in db"),
         (["mysql", "--password=hunter2-hunter2"], "Run a command in db"),
         (["sh", "-c", SCRIPT], "Run a command in db"),
     ],
@@ -96,7 +96,7 @@ def test_a_dry_run_shows_no_alarm():
         pending(phase="Succeeded", spec={"dryRun": True}, status={"plan": plan})
     )
     assert alarm == ""
-    assert text.startswith("A dry run changes nothing. What the plan would do: Starts new")
+    assert text.startswith("A dry run changes nothing. If it ran: Starts new")
 
 
 def running(*words):
@@ -203,7 +203,7 @@ NO_HELP = {"answer": "No", "reason": "Unhealthy", "message": "Pods restart.", "a
 @for_each(
     ("status", "first", "account", "tone"),
     [
-        ({}, "The health of web is unknown.", DONE, "good"),
+        ({}, "The health of web is unknown.", DONE, "warn"),
         (
             {"helped": NO_HELP},
             "The change did not help.",
@@ -214,7 +214,7 @@ NO_HELP = {"answer": "No", "reason": "Unhealthy", "message": "Pods restart.", "a
             {"conditions": [FINISHED, condition("Reverted")]},
             "Another writer has overwritten the change.",
             "Reverted.",
-            "bad",
+            "warn",
         ),
         (
             {"undoneBy": "undo-it"},
@@ -222,8 +222,8 @@ NO_HELP = {"answer": "No", "reason": "Unhealthy", "message": "Pods restart.", "a
             "The result of request undo-it has the health since then.",
             "",
         ),
-        (hold("Held"), "The health of web is unknown.", f"{DONE} Held.", "good"),
-        (hold("Expired"), "It is unknown whether the change is in place.", "Expired.", "bad"),
+        (hold("Held"), "The health of web is unknown.", f"{DONE} Held.", "warn"),
+        (hold("Expired"), "It is unknown whether the change is in place.", "Expired.", "warn"),
     ],
 )
 def test_after_a_success_the_result_shows_the_latest_state(status, first, account, tone):
@@ -246,7 +246,7 @@ def test_during_a_rollback_the_result_shows_the_cause_and_not_the_plan():
     assert (
         result_text(request) == "The request failed, and the change is being rolled back. It broke."
     )
-    assert state_of(request) == ("Executing, rolling back", "bad")
+    assert state_of(request) == ("Rolling back, may be failing", "warn")
 
 
 def test_a_result_of_an_older_release_is_shown_as_it_was_written():

@@ -8,8 +8,8 @@ import pytest
 
 from countersign.view.offers import Permissions, advised_undo, offers
 from countersign.view.request import view_of
-from countersign.view.state import state_of
 from tests.support.fakes.pod_controller import PodController
+from tests.support.harnesses.interfaces import state_of
 from tests.support.harnesses.reconciler import OperatorHarness, ReconcilerHarness
 from tests.support.harnesses.rollbacks import IMAGE, failed, spec_of
 from tests.support.objects.builders import after
@@ -53,7 +53,9 @@ async def test_an_observed_change_can_be_kept_or_rolled_back_now(roll_back, imag
     assert harness.condition("Verified") == "False/Stopped"
     assert not request.status.result.note.needs_attention
     assert (harness.result.state, harness.counts()[-1]) == ("web is healthy.", "2/2")
-    assert state_of(request)[0] == ("Failed, rolled back" if roll_back else "Failed, change kept")
+    assert state_of(request)[0] == (
+        "Rolled back, cancelled" if roll_back else "Cancelled, change kept"
+    )
 
 
 @in_virtual_time

@@ -41,7 +41,7 @@ async def test_a_recovery_is_one_calm_line_and_the_rest_is_in_the_past():
     assert "keeps restarting" in note.cause
     assert note.advice == ()
     result = result_of(request)
-    assert (result.tone, result.alarms, result.table[0].now.written) == ("good", (), "2/2")
+    assert (result.tone, result.alarms, result.table[0].now.written) == ("warn", (), "2/2")
     for text in (plain(details(request, NOW)), answers.summary(request).message):
         assert text.index(note.state) < text.index(note.happened) < text.index(note.cause[:28])
     chat = in_chat(request)

@@ -27,7 +27,7 @@ from countersign.evidence.outcome import outcome_of
 from countersign.i18n.language import ENGLISH
 from countersign.incidents.status import incident_name
 from countersign.operations.objects.secrets import without_secrets
-from countersign.parsing.render import action_text, render
+from countersign.parsing.render import action_text, manifest_text, render
 from countersign.schema.models import format_seconds
 from countersign.schema.resources import DEFAULT_NAMESPACE, INDEX_CLUSTER_KEY, NAMESPACE_VARIABLE
 from countersign.text.untrusted import clip_words, escape
@@ -37,7 +37,7 @@ from countersign.view.result.table import table_of
 from countersign.view.sections import sections_of
 from countersign.view.state import label_of, revert_of
 from countersign.view.steps import reported_steps, state_label, step_line
-from countersign.view.title import title
+from countersign.view.summary import summary_of
 
 if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
@@ -86,6 +86,7 @@ COLUMNS = (
     "Review comment",
     "Health at the end",
     "Counts at the end",
+    "State",
 )
 _FORMULA = re.compile(r'(^|;)(?=[\s"]*[=+\-@＝＋－＠])')
 """The beginning of a formula.
@@ -118,13 +119,13 @@ async def cluster_name(client: Client) -> str:
 def row(request: ApprovalRequest, cluster: str = "") -> list[str]:
     """The cells of a request, in the order of ``COLUMNS``. Times are in UTC."""
     spec, status, times = request.spec, request.status, _signing_times(request)
-    outcome = outcome_of(request)
+    outcome, summary = outcome_of(request), summary_of(request)
     cells = (
         format_seconds(request.metadata.creation_timestamp),
         request.metadata.namespace,
         request.metadata.name,
         spec.requested_by,
-        title(request) if status.plan else action_text(request),
+        summary.title if status.plan or manifest_text(request) else action_text(request),
         status.target,
         status.risk_level,
         ", ".join(_signatures(request)),
@@ -148,6 +149,7 @@ def row(request: ApprovalRequest, cluster: str = "") -> list[str]:
         outcome.change,
         *_review(request),
         *_at_the_end(request),
+        summary.state,
     )
     return [_FORMULA.sub(r"\1'", escape(each or "")) for each in cells]
 

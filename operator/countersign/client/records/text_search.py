@@ -6,15 +6,23 @@ from collections.abc import Iterator
 from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.status import ApprovalMode
 from countersign.parsing.render import action_text
 
 
 def mentions(request: ApprovalRequest, text: str) -> bool:
-    """Whether a request contains all words of a text: what is done, why, who asks, its phase."""
+    """Whether a request contains all words of a text: what is done, why, by whom, its phase.
+
+    The words ``break-glass`` and ``alone`` find such approvals.
+    """
     spec, status = request.spec, request.status
     plan = status.plan.summary if status.plan is not None else None
     texts = (request.key, action_text(request), plan, spec.description, status.target)
-    return contains((*texts, spec.requested_by, str(request.phase)), text)
+    people = (spec.requested_by, *(each.signer for each in spec.signatures))
+    approval = status.approval
+    is_emergency = approval is not None and approval.mode is ApprovalMode.BREAK_GLASS
+    modes = (is_emergency and "break-glass", approval and approval.own_request and "own alone")
+    return contains((*texts, *people, *modes, str(request.phase)), text)
 
 
 def contains(value: Any, text: str) -> bool:

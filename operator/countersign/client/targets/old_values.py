@@ -19,6 +19,7 @@ from countersign.operations.objects.differences import differences, field_path
 from countersign.operations.objects.fields import value_at
 from countersign.operations.reverse.saved_values import SavedValues
 from countersign.view.changes.rows import DELETED_CONTENT, saved_key
+from countersign.view.changes.shown import shown_step
 from countersign.view.request import OldValues
 
 _NOT_CONTENT = ("apiVersion", "kind", "metadata", "status")
@@ -29,8 +30,9 @@ async def read(client: Client, request: ApprovalRequest) -> OldValues:
 
     A ConfigMap's old values stay hidden if it has changed since the plan was made.
     """
-    steps = [step.planned for step in request.steps]
-    found = await gather(*(_of_step(client, step) for step in steps))
+    shown = (shown_step(step.planned) for step in request.steps)
+    steps = [step for step in shown if step.is_deletion or step.target.kind == "ConfigMap"]
+    found = await gather(*(_of_step(client, step) for step in steps)) if steps else ()
     values: dict[str, dict[str, str]] = {}
     for step, each in zip(steps, found, strict=True):
         if each:  # Of several steps on one object, the first has the value before the request.
@@ -56,6 +58,8 @@ async def _of_step(client: Client, step: PlanStep) -> Mapping[str, str]:
     }
     if target.kind != "ConfigMap" or not hidden:
         return {}
+    if step.shown and step.shown.replaces:
+        target = target.model_copy(update={"name": step.shown.replaces})
     live = await live_objects.read(client, target)
     if set(hidden.values()) != {f"{prefix}{part(live, 'metadata').get('resourceVersion')}"}:
         return {}

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Iterator
 
 from countersign.operations.model.operation import Operation, Polled
@@ -10,6 +9,7 @@ from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.rollback_rollout import rollback_of
 from countersign.parsing.render import render
 from countersign.schema.notices import Notice, sentence
+from countersign.text.quoting import quoted
 from countersign.text.suggestions import suggested
 
 
@@ -36,4 +36,4 @@ def continuation(plan: Plan, step: PlanStep) -> Iterator[Notice]:
 def _proposal(operation: Operation) -> str:
     """Return the command that proposes an operation. Most teams cannot run it with kubectl."""
     namespace = next(iter(operation.all_targets)).namespace
-    return suggested(f"propose -n {namespace} {shlex.quote(render(operation))}")
+    return suggested(f"propose -n {namespace} {quoted(render(operation))}")

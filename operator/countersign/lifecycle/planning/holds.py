@@ -6,7 +6,6 @@ hold.
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
@@ -34,6 +33,7 @@ from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.gitops import ARGO_CD
 from countersign.parsing.render import on_one_line
 from countersign.schema.notices import MERGE_UNSEEN, NOT_HELD, Notice
+from countersign.text.quoting import quoted
 from countersign.text.suggestions import suggested
 from countersign.text.untrusted import clip
 
@@ -194,8 +194,8 @@ def _git_value_warnings(
 def doubt_about(target: ObjectReference, keys: values.Keys) -> Notice:
     """Return the warning that a field's present value may not be the one in Git."""
     text = (
-        f"The present value of {field_of(keys, target)} may not be the one in Git. If it is not, "
-        "the next sync ends the hold and reverts the change."
+        f"The hold works only if Git has the present value of {field_of(keys, target)}. Otherwise, "
+        "the next sync reverts the change."
     )
     return Notice.of(_DOUBT, text, target.described)
 
@@ -274,5 +274,5 @@ def _suggest_hold(request: ApprovalRequest, warning: Notice) -> Notice:
     if is_plain and len(text) <= _COMMAND_LIMIT:
         offer = "To keep the change until then (Kubernetes 1.36 or later)"
         namespace = request.metadata.namespace
-        command = suggested(f"propose -n {namespace} --hold 4h {shlex.quote(text)}")
+        command = suggested(f"propose -n {namespace} --hold 4h {quoted(text)}")
     return Notice.of(warning.reason, f"{warning.text} {offer}", warning.target, command)

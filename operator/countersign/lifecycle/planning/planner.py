@@ -29,6 +29,7 @@ from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.planning.plan_builder import PlanBuilder
 from countersign.lifecycle.planning.present_health import with_present_health
 from countersign.lifecycle.planning.rollback_plan import RollbackPlanner
+from countersign.lifecycle.planning.shown_changes import with_shown_changes
 from countersign.lifecycle.planning.target_lookup import look_up
 from countersign.lifecycle.planning.url_warnings import RoundsOf, url_warnings
 from countersign.lifecycle.planning.waits import WaitPlanner
@@ -123,6 +124,7 @@ class Planner:
         risk, reasons = _effective_risk(request, *assessor.assess(builder.assessed))
         steps = _with_owner_steps(waits.added_to(builder.plan_steps(assessor)), cautions)
         steps = _with_limits_of_tests(request, with_held_fields(request, steps, objects))
+        steps = await with_shown_changes(api, steps, drafts)
         certain_failures = self._why_it_would_fail(
             request, zip(steps, drafts, strict=True), safeguards
         )
@@ -415,7 +417,7 @@ def _within_size_limit(plan: Plan) -> Plan:
 def _shortened(step: PlanStep) -> PlanStep:
     """Return a smaller copy of a step, without the full values of its changes."""
     dangers = tuple({(each.reason, each.variant): each for each in step.dangers or ()}.values())
-    return step.model_copy(update={"all_changes": (), "dangers": dangers})
+    return step.model_copy(update={"all_changes": (), "dangers": dangers, "shown": None})
 
 
 def _reject_look_alikes(changes: Iterable[Change]) -> None:

@@ -30,12 +30,9 @@ async def url_warnings(
     """Return a warning for each URL that fails now, or one if the plan ignores all URLs."""
     checks = safeguards.url_checks
     if checks and only_stops_workloads(steps):
-        text = "This request only stops workloads, so a URL that goes down triggers no rollback."
+        text = "If a checked URL goes down, these workloads stay stopped."
         if safeguards.rollback_required:  # No other plan can be approved by its requester.
-            text = (
-                "This request only stops workloads, so a URL that goes down triggers no rollback, "
-                "unless the requester approves it alone."
-            )
+            text += " They are started again only if the requester has approved alone."
         return [Notice.of("UrlsIgnored", text)]
     if rounds_of is None or not checks:
         return []

@@ -21,6 +21,7 @@ from countersign.notifications.protection import Message, ProtectionNotification
 from countersign.text.untrusted import clip_words
 from countersign.view.model import Tone
 from countersign.view.result.model import ResultView
+from countersign.view.summary import summary_of
 
 _WEAKENED = {
     ProtectionStep.ENDED: "Namespace protection ended",
@@ -60,6 +61,8 @@ def headline(message: Message, language: Language = ENGLISH) -> str:
         if request.skips_required_rollback:
             parts.insert(0, language.word(Phrase("Required rollback skipped")))
         heading, _ = split_heading(result, language)
+        if rollback := summary_of(request, language).rollback:  # A phone shows only the start.
+            heading = language.word(Phrase("{title}: {text}").of(title=rollback, text=heading))
         return " · ".join((f"{_SYMBOLS[result.tone]} {heading}", *parts))
     if risk := request.status.risk_level:  # Not what the requester claims.
         parts.append(language.translate(f"risk {risk}"))

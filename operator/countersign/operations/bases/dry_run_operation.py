@@ -156,6 +156,8 @@ class DryRunOperation(Operation):
         kind, found = self.one.kind, NO_PODS
         if is_only_record(tuple(changes)) or (kind != "Pod" and _are_labels(changes)):
             return NO_PODS
+        if not changes or self.one.group_kind == "HorizontalPodAutoscaler.autoscaling":
+            return NO_PODS
         if built_in(kind, self.one.api_version) is None:
             found = affected.of_unknown_kind(self.one)
         elif kind in POD_CONTROLLERS:

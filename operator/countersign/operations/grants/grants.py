@@ -94,7 +94,8 @@ class Grants:
         values = (
             f"teams.{namespace}.{key}: [{', '.join(words)}]" for _, key, words in self._lists()
         )
-        return f"Helm manages the account, so add these values to the chart: {'; '.join(values)}"
+        start = "An administrator can add these values to Countersign's Helm chart"
+        return f"{start}: {'; '.join(values)}"
 
     def consequences(self, account: JsonObject | None) -> list[str]:
         """Return sentences about what else these grants allow, for an administrator.

@@ -87,14 +87,21 @@ class Assessor:
     def assess(self, drafts: Sequence[tuple[Operation, Draft]]) -> Assessment:
         """Return the highest risk of the drafts that change something, or of all if none does.
 
-        Among equal risks, the reasons are those of the most dangerous change that was requested.
+        Among equal risks, the reasons are those of the most dangerous change that was requested,
+        and of mere labels only if nothing else changes.
         """
         changing = [(operation, draft) for operation, draft in drafts if draft.changes]
         ranked = []
         for operation, draft in changing or drafts:
             dangers = self.dangers(operation, draft)
             assessment = self._assess(operation, draft, dangers)
-            order = (not draft.is_reverse, severity(dangers), not operation.is_supporting)
+            is_substantial = any(not c.field.startswith("metadata.") for c in draft.changes)
+            order = (
+                not draft.is_reverse,
+                severity(dangers),
+                is_substantial,
+                not operation.is_supporting,
+            )
             ranked.append(((assessment.risk.rank, *order), assessment))
         return max(ranked, key=lambda pair: pair[0])[1]
 

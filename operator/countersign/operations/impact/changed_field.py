@@ -152,6 +152,19 @@ class ChangedField:
         return not {*map(str, self.before)} <= {*map(str, kept)}
 
     @property
+    def names_its_cron_job(self) -> bool:
+        """Whether it is part of the owner that ``kubectl create job --from`` gives a new Job."""
+        if not (
+            self.is_new and (self.kind, *self.path[:2]) == ("Job", "metadata", "ownerReferences")
+        ):
+            return False
+        owner = self.new_value_at(3)
+        return isinstance(owner, dict) and (owner.get("apiVersion"), owner.get("kind")) == (
+            "batch/v1",
+            "CronJob",
+        )
+
+    @property
     def is_replicas(self) -> bool:
         return ".".join(self.path) in (REPLICAS, SCALED_REPLICAS, "spec.maxReplicas")
 

@@ -305,10 +305,12 @@ RULES = (
     ),
     Rule(
         "Deletion",
-        lambda field: field.changes_any("finalizers", "ownerReferences"),
+        lambda field: (
+            field.changes_any("finalizers", "ownerReferences") and not field.names_its_cron_job
+        ),
         lambda _: "its finalizers or owners change, which decide when it is deleted",
-        Phrase("This changes when the object is deleted."),
-        Phrase("Changes when {name} is deleted."),
+        Phrase("Owners and finalizers decide when the object is deleted."),
+        Phrase("Changes an owner or finalizer of {name}, which decides when it is deleted."),
         raises="privileges",
     ),
     _privilege(

@@ -222,7 +222,9 @@ def _helm(operation: Operation, draft: Draft) -> Iterator[Caution]:
         text = f"Helm manages {where}, and the next helm upgrade may create it again."
         yield Caution(Notice.of("Helm", text, where))
         return
-    fields = (*_overwritten(draft, HELM), *_taken_from_helm(draft))
+    # A team that releases files has left Helm, so only the handover of a field is news to it.
+    taken_before = () if operation.manifest else _taken_from_helm(draft)
+    fields = (*_overwritten(draft, HELM), *taken_before)
     marks = {change.field for change in draft.changes if is_version_mark(change)}
     fields = tuple(sorted(fields, key=marks.__contains__))
     if not fields or draft.is_reverse:

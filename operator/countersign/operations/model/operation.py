@@ -235,7 +235,8 @@ class Operation(Definition, ABC):
             for change in step.changes
             if step.target.kind == "Pod" or not is_version_mark(change)
         )
-        return phrases.unless_zero(phrases.REPLACES if replaces else phrases.AFFECTS, pods)
+        affected = phrases.unless_zero(phrases.REPLACES if replaces else phrases.AFFECTS, pods)
+        return *affected, *phrases.added_pods(step.changes for step in steps)
 
     def in_words(self, change: Change) -> bool:
         """Whether the values of a change are descriptions, rather than values of the object."""

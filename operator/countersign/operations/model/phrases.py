@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Sequence
+
 from countersign.i18n.phrase import Phrase
-from countersign.operations.model.change import Change
+from countersign.operations.model.change import Change, replica_change
 
 REMOVES = Phrase("Removes {count} pod.", "Removes {count} pods.")
 REPLACES = Phrase("Replaces {count} pod.", "Replaces {count} pods.")
@@ -12,6 +14,13 @@ AFFECTS = Phrase("Affects {count} pod.", "Affects {count} pods.")
 
 def unless_zero(phrase: Phrase, count: int) -> tuple[Phrase, ...]:
     return (phrase.of(count=count),) if count else ()
+
+
+def added_pods(steps: Iterable[Sequence[Change]]) -> tuple[Phrase, ...]:
+    """Say how many pods the changes of some steps add to workloads that exist."""
+    scaled = (each for each in map(replica_change, steps) if each and each.before is not None)
+    count = sum(max(each.after - (each.before or 0), 0) for each in scaled)
+    return unless_zero(Phrase("Adds {count} pod.", "Adds {count} pods."), count)
 
 
 def last_key(change: Change) -> str:

@@ -25,6 +25,7 @@ from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import Safeguards
 from countersign.operations.model.setback import Setback
+from countersign.operations.model.shown_changes import ShownChanges
 from countersign.operations.model.target import FUTURE_UID, ObjectReference, Target
 from countersign.operations.model.version_guard import guard, is_guard
 from countersign.operations.model.wait import MAX_WAITS, Wait
@@ -131,6 +132,11 @@ class PlanStep(Model):
         default=None,
         description="For a rollout undo: the revision that it restores. Absent in older plans.",
         ge=1,
+    )
+    shown: ShownChanges | None = Field(
+        default=None,
+        description="What summaries show instead of changes, if those would mislead or bury the "
+        "difference. Not part of the digest.",
     )
     dangers: tuple[Danger, ...] | None = Field(
         default=None,

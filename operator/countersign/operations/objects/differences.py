@@ -12,6 +12,8 @@ from collections import Counter
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
+from itertools import count, product
+from operator import sub
 from typing import Any
 
 from countersign.cluster.interface import JsonObject
@@ -25,6 +27,9 @@ LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _PLAIN_KEY = re.compile(r"[A-Za-z0-9_-]+", re.ASCII)
 _QUIET_KEY = re.compile(r"[A-Za-z0-9._/:-]+", re.ASCII)
 _LONGEST_JSON = 1024
+_INDEX = re.compile(r"\[(?:\d+|order)\]")
+_MOST_PAIRS = 10_000
+"""Longer lists are compared by position, because the cost of matching grows with the square."""
 EMPTIED = "…"
 """The old value of a map or list whose former content has changes of its own."""
 ABSENT: Any = object()
@@ -53,14 +58,20 @@ class Difference:
     after: Any
 
 
-def compare(before: Any, after: Any, path: Path = ()) -> Iterator[Difference]:
-    """Yield all fields that differ, in order."""
+def compare(
+    before: Any, after: Any, path: Path = (), *, by_content: bool = False
+) -> Iterator[Difference]:
+    """Yield all fields that differ, in order.
+
+    With ``by_content``, entries of a list without names are matched by what they have in common.
+    An index in a path is then the old position, and new entries have the following ones.
+    """
     if is_same(before, after):
         return
     if _both(dict, before, after):
-        yield from _maps(before, after, path)
+        yield from _maps(before, after, path, by_content=by_content)
     elif _both(list, before, after) and not (_is_flat(before) and _is_flat(after)):
-        yield from _lists(before, after, path)
+        yield from _lists(before, after, path, by_content=by_content)
     else:
         yield Difference(path, before, after)
 
@@ -71,26 +82,38 @@ def _both(type_: type, before: Any, after: Any) -> bool:
     return all(isinstance(each, type_) for each in present) and any(present)
 
 
-def _maps(before: Any, after: Any, path: Path) -> Iterator[Difference]:
+def _maps(before: Any, after: Any, path: Path, *, by_content: bool) -> Iterator[Difference]:
     if after == {} and path:
         yield Difference(path, ..., {})
     was, will = (each if each is not ABSENT else {} for each in (before, after))
     for key in sorted({*was, *will} - _named_by_path(path, was, will)):
-        yield from compare(was.get(key, ABSENT), will.get(key, ABSENT), (*path, key))
+        yield from compare(
+            was.get(key, ABSENT), will.get(key, ABSENT), (*path, key), by_content=by_content
+        )
 
 
-def _lists(before: Any, after: Any, path: Path) -> Iterator[Difference]:
+def _lists(before: Any, after: Any, path: Path, *, by_content: bool) -> Iterator[Difference]:
     """Compare elements by their ``name`` if all have one, else by index."""
     was, will = (each if each is not ABSENT else [] for each in (before, after))
     if after == []:
         yield Difference(path, ..., [])
     old, new = _by_name(was), _by_name(will)
     if old is None or new is None:
-        old, new = _by_index(was), _by_index(will)
+        old, new = _by_index(was), _by_content(was, will) if by_content else _by_index(will)
+        if not _keeps_order(list(old), list(new)):
+            places = (
+                [str(int(at) + 1) if at in old else "new" for at in own] for own in (old, new)
+            )
+            yield Difference((*path, Element("order")), *map(", ".join, places))
     elif not _keeps_order(list(old), list(new)):
         yield Difference((*path, Element("order")), ", ".join(old), ", ".join(new))
     for name in dict.fromkeys((*old, *new)):
-        yield from compare(old.get(name, ABSENT), new.get(name, ABSENT), (*path, Element(name)))
+        yield from compare(
+            old.get(name, ABSENT),
+            new.get(name, ABSENT),
+            (*path, Element(name)),
+            by_content=by_content,
+        )
 
 
 def _named_by_path(path: Path, was: Any, will: Any) -> set[str]:
@@ -123,6 +146,35 @@ def _by_index(elements: list[Any]) -> dict[str, Any]:
     return {str(index): each for index, each in enumerate(elements)}
 
 
+def _by_content(was: list[Any], will: list[Any]) -> dict[str, Any]:
+    """Give each new entry the index of the most similar old one, or else a further one."""
+    if len(was) * len(will) > _MOST_PAIRS:
+        return _by_index(will)
+    old, new = (
+        [{(d.path, compact(d.after)) for d in compare(ABSENT, entry)} for entry in entries]
+        for entries in (was, will)
+    )
+    pairs = sorted(product(range(len(was)), range(len(will))), key=lambda pair: abs(sub(*pair)))
+    pairs.sort(key=lambda pair: -_likeness(old[pair[0]], new[pair[1]]))
+    origins: dict[int, int] = {}
+    for before, after in pairs:
+        is_related = before == after or old[before] & new[after]
+        if is_related and after not in origins and before not in origins.values():
+            origins[after] = before
+    further = count(len(was))
+    return {str(origins[at] if at in origins else next(further)): e for at, e in enumerate(will)}
+
+
+def _likeness(one: set[Any], other: set[Any]) -> float:
+    return len(one & other) / (len(one | other) or 1)
+
+
+def unnamed_list_of(field: str) -> str | None:
+    """Return the path of the outermost list without names that a field is in; None if it is not."""
+    found = _INDEX.search(field)
+    return field[: found.start()] if found else None
+
+
 def _keeps_order(before: list[str], after: list[str]) -> bool:
     """Whether elements were only removed, or added at the end."""
     present = set(after)
@@ -147,7 +199,13 @@ def is_same(before: Any, after: Any) -> bool:
 
 
 def differences(
-    before: Any, after: Any, kind: str = "", version: str = "", written: Any = None
+    before: Any,
+    after: Any,
+    kind: str = "",
+    version: str = "",
+    written: Any = None,
+    *,
+    by_content: bool = False,
 ) -> tuple[Change, ...]:
     """Return the differences as changes of a plan.
 
@@ -156,7 +214,8 @@ def differences(
     ``version``. A new value is shown if it is in ``written``, the requester's patch or manifest.
     """
     known = set(map(compact, _values(written)))
-    return tuple(_change(difference, kind, version, known) for difference in compare(before, after))
+    found = compare(before, after, by_content=by_content)
+    return tuple(_change(difference, kind, version, known) for difference in found)
 
 
 def _change(difference: Difference, kind: str, version: str, known: set[str]) -> Change:

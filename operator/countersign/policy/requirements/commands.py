@@ -6,7 +6,6 @@ requests. docs/reference/threats.md describes who gains what.
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Iterator
 
 from pydantic import Field
@@ -16,6 +15,7 @@ from countersign.operations.exec import MAX_WORDS
 from countersign.operations.model.risk import Risk
 from countersign.policy.facts import RequestFacts
 from countersign.policy.requirement import Requirement
+from countersign.text.quoting import command_text
 from countersign.text.untrusted import clip_words
 
 _COMMAND: JsonDict = {
@@ -47,8 +47,8 @@ class ApprovedCommands(Requirement):
         elif any(_unquoted(words) in self.approved_commands for words in unlisted):
             yield "its approvedCommands have this command only without the quotes around its words"
         elif unlisted:
-            listed = ", ".join(f'"{shlex.join(words)}"' for words in self.approved_commands)
-            yield f"its approvedCommands are only {clip_words(listed, _NAMED_LIMIT)}"
+            listed = ", ".join(f'"{command_text(words)}"' for words in self.approved_commands)
+            yield f"this command needs an approval, unlike {clip_words(listed, _NAMED_LIMIT)}"
         elif facts.risk is Risk.CRITICAL and not facts.is_critical_for_reading_files:
             yield "its approvedCommands do not apply at critical risk"
 

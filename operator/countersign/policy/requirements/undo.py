@@ -99,7 +99,7 @@ def _against_approval(other: ApprovalRequest, proposer: str) -> str | None:
     )
     if is_sole and other.status.required_signatures == 1:
         return None
-    return f"{proposer} was not the sole approver of {other.key}"
+    return f"this undo needs an approval, because {proposer} did not approve {other.key} alone"
 
 
 def _was_undone(review: Review, other: ApprovalRequest) -> bool:

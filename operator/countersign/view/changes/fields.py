@@ -18,13 +18,15 @@ from countersign.operations.impact.dangerous_changes import DangerousChange
 from countersign.operations.model.change import HIDDEN
 from countersign.operations.model.field_labels import CONTAINER, label_of, short_path
 from countersign.operations.objects.quantities import amount
+from countersign.text.quoting import command_on_one_line
 from countersign.text.untrusted import clip_words, escape
 from countersign.view.changes.rows import compare_lines, has_several_lines, unless_hidden
 from countersign.view.model import NetLine, Rank
 
 LONGEST_COMMAND = 200
 UNSHOWN_COMMAND = Phrase("a command that is not shown here: read it")
-REMOVED = Phrase("{field} removed")
+ADDED, REMOVED = Phrase("add {part}"), Phrase("{field} removed")
+_PULL_SECRET = re.compile(r"\.imagePullSecrets\[[^\]]*\](?:\.name)?$")
 _WIDTH, _CONTEXT = 80, 20
 _KEY = re.compile(r"[^\s:=]++(?:\s*+[:=]\s*+|\s++)(?=\S++$)")
 _LIST_SEPARATOR = re.compile(r"[,;&] ?| (?=-)")
@@ -131,8 +133,12 @@ def _field_line(
     is_restored = first is not None and first == last
     if mark and is_restored:
         mark = Phrase("Between the steps: {note}").of(note=mark)
+    text, added = _worded(label, stated, shown, language), ""
+    if None in (first, last) and _PULL_SECRET.search(history.path):  # Its name is its value.
+        added = name if last else ""
+        text = language.word(ADDED.of(part=name) if last else REMOVED.of(field=name))
     return NetLine(
-        _worded(label, stated, shown, language),
+        text,
         Rank.DANGER if history.is_dangerous else field_rank(history.path, name, first, last),
         mark=language.word(mark) if mark else "",
         severity=worst.severity if worst else 0,
@@ -141,6 +147,7 @@ def _field_line(
         is_exact=values == history.values and "…" not in name and _are_short(values),
         old="" if first is None else shown[0],
         new="" if last is None else shown[-1],
+        added=added,
     )
 
 
@@ -150,15 +157,19 @@ def _are_short(values: Sequence[str | None]) -> bool:
     return bool(texts) and all(len(text) <= _WIDTH and "\n" not in text for text in texts)
 
 
-def _arguments(value: str | None) -> str:
-    """Return a command with one argument in each line; empty if a line could not show one whole."""
+def words_of(value: str | None) -> list[str]:
+    """Return the words of a command in a plan; none if the plan hides or shortens it."""
     try:
         words = json.loads(value or "")
     except ValueError:
-        return ""
-    is_plain = isinstance(words, list) and all(
-        isinstance(word, str) and word.isprintable() and 0 < len(word) <= _WIDTH for word in words
-    )
+        return []
+    return words if isinstance(words, list) and all(isinstance(w, str) for w in words) else []
+
+
+def _arguments(value: str | None) -> str:
+    """Return a command with one argument in each line; empty if a line could not show one whole."""
+    words = words_of(value)
+    is_plain = all(word.isprintable() and 0 < len(word) <= _WIDTH for word in words)
     return "\n".join(words) if is_plain else ""
 
 
@@ -238,6 +249,7 @@ def short_value(value: str | None, language: Language, *, is_command: bool = Fal
     if has_several_lines(value, None):
         return language.word(Phrase("({count} lines)").of(count=len(value.splitlines())))
     if is_command:
+        value = command_on_one_line(words) if (words := words_of(value)) else value
         return language.word(UNSHOWN_COMMAND) if len(value) > LONGEST_COMMAND else escape(value)
     whole = _DIGEST.sub(r"\1…", unless_hidden(value, language) or "")
     text = escape(whole[: LONGEST_COMMAND + 1])

@@ -7,7 +7,6 @@ also approve the states between the steps.
 from __future__ import annotations
 
 import re
-import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from math import ceil
@@ -20,11 +19,15 @@ from countersign.operations.model.change import Change, changes_template, keys_o
 from countersign.operations.model.field_labels import CONTAINER
 from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.shown_changes import ShownChanges
+from countersign.operations.model.workloads import WORKLOADS
 from countersign.operations.objects.differences import EMPTIED, LAST_APPLIED
 from countersign.operations.objects.revisions import TEMPLATE_GENERATION
 from countersign.operations.objects.secrets import contains_secret
-from countersign.text.untrusted import clip, one_line
+from countersign.text.quoting import command_on_one_line
+from countersign.text.untrusted import clip
 from countersign.view.changes.fields import (
+    ADDED,
     LONGEST_COMMAND,
     REMOVED,
     UNSHOWN_COMMAND,
@@ -41,6 +44,7 @@ from countersign.view.changes.rows import (
     version_marks_of,
     without_quotes,
 )
+from countersign.view.changes.shown import only_follows_config_maps, shown_plan
 from countersign.view.model import NetChange, NetLine, NetObject, Rank
 
 COMMAND = re.compile(r"(.*[cC]ontainers\[[^\]]*\])\.(command|args)")
@@ -61,19 +65,25 @@ _BOOKKEEPING = (
 def net_change(
     plan: Plan, language: Language, old_values: Mapping[str, Mapping[str, str]]
 ) -> NetChange:
-    """Return the most dangerous lines that fit on one screen, and count the others."""
+    """Return the lines that fit on one screen, and count the others.
+
+    Each workload gets a line before any object gets its second. Otherwise, dangers come first.
+    """
+    plan = shown_plan(plan)
     by_target: dict[object, list[PlanStep]] = {}
     has_news = not all(map(is_routine, plan.steps))  # Otherwise, the labels are the change.
     for index, step in enumerate(plan.steps):
         if step.changes and not (has_news and is_routine(step)):
             # Each test has a pod of its own, even with the same name.
             by_target.setdefault(index if step.is_test else step.target.key, []).append(step)
-    lines = [
-        (steps[0].described, line)
+    ranked = [
+        (_turn(plan, steps[0], line, is_first=not index), steps[0].described, line)
         for steps in by_target.values()
-        for line in object_lines(steps, language, old_values.get(steps[0].target.uid or "", {}))
+        for index, line in enumerate(
+            object_lines(steps, language, old_values.get(steps[0].target.uid or "", {}))
+        )
     ]
-    lines.sort(key=lambda pair: pair[1].order)
+    lines = [(target, line) for _, target, line in sorted(ranked, key=lambda entry: entry[0])]
     shown: dict[str, list[NetLine]] = {}
     room = _ROWS
     for target, line in lines:
@@ -93,6 +103,15 @@ def net_change(
         has_all_dangers=not any(line.is_dangerous for line in rest),
         routine=tuple(map(language.word, _routine(plan))) if has_news else (),
     )
+
+
+def _turn(plan: Plan, step: PlanStep, line: NetLine, *, is_first: bool) -> tuple[int, ...]:
+    """Return a key that sorts the lines of all objects in the order in which they get room."""
+    kind, is_generated = step.target.kind, bool(step.shown and step.shown.replaces)
+    if not (is_first and (line.is_dangerous or is_generated or kind in (*WORKLOADS, *TASKS))):
+        return 2, *line.order
+    is_minor = kind == "CronJob" or only_follows_config_maps(step, plan)
+    return is_minor and not line.is_dangerous, *line.order
 
 
 def _routine(plan: Plan) -> Iterator[Phrase]:
@@ -115,7 +134,10 @@ def object_lines(
     lines = [line for step in steps for line in _actions(step, language)]
     fields = _histories(steps, old_values)
     several = _spans_containers(fields)
-    if any(map(_creates, steps)):
+    if (shown := steps[0].shown) and shown.like:
+        lines += _like_a_workload(shown, fields, language)
+        fields = [h for h in fields if h.is_dangerous or not h.path.endswith(".image")]
+    elif any(map(_creates, steps)):
         what = Phrase("runs once") if steps[0].is_test else Phrase("created")
         lines.append(NetLine(_with_values(what, fields, language), Rank.CHANGE))
         fields = [history for history in fields if history.is_dangerous]
@@ -131,6 +153,21 @@ def object_lines(
     if any(step.operation.takes_ownership or has_hidden_result(step) for step in steps):
         lines = [replace(line, is_exact=False) for line in lines]
     return sorted(lines or [NetLine(_title(steps[0], language))], key=lambda line: line.order)
+
+
+def _like_a_workload(
+    shown: ShownChanges, fields: Sequence[FieldHistory], language: Language
+) -> Iterator[NetLine]:
+    """Yield the image of a new Job, and one line for all that it shares with a workload."""
+    images = [history for history in fields if history.path.endswith(".image")]
+    created = _with_values(Phrase("created"), images, language)
+    yield NetLine(created, Rank.REMOVAL, is_exact=len(images) <= _MOST_VALUES)
+    text = Phrase("otherwise like {name}")
+    if shown.shares_privileges:
+        text = Phrase("otherwise like {name}, with its access and privileges")
+    elif shown.shares_secrets:
+        text = Phrase("otherwise like {name}, with its Secrets")
+    yield NetLine(language.word(text.of(name=shown.like)), Rank.REMOVAL, is_exact=True)
 
 
 def _spans_containers(fields: Sequence[FieldHistory]) -> bool:
@@ -188,6 +225,9 @@ def _heading(steps: Sequence[PlanStep], language: Language) -> str:
     """Name the object, and its container if only one changes and has a name of its own."""
     matches = (CONTAINER.match(change.field) for step in steps for change in _field_changes(step))
     names, first = {match[2] for match in matches if match}, steps[0]
+    if first.shown and first.shown.replaces:
+        heading = Phrase("{name}, in place of {other}")
+        return language.word(heading.of(name=first.described, other=first.shown.replaces))
     if len(names) != 1 or first.target.name in names or any(map(_creates, steps)):
         return first.described
     heading = Phrase("{name}, container {container}")
@@ -219,7 +259,7 @@ def _actions(step: PlanStep, language: Language) -> Iterator[NetLine]:
         mark = lost if step.described in step.deletes else ""
         yield NetLine(word(Phrase("deleted")), Rank.DANGER, mark, _WORST + bool(mark))
     elif operation.argv:
-        command = one_line(shlex.join(operation.argv))
+        command = command_on_one_line(operation.argv)
         hides = len(command) > LONGEST_COMMAND or contains_secret(list(operation.argv))
         runs = Phrase("runs {command}").of(command=UNSHOWN_COMMAND if hides else command)
         yield NetLine(word(runs), Rank.DANGER)
@@ -287,7 +327,7 @@ def _part_line(
         line = NetLine(text, rank, mark, severity(dangers), name)
         return replace(line, is_removal=True, is_exact=is_probe)
     added = _described(part, name, language)
-    text = language.word(Phrase("add {part}").of(part=added))
+    text = language.word(ADDED.of(part=added))
     rank = Rank.DANGER if dangers else Rank.BEHAVIOR
     return NetLine(text, rank, mark, severity(dangers), name, added=added)
 

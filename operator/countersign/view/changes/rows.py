@@ -16,6 +16,7 @@ from countersign.operations.model.change import HIDDEN, SCALED_REPLICAS, Change,
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.version_marks import is_version_mark
 from countersign.operations.objects.differences import is_data, unquoted
+from countersign.text.quoting import command_text
 from countersign.view.changes.parts import parts_of
 from countersign.view.manifest import yaml_of
 from countersign.view.model import DiffLine, Piece, Row, StepView
@@ -49,6 +50,8 @@ def step_view(step: PlanStep, language: Language, old_values: Mapping[str, str])
     for change in changes:
         label = change.field.removeprefix(f"{path}.")
         known = revealed(step, without_quotes(step, change), old_values)
+        if operation.argv:
+            known = known.with_after(command_text(operation.argv))
         row = _row(known, label, language, in_words=operation.in_words(change))
         note = notes.get(change.field)
         rows.append(row if note is None else replace(row, mark=language.word(note)))

@@ -13,6 +13,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.causes import CANCELLATIONS
 from countersign.api.conditions import ConditionType
 from countersign.api.outcome import ChangeState, Health
+from countersign.api.phase import Phase
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.schema.notices import CHECK_URL, NEXT_STEP, UNDO, Notice
@@ -54,7 +55,7 @@ def facts_of(request: ApprovalRequest, language: Language) -> Facts | None:
 def result_from(facts: Facts) -> ResultView:
     word = facts.language.word
     alarms, change = tuple(map(word, alarms_of(facts))), change_clause(facts)
-    tone = _tone(facts, has_alarms=bool(alarms))
+    tone = tone_of_result(facts)
     if (health := state_of_production(facts)) is not None:
         state = word(health)
     elif change is not None:
@@ -80,11 +81,19 @@ def _without_health(facts: Facts, change: ChangeClause) -> str:
     return facts.language.word(text.of(change=change.text))
 
 
-def _tone(facts: Facts, *, has_alarms: bool) -> Tone:
+def tone_of_result(facts: Facts) -> Tone:
+    """Return the color of a request that has started. Only a success is ever green."""
+    tone, request = _tone_of_health(facts), facts.request
+    if tone != "good" or request.phase is Phase.SUCCEEDED:
+        return tone
+    return "" if request.later_request else "warn"  # Being replaced is no fault of its own.
+
+
+def _tone_of_health(facts: Facts) -> Tone:
     health, request = facts.outcome.health, facts.request
     if health == Health.FAILING:
         return "bad"
-    if has_alarms or facts.readings.is_worse:
+    if any(alarms_of(facts)) or facts.readings.is_worse:
         return "warn"
     if not facts.has_ended:
         return "busy"
@@ -119,7 +128,8 @@ def _what_to_do(facts: Facts, result: ResultView) -> tuple[str, tuple[Notice, ..
         return exact.text, tuple(notice for notice in advice if notice is not exact)
     next_step = next_step_of(facts)
     # After a failure, readers cannot tell from the lack of a next step that there is none.
-    is_settled = result.tone == "good" and not advice and facts.request.later_request is None
+    is_well = _tone_of_health(facts) == "good"
+    is_settled = is_well and not advice and facts.request.later_request is None
     if next_step is None and facts.failure is not None and is_settled:
         next_step = NO_ACTION
     return facts.language.word(next_step) if next_step else "", tuple(advice)

@@ -120,7 +120,7 @@ def _of_url(facts: Facts, symptom: Symptom) -> Phrase:
         return Phrase("The URL {name} failed").of(name=symptom.url_check)
     text = Phrase("The URL {name} failed ({reason})")
     if [url.name for url in named_urls(facts)] == [symptom.url_check]:
-        text = Phrase("Its requests failed with the change ({reason})")
+        text = Phrase("The URL failed during the request ({reason})")
     return text.of(name=symptom.url_check, reason=reason_of(facts, symptom.fault))
 
 

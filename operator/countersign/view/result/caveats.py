@@ -204,7 +204,11 @@ def _widest_gap(facts: Facts) -> Phrase | None:
     if names := [short_name(w.name) for w in facts.request.status.workloads if w.has_canaries]:
         text = Phrase("Another controller decides whether {names} is promoted.")
         return facts.about(text, names)
-    untried = [short_name(pods.name) for pods in facts.pods if pods.untried]
+    # For those that need a restart, the next step says more.
+    stale = {reading.name for reading in facts.readings.workloads if reading.needs_restart}
+    untried = [
+        short_name(pods.name) for pods in facts.pods if pods.untried and pods.name not in stale
+    ]
     idle = [short_name(reading.name) for reading in facts.readings.workloads if reading.is_idle]
     if idle or (untried and health == Health.UNKNOWN):
         text = Phrase("No pod of {names} is known to run the change yet.")

@@ -83,7 +83,7 @@ class ResultView:
     """What users are told about a request that runs or has run. Whatever is empty is not shown."""
 
     tone: Tone
-    """The color for the health. It is ``warn`` instead of ``good`` if there are ``alarms``."""
+    """The color for the health. It is not ``good`` after a failure, or if there are ``alarms``."""
     state: str
     """The state of production in a sentence. If nothing is measured, that of the change."""
     alarms: tuple[str, ...] = ()

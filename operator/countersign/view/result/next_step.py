@@ -12,6 +12,7 @@ from countersign.api.outcome import ChangeState, Health
 from countersign.api.progress import RollbackOutcome
 from countersign.evidence.readings import UrlReading
 from countersign.i18n.phrase import Phrase
+from countersign.operations.impact.affected_workloads import untouched_workloads
 from countersign.schema.notices import CHECK_TARGET, Notice
 from countersign.view.model import Tone
 from countersign.view.result.change import incomplete_rollbacks, lasting_deletions
@@ -24,8 +25,8 @@ _PROPOSE_AGAIN = Phrase("Decide whether to propose the change again.")
 _WAIT_FOR_JOB = Phrase("Wait for the Job, or stop it.")
 _WAIT_FOR_COMMAND = Phrase("Wait for the command, or stop it.")
 _RESTART = Phrase(
-    "Restart its pods, so that they read the change. If they then fail, undo this request, "
-    "because no rollback will."
+    "Its pods read the change only after a restart. Restart them, and undo this request if they "
+    "fail."
 )
 
 
@@ -87,10 +88,21 @@ def _against_outage(facts: Facts) -> Phrase:
         return Phrase("If that is not intended, undo the change.")
     if facts.repaired_until_canceled or facts.is_reverted_later:
         return _PROPOSE_AGAIN
+    if _is_only_untouched(facts):
+        return Phrase("It was so before, and this request has not changed its pods.")
     if was_failing_before(facts) or facts.progress.is_kept_for_helping:
         return Phrase("It needs another fix.")
     is_to_blame = is_left_by_failure(facts) and _can_be_undone(facts)
     return Phrase("It needs an undo or a fix.") if is_to_blame else Phrase("Check it now.")
+
+
+def _is_only_untouched(facts: Facts) -> bool:
+    """Whether nothing fails but workloads that a file has left as they were."""
+    readings = facts.readings
+    failing = {each.name for each in readings.workloads if each.health == Health.FAILING}
+    untouched = {workload.described for workload in untouched_workloads(facts.plan)}
+    has_other_failure = facts.failure is not None or bool(facts.failing_urls)
+    return bool(failing) and failing <= untouched and not has_other_failure
 
 
 def _after_leftovers(facts: Facts) -> Phrase | None:

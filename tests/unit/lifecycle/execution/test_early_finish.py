@@ -19,10 +19,11 @@ from countersign.timing.stopping import Stop
 from countersign.view.offers import Permissions, offers
 from countersign.view.result.build import result_of
 from countersign.view.result.message import result_text
-from countersign.view.state import label_of, state_of
+from countersign.view.state import label_of
 from tests.support.cluster.steps import smoke
 from tests.support.fakes.api_server import unavailable
 from tests.support.fakes.incident_pods import Behavior
+from tests.support.harnesses.interfaces import state_of
 from tests.support.harnesses.timelines import NEW_IMAGE, OK, Timeline, Workload, proposed
 from tests.support.virtual_time import in_virtual_time
 
@@ -77,7 +78,7 @@ async def test_a_healthy_change_succeeds_and_names_the_approver_and_the_checks()
     assert (harness.phase, harness.condition("Verified")) == ("Succeeded", None)
     assert (harness.request.finished_early_by, state_of(harness.request)) == (
         "alice",
-        ("Succeeded, kept early", "good"),
+        ("Succeeded, kept early", "warn"),
     )
     assert harness.result.caveats == ("alice ended the observation early.",)
     assert "Kept by alice, so it is not verified. The observation ended after 1" in harness.details
@@ -120,7 +121,7 @@ async def test_a_change_that_shows_harm_stays_but_fails(timeline, sign):
     assert (first.tone, sign in first.account) == ("bad", True)
     assert first.account.endswith("If it keeps failing, it is rolled back automatically.")
     assert [offer.action for offer in offers(harness.before)] == ["stop", "roll-back"]
-    assert state_of(harness.request) == ("Failed, change kept", "bad")
+    assert state_of(harness.request) == ("Cancelled, change kept, failing", "bad")
     assert sign in harness.message.partition("It is not known to be healthy.")[2]
     assert harness.container["image"] == NEW_IMAGE
 
@@ -163,7 +164,7 @@ async def test_a_check_that_fails_at_the_same_moment_is_harm():
 @in_virtual_time
 async def test_a_url_that_was_failing_before_is_no_harm_but_is_reported():
     harness = await kept(RELEASE.having(url=page(502, 502)))
-    assert state_of(harness.request) == ("Succeeded, URL failing", "bad")
+    assert state_of(harness.request) == ("Applied, failing", "bad")
 
 
 @in_virtual_time
@@ -198,5 +199,5 @@ async def test_the_requester_cannot_avoid_a_required_rollback_with_it(user):
 async def test_a_plain_cancellation_still_fails_and_is_all_that_other_users_are_offered():
     harness = await kept(RELEASE, keep=None)
     assert (harness.phase, label_of(harness.request)) == ("Failed", "Failed, change kept")
-    assert state_of(harness.request)[1] == ""
+    assert state_of(harness.request) == ("Cancelled, change kept", "warn")
     assert offers(harness.before, Permissions("bob", keep=False))[0].command == "cancel {}"

@@ -60,7 +60,7 @@ async def test_the_first_bad_image_does_not_return_with_the_rollback_of_the_seco
 async def test_the_second_result_names_the_request_whose_change_it_has_restored():
     overlap = await (await Overlap.create()).run(FIRST, SECOND)
     assert overlap.requests[1].message == (
-        "The URL cart is failing. Its requests failed with the change (HTTP status 500), so the "
+        "The URL cart is failing. The URL failed during the request (HTTP status 500), so the "
         "change was rolled back. The rollback has restored the change of request try-1, which was "
         "unproven. Check it now."
     )

@@ -24,12 +24,12 @@ from countersign.policy.facts import past_approval
 from countersign.server.charts import draw_charts
 from countersign.view.headline import headline
 from countersign.view.request import view_of
-from countersign.view.state import state_of
 from tests.support.cluster.steps import smoke
 from tests.support.fakes.commands import TOOLBOX
 from tests.support.fakes.pages import CART, HANGS, pages, served_by_pods
 from tests.support.harnesses import break_glass
 from tests.support.harnesses.incidents import KEPT, ROLLED_BACK, UNVERIFIED, VERIFIED
+from tests.support.harnesses.interfaces import state_of
 from tests.support.harnesses.reconciler import ReconcilerHarness
 from tests.support.harnesses.terminals import plain
 from tests.support.harnesses.timelines import NEW_IMAGE, OK, Timeline, Workload, proposed, result_of

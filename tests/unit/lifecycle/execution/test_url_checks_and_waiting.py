@@ -13,10 +13,10 @@ from countersign.timing.stopping import Stop
 from countersign.view.headline import headline
 from countersign.view.request import view_of
 from countersign.view.result.message import result_text
-from countersign.view.state import state_of
 from tests.support.cluster.steps import smoke
 from tests.support.fakes.pages import CART, pages, served_by_pods
 from tests.support.harnesses.incidents import KEPT, ROLLED_BACK, UNVERIFIED, VERIFIED
+from tests.support.harnesses.interfaces import state_of
 from tests.support.harnesses.timelines import NEW_IMAGE, Timeline, Workload, proposed, result_of
 from tests.support.harnesses.url_checks import RELEASE, page
 from tests.support.objects.builders import policy, under

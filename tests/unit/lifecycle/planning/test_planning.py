@@ -324,7 +324,7 @@ async def test_a_missing_permission_reports_what_role_to_give() -> None:
     harness.cluster.faults["dry-run"].append(forbidden())
     harness.cluster.denied.add(("patch", "deployments"))
     message = await refused(harness, "Forbidden")
-    assert 'cannot patch resource "deployments"' in message
+    assert "does not have permission to patch deployments.apps in shop" in message
     assert message.endswith("kubectl countersign setup -n shop --allow Scale")
     assert harness.cluster.calls == ["get", "dry-run", "review", "review"]
 

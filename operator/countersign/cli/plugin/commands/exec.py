@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import os
-import shlex
 import stat
 import sys
 from contextlib import aclosing, suppress
@@ -20,6 +19,7 @@ from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError, UnsuccessfulError, WaitTimeoutError
 from countersign.cluster.interface import OUTPUT_LIMIT
 from countersign.errors import ApiError
+from countersign.text.quoting import command_text
 from countersign.text.suggestions import suggested
 
 if TYPE_CHECKING:
@@ -90,7 +90,7 @@ class ExecOptions:
                 "-i, and pass the text as an argument, as in psql -c 'SQL'."
             )
         container = ("-c", self.container) if self.container else ()
-        return shlex.join(["kubectl", "exec", self.target, *container, "--", *self.words])
+        return command_text(["kubectl", "exec", self.target, *container, "--", *self.words])
 
 
 @command
@@ -160,7 +160,8 @@ async def _wait_for_output(
                         screen.info(f"{request.key}: {cause.message}{_who_approves(request)}")
                         reported = cause.reason
     except TimeoutError:
-        raise WaitTimeoutError(f"{waiting.message_of(request)} {left}") from None
+        why = "It has not run yet." if reported else waiting.message_of(request)
+        raise WaitTimeoutError(f"{why} {left}") from None
     except (asyncio.CancelledError, ApiError):
         screen.info(left)
         raise

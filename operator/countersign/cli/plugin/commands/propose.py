@@ -170,8 +170,10 @@ async def _wait_and_show(
     check_not_denied(request)
     if not output.for_programs:
         from countersign.cli.plugin.output.details import brief
+        from countersign.client.targets import old_values
 
-        screen.print_lines(brief(request, datetime.now(UTC)))
+        old = await old_values.read(client, request)
+        screen.print_lines(brief(request, datetime.now(UTC), old))
         await advise_on_call(client, request, screen)
     return request
 

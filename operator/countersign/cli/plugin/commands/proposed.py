@@ -50,12 +50,14 @@ async def show_plan(
         return None
     check_not_denied(request)
     from countersign.cli.plugin.output.details import brief, short_plan
+    from countersign.client.targets import old_values
     from countersign.view.request import view_of
 
+    old = await old_values.read(client, request)
     if request.spec.dry_run:
-        screen.print_lines(brief(request, datetime.now(UTC)))
+        screen.print_lines(brief(request, datetime.now(UTC), old))
         return request
-    view = view_of(request, now=datetime.now(UTC))
+    view = view_of(request, old_values=old, now=datetime.now(UTC))
     screen.print_lines(short_plan(request, view))
     approvers = request.status.approvers
     if approvers is not None and (why := approvers.missing_right(str(request.status.risk_level))):

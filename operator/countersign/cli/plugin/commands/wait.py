@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import sys
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
@@ -151,11 +151,19 @@ async def wait_for(
     request = api.read(item)
     log = ProgressLog(screen, request, goal, shows_plan=shows_plan)
 
+    async def report(version: ApprovalRequest) -> None:
+        old = None
+        if log.has_plan_to_show(version):
+            from countersign.client.targets import old_values
+
+            old = await old_values.read(client, version)
+        log.update(version, old)
+
     try:
         with screen.waiting() as show:
             show(log.status)
             request = await _wait(
-                client, request, goal, seconds, screen, report=log.update, until_trouble=fail_fast
+                client, request, goal, seconds, screen, report=report, until_trouble=fail_fast
             )
         if request.phase.terminal:
             log.update(request)
@@ -193,7 +201,7 @@ async def _wait(
     *,
     until: Callable[[ApprovalRequest], bool] = lambda _: False,
     until_trouble: bool = False,
-    report: Callable[[ApprovalRequest], None] = lambda _: None,
+    report: Callable[[ApprovalRequest], Awaitable[None]] | None = None,
 ) -> ApprovalRequest:
     """Wait, say so if no operator answers, and name the request in whatever ends the wait early."""
     from countersign.client import waiting
@@ -204,7 +212,8 @@ async def _wait(
     async def note(version: ApprovalRequest) -> None:
         nonlocal latest, alarm
         latest = version
-        report(version)
+        if report is not None:
+            await report(version)
         if alarm is not None:
             alarm.cancel()
         if waiting.is_unseen(version):
@@ -243,7 +252,7 @@ async def _report_failure(client: Client, request: ApprovalRequest) -> str:
     from countersign.client.approvers import permissions_on
     from countersign.view.offers import ANYONE
     from countersign.view.result.build import result_of
-    from countersign.view.state import label_of
+    from countersign.view.summary import summary_of
 
     may, result = ANYONE, result_of(request)
     with suppress(ApiError):  # The exit status must report the request's failure.
@@ -258,7 +267,11 @@ async def _report_failure(client: Client, request: ApprovalRequest) -> str:
         show = command_on(request, "show")
         lines.append(sentences("For details: ", (show, "cyan")))
     Screen(sys.stderr).print_lines(lines)
-    state = f"is {label_of(request)}" if request.phase.terminal else f"is still {request.phase}"
+    state = (
+        f"is {summary_of(request).short_state}"
+        if request.phase.terminal
+        else f"is still {request.phase}"
+    )
     if request.phase == "Failed" and request.status.plan is None:
         state = "could not be planned"
     elif request.phase == "Failed" and result is None and request.current_plan is None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -13,6 +12,7 @@ import typer
 from countersign.cli.plugin.names import playbook_names
 from countersign.client.errors import ClientError
 from countersign.cluster.interface import JsonObject
+from countersign.text.quoting import command_text
 
 if TYPE_CHECKING:
     from countersign.cli.plugin.inputs.local_machine import LocalMachine
@@ -241,7 +241,7 @@ class ActionSource:
 
 def text_of(action: list[str]) -> str:
     """Return the text of an action. Without quotes around it, the shell has split it into words."""
-    return action[0] if len(action) == 1 else shlex.join(action)
+    return action[0] if len(action) == 1 else command_text(action)
 
 
 def outline_of(action: list[str]) -> Outline | None:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
-
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.api import Client
 from countersign.client.clusters import wait_for_name
@@ -12,6 +10,7 @@ from countersign.client.playbooks import missing_incident, ssh_on_bastion
 from countersign.cluster.interface import JsonObject
 from countersign.incidents.links import locate_incident
 from countersign.parsing.bastion import BASTION_NAMESPACE
+from countersign.text.quoting import command_text
 from countersign.text.suggestions import suggested
 
 
@@ -32,7 +31,7 @@ async def reject_ssh(client: Client, text: str, incident: str | None) -> None:
     raise ClientError(
         "Countersign does not run commands on hosts. If you have a bastion pod "
         "(docs/guides/bastion.md), add your other options to this command: "
-        f"{suggested(shlex.join(words))}"
+        f"{suggested(command_text(words))}"
     )
 
 

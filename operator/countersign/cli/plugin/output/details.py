@@ -113,9 +113,11 @@ def details(  # noqa: PLR0913 - what was read with the user's permissions
     yield from _paragraph((*needs, *offer_lines(request, may)))
 
 
-def brief(request: ApprovalRequest, now: datetime) -> Iterator[Line]:
+def brief(
+    request: ApprovalRequest, now: datetime, old_values: OldValues | None = None
+) -> Iterator[Line]:
     """Yield the lines after ``propose``: the plan, the result, and who has to approve."""
-    view = view_of(request, now=now)
+    view = view_of(request, old_values=old_values, now=now)
     yield from _top(request, view, now)
     yield from _risk(request, view, "  Risk") if view.shows_risk else ()
     yield from plan_lines(view)
@@ -134,7 +136,7 @@ def short_plan(request: ApprovalRequest, view: RequestView) -> Iterator[Line]:
     plan, approved = request.status.plan, request.status.condition(ConditionType.APPROVED)
     yield line((view.title, "bold"), hang=2)
     yield from setback_lines(view)
-    yield from (indented("  ", text) for text in net_summary(request))
+    yield from (indented("  ", text) for text in net_summary(request, view.net_change))
     # While a request waits, its message starts with the summary that is stored for programs.
     if plan is None or approved is None or request.phase is not Phase.PENDING:
         yield sentences(request.status.message or "")
@@ -173,10 +175,8 @@ def _top(request: ApprovalRequest, view: RequestView, now: datetime) -> Iterator
     """
     level, color = risk(request) if is_only_planned(request) else ("", "")
     result = result_of(request)
-    # The result has the colors, and says what has become of the request.
-    state = (str(request.phase), "") if result else phase(request)
     risk_level = (level and f"  {level} risk", color)
-    yield line((request.key, "bold"), in_cluster(), "  ", state, risk_level, hang=2)
+    yield line((request.key, "bold"), in_cluster(), "  ", phase(request), risk_level, hang=2)
     if view.steps:
         yield line((view.title, "bold"), hang=2)
     yield from setback_lines(view)

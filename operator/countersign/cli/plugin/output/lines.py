@@ -108,10 +108,10 @@ RISKS = {"low": "green", "medium": "yellow", "high": "red", "critical": "bold re
 
 def phase(request: ApprovalRequest) -> Span:
     """The state of a request, colored."""
-    from countersign.view.state import state_of
+    from countersign.view.summary import summary_of
 
-    label, tone = state_of(request)
-    return label, TONES[tone] or "magenta"
+    summary = summary_of(request)
+    return summary.short_state, TONES[summary.tone] or "magenta"
 
 
 def outcome_cells(request: ApprovalRequest) -> Row:

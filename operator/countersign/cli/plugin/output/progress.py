@@ -14,7 +14,7 @@ from countersign.i18n.language import ENGLISH
 from countersign.view.result.build import result_of
 from countersign.view.result.model import ResultView
 from countersign.view.sections import sections_of
-from countersign.view.steps import reported_steps, step_line
+from countersign.view.steps import OldValues, reported_steps, step_line
 
 _MAY_LEAVE = "The operator continues to observe it if you leave."
 
@@ -34,10 +34,16 @@ class ProgressLog:
         self._told: tuple[str, ...] = ()
         self._has_observed = False
 
-    def update(self, request: ApprovalRequest) -> None:
+    def has_plan_to_show(self, request: ApprovalRequest) -> bool:
+        """Whether ``update`` would print a plan, for which it needs the old values."""
+        plan = request.current_plan
+        is_waiting = self._shows_plan and request.status.missing_signatures
+        return bool(plan and is_waiting and plan.digest != self._shown_plan)
+
+    def update(self, request: ApprovalRequest, old_values: OldValues | None = None) -> None:
         self._request, self._result = request, result_of(request)
         if self._result is None:
-            self._report_plan(request)
+            self._report_plan(request, old_values)
             return
         self._report_steps(request)
         if not request.phase.terminal:  # The final result is printed in full.
@@ -53,7 +59,7 @@ class ProgressLog:
         message = waiting.state_of(request)
         return f"{request.key} {request.phase} (until {self._goal}): {message}{stop}"
 
-    def _report_plan(self, request: ApprovalRequest) -> None:
+    def _report_plan(self, request: ApprovalRequest, old_values: OldValues | None) -> None:
         """Print each plan that waits for approvers, and later who is still missing."""
         plan = request.current_plan
         if plan is None or not (self._shows_plan and request.status.missing_signatures):
@@ -61,8 +67,8 @@ class ProgressLog:
         from countersign.cli.plugin.output.details import brief, needed_approvals
 
         needed = needed_approvals(request)
-        if plan.digest != self._shown_plan:
-            self._screen.info_lines(brief(request, datetime.now(UTC)))
+        if self.has_plan_to_show(request):
+            self._screen.info_lines(brief(request, datetime.now(UTC), old_values))
         elif needed != self._needed:
             self._screen.info_lines(needed)
         self._shown_plan, self._needed = plan.digest, needed

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import TypeAlias
@@ -34,6 +33,7 @@ from countersign.cluster.metadata import Workload
 from countersign.operations.model.plan import PresentHealth
 from countersign.operations.model.target import ObjectReference
 from countersign.schema.models import format_seconds
+from countersign.text.quoting import quoted
 from countersign.text.suggestions import suggested
 from countersign.view.request import view_of
 from countersign.view.restarts import restart_commands
@@ -186,7 +186,7 @@ def _restart_of(workloads: Sequence[str]) -> str:
 
 
 def _proposal(action: str, namespace: str | None) -> str:
-    return suggested(f"propose {shlex.quote(action)}" + (f" -n {namespace}" if namespace else ""))
+    return suggested(f"propose {quoted(action)}" + (f" -n {namespace}" if namespace else ""))
 
 
 def _deletion_of(target: ObjectReference) -> str:

@@ -57,11 +57,9 @@ def chosen_phases(words: Iterable[str] | None, default: Iterable[str]) -> set[st
 
 
 def described(request: ApprovalRequest) -> str:
-    """The title of the plan, or the action if there is no plan."""
-    from countersign.parsing.render import action_text, on_one_line
     from countersign.view.title import title
 
-    return title(request) if request.status.plan else on_one_line(action_text(request))
+    return title(request)
 
 
 def _with_undo(text: str, undone: str | None) -> str:

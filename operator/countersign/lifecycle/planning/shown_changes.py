@@ -1,0 +1,224 @@
+"""Compares steps with what people have in mind: an entry, a ConfigMap or a workload that exists.
+
+The results are only for display. docs/contributing/rules/risk.md says who gains what.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from countersign.cluster.interface import Api, JsonObject, ObjectPath
+from countersign.cluster.objects import listed, part, strings
+from countersign.errors import ApiError, is_transient
+from countersign.lifecycle.planning.dependencies import Drafted
+from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.first_format import NEW_OBJECT
+from countersign.operations.model.operation import Draft
+from countersign.operations.model.plan import VALUE_LIMIT, PlanStep
+from countersign.operations.model.shown_changes import MAX_SHOWN, ShownChanges
+from countersign.operations.model.workloads import WORKLOADS
+from countersign.operations.objects.differences import (
+    ABSENT,
+    EMPTIED,
+    LAST_APPLIED,
+    differences,
+    is_same,
+    unnamed_list_of,
+)
+from countersign.operations.objects.fields import value_at
+from countersign.operations.objects.images import repository_of
+from countersign.schema.models import is_our_key
+
+_REFERENCE = re.compile(r"\.(?:configMap|configMapRef|configMapKeyRef)\.name$")
+_POD = ("spec", "template", "spec")
+_CONTAINERS = ("containers", "initContainers")
+_OF_EVERY_JOB = re.compile(
+    r"(?:metadata|kind|apiVersion)\b.*|spec\.(?:backoffLimit|ttlSecondsAfterFinished"
+    r"|activeDeadlineSeconds|template\.spec\.restartPolicy)"
+)
+_ALWAYS_SHOWN = ("image", "command", "args")
+
+
+async def with_shown_changes(
+    api: Api, steps: Sequence[PlanStep], drafted: Sequence[Drafted]
+) -> tuple[PlanStep, ...]:
+    """Return the steps with ``shown`` wherever that helps. Raises a transient ``ApiError``."""
+    drafts, result = [draft for _, draft in drafted], []
+    for step, draft in zip(steps, drafts, strict=True):
+        shown = None
+        if draft.after is not None and draft.live is not None:
+            shown = _by_content(draft)
+        elif draft.after is not None and step.creates_job:
+            shown = _like_a_workload(step, draft.after, drafts)
+        elif draft.after is not None and step.operation.one.group_kind == "ConfigMap":
+            shown = await _in_place_of_another(api, draft, drafts)
+        result.append(step.model_copy(update={"shown": shown}) if shown else step)
+    return tuple(result)
+
+
+def _if_small(changes: Sequence[Change], **facts: Any) -> ShownChanges | None:
+    texts = (text for change in changes for text in (change.field, change.before, change.after))
+    is_small = len(changes) <= MAX_SHOWN and all(len(text or "") <= VALUE_LIMIT for text in texts)
+    return ShownChanges(changes=tuple(changes), **facts) if is_small else None
+
+
+# --- Lists without names --------------------------------------------------------------------------
+
+
+def _by_content(draft: Draft) -> ShownChanges | None:
+    """Match the entries of lists by their content, if that differs from their positions."""
+    if not (lists := {unnamed_list_of(change.field) for change in draft.changes} - {None}):
+        return None
+
+    def changes(*, by_content: bool) -> list[Change]:
+        kind = draft.target.kind
+        found = differences(draft.live, draft.after, kind, by_content=by_content)
+        return [change for change in found if unnamed_list_of(change.field) in lists]
+
+    matched = changes(by_content=True)
+    return _if_small(matched) if matched != changes(by_content=False) else None
+
+
+# --- Generated ConfigMaps -------------------------------------------------------------------------
+
+
+async def _in_place_of_another(
+    api: Api, draft: Draft, drafts: Sequence[Draft]
+) -> ShownChanges | None:
+    """Compare a new ConfigMap with the one that it replaces, if only their suffixes differ."""
+    namespace, name = draft.target.namespace, draft.target.name
+    stem = name.rpartition("-")[0]
+    replaced = {
+        change.before
+        for other in drafts
+        for change in other.changes
+        if other.target.namespace == namespace and _REFERENCE.search(change.field)
+        if change.after == name and change.before
+        if stem in (change.before, change.before.rpartition("-")[0])
+    }
+    if len(replaced) != 1 or not stem:
+        return None
+    try:
+        old = await api.get(ObjectPath("v1", "configmaps", namespace, replaced.pop()))
+    except ApiError as error:
+        if is_transient(error):
+            raise
+        return None
+    metadata = old["metadata"]
+    version = str(metadata.get("resourceVersion"))
+    found = differences(_content(old), _content(draft.after or {}), "ConfigMap", version)
+    changes = [Change(field=c.field, before=c.before) for c in found if c.before != EMPTIED]
+    facts = {"replaces": metadata["name"], "replaces_uid": metadata["uid"]}
+    return _if_small(changes, **facts) if changes else None
+
+
+def _content(config_map: JsonObject) -> JsonObject:
+    annotations = strings(config_map, "metadata", "annotations").items()
+    metadata = {
+        "labels": strings(config_map, "metadata", "labels"),
+        "annotations": {k: v for k, v in annotations if k != LAST_APPLIED and not is_our_key(k)},
+    }
+    fields = {key: config_map.get(key) for key in ("data", "binaryData", "immutable")}
+    own = fields | {"metadata": {key: value for key, value in metadata.items() if value}}
+    return {key: value for key, value in own.items() if value}
+
+
+# --- New Jobs -------------------------------------------------------------------------------------
+
+
+@dataclass(frozen=True)
+class _Pair:
+    """A new Job and a workload. Containers correspond if they run the same program."""
+
+    job: JsonObject
+    workload: JsonObject
+
+    def counterpart(self, kind: str, name: str) -> tuple[str, str] | None:
+        image = value_at(self.job, (*_POD, kind, name, "image"))
+        for own_kind in _CONTAINERS:
+            for container in listed(part(self.workload, *_POD), own_kind):
+                if repository_of(str(container.get("image"))) == repository_of(str(image)):
+                    return own_kind, str(container.get("name"))
+        return None
+
+    @property
+    def containers(self) -> dict[tuple[str, str], tuple[str, str]]:
+        pod = part(self.job, *_POD)
+        own = ((kind, str(each.get("name"))) for kind in _CONTAINERS for each in listed(pod, kind))
+        return {key: other for key in own if (other := self.counterpart(*key))}
+
+    def shared(self, fields: Sequence[str]) -> set[str]:
+        """Return the fields of the Job's pod template that the workload has too."""
+        containers = self.containers
+        return {field for field in fields if self._is_shared(keys_of(field), containers)}
+
+    def _is_shared(
+        self, keys: tuple[str, ...], containers: dict[tuple[str, str], tuple[str, str]]
+    ) -> bool:
+        start, other = 2, keys
+        if keys[:3] == _POD and keys[3:4] and keys[3] in _CONTAINERS:
+            container = containers.get((keys[3], "".join(keys[4:5])))
+            if container is None or not keys[5:] or keys[5] in _ALWAYS_SHOWN:
+                return False
+            start, other = 5, (*_POD, *container, *keys[5:])
+        elif keys[:2] != _POD[:2]:
+            return False
+        # An entry of a list, such as a variable, is shared as a whole or not at all.
+        for end in range(start + 1, len(keys)):
+            if isinstance(value_at(self.job, keys[:end]), list):
+                entry, entries = (
+                    value_at(self.job, keys[: end + 1]),
+                    value_at(self.workload, other[:end]),
+                )
+                return isinstance(entries, list) and any(is_same(entry, e) for e in entries)
+        value = value_at(self.job, keys)
+        return value is not ABSENT and is_same(value, value_at(self.workload, other))
+
+    def lacking(self) -> Iterator[Change]:
+        """Yield the restrictions of the workload that the Job does not have."""
+        places = {_POD: _POD} | {(*_POD, *own): (*_POD, *o) for own, o in self.containers.items()}
+        for own, other in places.items():
+            start = ".".join(own[:4]) + "".join(f"[{name}]" for name in own[4:])
+            for name in ("securityContext", "serviceAccountName"):
+                before, after = (
+                    {name: value} if (value := value_at(body, (*keys, name), None)) else {}
+                    for body, keys in ((self.workload, other), (self.job, own))
+                )
+                for change in differences(before, after):
+                    if change.after is None:
+                        yield Change(field=f"{start}.{change.field}", before=change.before)
+
+
+def _like_a_workload(
+    step: PlanStep, job: JsonObject, drafts: Sequence[Draft]
+) -> ShownChanges | None:
+    """Compare a new Job with the existing workload of the plan that it has most in common with."""
+    dangers = step.dangers or ()
+    fields = [*(change.field for change in step.in_full), *(danger.field for danger in dangers)]
+    workloads = (
+        draft.after
+        for draft in drafts
+        if draft.target.kind in WORKLOADS and draft.target.namespace == step.target.namespace
+        if draft.live is not None and draft.after is not None
+    )
+    pairs = [pair for workload in workloads if (pair := _Pair(job, workload)).containers]
+    if not pairs:
+        return None
+    pair, shared = max(((p, p.shared(fields)) for p in pairs), key=lambda found: len(found[1]))
+    dangerous = {danger.field for danger in dangers}
+    own = (
+        Change(field=field)
+        for field in dict.fromkeys(fields)
+        if field not in shared
+        if field in dangerous or not (field == NEW_OBJECT or _OF_EVERY_JOB.fullmatch(field))
+    )
+    variants = {danger.variant for danger in dangers if danger.field in shared}
+    return _if_small(
+        [*own, *pair.lacking()],
+        like=pair.workload["metadata"]["name"],
+        shares_secrets="Secret" in variants or None,
+        shares_privileges=bool(variants - {"Secret"}) or None,
+    )

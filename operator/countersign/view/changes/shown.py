@@ -1,0 +1,67 @@
+"""Gives summaries and titles the changes that the operator has prepared for people.
+
+The steps that this returns are only for display. See ``ShownChanges``.
+"""
+
+from __future__ import annotations
+
+from countersign.operations.model.change import Change
+from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.version_marks import without_version_marks
+from countersign.operations.objects.differences import unnamed_list_of
+
+
+def shown_plan(plan: Plan) -> Plan:
+    if not any(step.shown for step in plan.steps):
+        return plan
+    steps = (_with_each_reference_once(shown_step(step), plan) for step in plan.steps)
+    return plan.model_copy(update={"steps": tuple(steps)})
+
+
+def _with_each_reference_once(step: PlanStep, plan: Plan) -> PlanStep:
+    """Each variable of a workload can name a generated ConfigMap, which is still one change."""
+    renamed = _renamed(plan)
+    changes = {
+        (c.before, c.after) if (c.before, c.after) in renamed else c.field: c for c in step.in_full
+    }
+    return step.model_copy(update={"all_changes": tuple(changes.values())})
+
+
+def _renamed(plan: Plan) -> set[tuple[str | None, str | None]]:
+    """Return the old and the new name of each generated ConfigMap."""
+    return {(s.shown.replaces, s.target.name) for s in plan.steps if s.shown and s.shown.replaces}
+
+
+def shown_step(step: PlanStep) -> PlanStep:
+    """Return the step with its ``shown`` changes. A generated ConfigMap becomes an edit."""
+    if (shown := step.shown) is None:
+        return step
+    update: dict[str, object] = {}
+    if shown.replaces or shown.like:
+        values = {change.field: change.after for change in step.in_full}
+        named = (
+            Change(field=c.field, before=c.before, after=values.get(c.field)) for c in shown.changes
+        )
+        changes = [change for change in named if change.before or change.after]
+        fields = {change.field for change in shown.changes}
+        if shown.like:
+            update["dangers"] = tuple(each for each in step.dangers or () if each.field in fields)
+        else:
+            update["target"] = step.target.model_copy(update={"uid": shown.replaces_uid})
+    else:
+        lists = {unnamed_list_of(change.field) for change in shown.changes} - {None}
+        others = (change for change in step.in_full if unnamed_list_of(change.field) not in lists)
+        changes = [*others, *shown.changes]
+    return step.model_copy(update=update | {"all_changes": tuple(changes)})
+
+
+def name_in_title(step: PlanStep) -> str:
+    """Return the name of a step's target, without the suffix of a generated ConfigMap."""
+    is_generated = step.shown is not None and step.shown.replaces
+    return step.target.name.rpartition("-")[0] if is_generated else step.target.name
+
+
+def only_follows_config_maps(step: PlanStep, plan: Plan) -> bool:
+    """Whether a step does nothing but point a workload to the plan's generated ConfigMaps."""
+    renamed, changes = _renamed(plan), without_version_marks(step.in_full)
+    return bool(changes) and all((c.before, c.after) in renamed for c in changes)
