@@ -102,7 +102,8 @@ async def test_the_first_request_is_overwritten_and_counts_for_nothing(command, 
     assert "Warning" not in {event.type for event in first.status_writer.posted}
     assert state_of(request)[1] != "bad"
     heading = payload.headline(message_of(request, "executed", "", first.clock.now()))
-    symbol, tone = ("🟢", "good") if request.status.outcome.health == "Healthy" else ("⚪", "")
+    is_good = request.successful and request.status.outcome.health == "Healthy"
+    symbol, tone = ("🟢", "good") if is_good else ("⚪", "")
     assert heading.startswith(symbol)
     assert "replaced by request second" in first.result.state + first.result.account
     assert message_of(request, "executed", "", first.clock.now()).tone == tone
