@@ -3661,9 +3661,9 @@ spec:
                           properties:
                             changes:
                               type: array
-                              description: 'With replaces or like: the fields that differ from that object,
-                                whose new values are those of the step. Otherwise: the changes of lists
-                                whose entries have no names, matched by their content.'
+                              description: 'With lists: their changes. With replaces or like: the fields
+                                that differ from that object. A new value is left out if the step''s own
+                                changes have it.'
                               maxItems: 64
                               items:
                                 type: object
@@ -3684,6 +3684,14 @@ spec:
                                     maxLength: 524288
                                 required:
                                 - field
+                            lists:
+                              type: array
+                              description: The lists without names whose entries are matched by their
+                                content.
+                              maxItems: 64
+                              items:
+                                type: string
+                                maxLength: 524288
                             replaces:
                               type: string
                               description: 'For a generated ConfigMap: the name of the one that workloads
@@ -3698,6 +3706,14 @@ spec:
                               description: 'For a new Job: the name of the plan''s existing workload that
                                 it is compared with, which has a container from the same image repository.'
                               maxLength: 253
+                            differsIn:
+                              type: array
+                              description: 'What else that Job has in another way, without a danger: labels,
+                                variables, mounts, resources or security.'
+                              maxItems: 8
+                              items:
+                                type: string
+                                maxLength: 63
                             sharesSecrets:
                               type: boolean
                               description: True if that Job reads Secrets of that workload.

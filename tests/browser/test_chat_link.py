@@ -96,6 +96,6 @@ def test_an_approver_of_one_team_follows_a_chat_link_logs_in_and_approves(
         page.get_by_role("button", name="Yes: ").click()
         assert team.ended("restart-web")["phase"] == "Succeeded"
         pages.get_by_role("link", name="Requests").click()
-        expect(page.get_by_role("link", name=team.namespace).last).to_contain_text("Applied")
+        expect(page.get_by_role("link", name=team.namespace).last).to_contain_text("Succeeded")
     [signature] = team.request("restart-web")["spec"]["signatures"]
     assert (signature["signer"], signature["groups"]) == ("dave", ["owners"])

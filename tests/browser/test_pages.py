@@ -40,7 +40,7 @@ def test_a_rollout_that_is_stuck_reports_why_and_can_be_stopped_and_undone(
     expect(page.get_by_role("status")).to_contain_text("1 of 3 replicas are updated")
     page.locator("#ask-cancel").click()
     page.get_by_role("button", name="Yes, stop it").click()
-    expect(page.get_by_role("status")).to_contain_text("Failed")
+    expect(page.get_by_role("status")).to_contain_text("Cancelled")
     page.locator("#ask-undo").click()
     page.get_by_role("button", name="Propose to undo it").click()
     expect(page).to_have_url(re.compile(f"/requests/{web.namespace}/undo-memory-web-"))

@@ -19,7 +19,7 @@ from tests.support.services.shop_page import shop_page
 
 
 def expect_healthy_rollback(page: Page) -> None:
-    expect(page.locator(".facts .phase")).to_have_text("Failed")
+    expect(page.locator(".facts .phase")).to_contain_text("Rolled back")
     expect(page.locator(".result")).to_have_attribute("data-health", "Healthy")
     expect(page.locator(".changed .became")).to_have_text("Rolled back")
 

@@ -5549,10 +5549,10 @@ spec:
                             the digest.
                           properties:
                             changes:
-                              description: 'With replaces or like: the fields that
-                                differ from that object, whose new values are those
-                                of the step. Otherwise: the changes of lists whose
-                                entries have no names, matched by their content.'
+                              description: 'With lists: their changes. With replaces
+                                or like: the fields that differ from that object.
+                                A new value is left out if the step''s own changes
+                                have it.'
                               items:
                                 description: One field that the action changes.
                                 properties:
@@ -5575,12 +5575,29 @@ spec:
                                 type: object
                               maxItems: 64
                               type: array
+                            differsIn:
+                              description: 'What else that Job has in another way,
+                                without a danger: labels, variables, mounts, resources
+                                or security.'
+                              items:
+                                maxLength: 63
+                                type: string
+                              maxItems: 8
+                              type: array
                             like:
                               description: 'For a new Job: the name of the plan''s
                                 existing workload that it is compared with, which
                                 has a container from the same image repository.'
                               maxLength: 253
                               type: string
+                            lists:
+                              description: The lists without names whose entries are
+                                matched by their content.
+                              items:
+                                maxLength: 524288
+                                type: string
+                              maxItems: 64
+                              type: array
                             replaces:
                               description: 'For a generated ConfigMap: the name of
                                 the one that workloads used before.'

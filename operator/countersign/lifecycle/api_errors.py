@@ -123,7 +123,9 @@ def _without_jargon(error: ApiError, account: ServiceAccount) -> str:
     verb, resource, group, namespace = found.groups()
     name = f"{resource}.{group}" if group else resource
     place = f" in {namespace}" if namespace else ""
-    return f"Service account {account} does not have permission to {verb} {name}{place}."
+    return (
+        f"Service account {account} does not have permission to {verb} {name}{place} (Forbidden)."
+    )
 
 
 def _with_next_step(request: ApprovalRequest, problem: str, for_other_account: str) -> str:

@@ -331,7 +331,12 @@ def _plan(plan: Plan, view: RequestView, *, brief: bool) -> PlanAnswer:
         changes, per_step = [], max(per_step, _MAX_CHANGES // len(steps))
     warnings = view.plan_warnings if brief else view.warnings
     objects = view.net_change.objects
-    net = [f"{changed.target}: {line.with_mark}" for changed in objects for line in changed.lines]
+    net = [
+        f"{target}: {line.with_mark}"
+        for changed in objects
+        for target in (changed.target, *changed.also)
+        for line in changed.lines
+    ]
     return PlanAnswer(
         summary=plan.summary,
         net_change=tuple(filter(None, (*net, view.net_change.more, *view.net_change.routine))),

@@ -14,8 +14,9 @@ from countersign.operations.objects.secrets import contains_secret
 from countersign.text.quoting import command_on_one_line
 from countersign.text.untrusted import clip
 from countersign.view.affected import emptied_services
-from countersign.view.changes.fields import LONGEST_COMMAND, words_of
-from countersign.view.changes.net import COMMAND, TASKS
+from countersign.view.changes.fields import LONGEST_COMMAND
+from countersign.view.changes.net import TASKS
+from countersign.view.changes.rows import COMMAND, words_of
 from countersign.view.changes.shown import shown_plan
 from countersign.view.title import MOST_NAMES, joined, some, step_title, titled_steps
 

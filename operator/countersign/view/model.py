@@ -158,32 +158,44 @@ class NetObject:
     target: str
     lines: tuple[NetLine, ...]
     heading: str
+    also: tuple[str, ...] = ()
+    """Other objects with the same lines, which the heading names too."""
 
 
 @dataclass(frozen=True)
 class NetChange:
-    """What all steps change together. ``more`` is the number of ``omitted`` lines in words.
+    """What all steps change together. ``rest`` has no room, and ``more`` counts its lines in words.
 
     ``routine`` has a sentence on all version labels and checksums, and one on unchanged objects.
     """
 
     objects: tuple[NetObject, ...] = ()
-    omitted: int = 0
+    rest: tuple[NetObject, ...] = ()
     more: str = ""
     has_all_dangers: bool = False
     routine: tuple[str, ...] = ()
 
     @property
+    def omitted(self) -> int:
+        return sum(len(own.lines) for own in self.rest)
+
+    @property
     def is_exact(self) -> bool:
         """Whether the net change shows every change in full, so that steps would repeat it."""
         lines = [line for changed in self.objects for line in changed.lines]
-        return bool(lines) and not self.omitted and all(line.is_exact for line in lines)
+        return bool(lines) and not self.rest and all(line.is_exact for line in lines)
 
     @property
     def exact_targets(self) -> set[str]:
         """The objects of which it shows every change in full."""
-        objects = () if self.omitted else self.objects
-        return {own.target for own in objects if all(line.is_exact for line in own.lines)}
+        return self.told_targets - {name for own in self.rest for name in (own.target, *own.also)}
+
+    @property
+    def told_targets(self) -> set[str]:
+        """The objects whose lines, together with those in ``rest``, have every change in full."""
+        objects = (*self.objects, *self.rest)
+        vague = {own.target for own in objects if not all(line.is_exact for line in own.lines)}
+        return {name for own in objects for name in (own.target, *own.also)} - vague
 
 
 @dataclass(frozen=True)
@@ -251,6 +263,8 @@ class StepView:
     """``rows`` with one block for each added or removed part, and without version marks."""
     shorter: StepView | None = None
     """The view of its ``ShownChanges``, if it has them. They replace its manifest when folded."""
+    is_worth_listing: bool = False
+    """Whether its place among the steps, or a note on it, has to be read."""
     changes_nothing: bool = False
     is_routine: bool = False
     """Whether it changes at most version marks, and nothing else about it needs to be read."""

@@ -75,7 +75,7 @@ def view_of(
     on_top = setback if is_only_planned(request) else None
     notices = all_notices[1:] if on_top else all_notices
     bad_news = filter(None, [no_help(request, language)])
-    net = net_change(plan, language, old_values or {})
+    net = net_change(plan, language, old_values or {}, may_join=is_only_planned(request))
     checked = checked_summary(request, plan, language)
     return replace(
         view,
@@ -115,9 +115,9 @@ def _steps_to_show(
     for step in steps:
         if step.is_routine and len(steps) > 1:
             continue
-        has_notes = step.waits or step.waits_before or step.rollback
-        if is_listed or has_notes or step.target not in net.exact_targets:
-            yield step
+        is_worth_listing = bool(is_listed or step.waits or step.waits_before or step.rollback)
+        if is_worth_listing or step.target not in net.exact_targets:
+            yield replace(step, is_worth_listing=is_worth_listing)
 
 
 def _applies(notice: Notice, request: ApprovalRequest) -> bool:

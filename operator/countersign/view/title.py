@@ -78,7 +78,13 @@ def beyond_title(changed: NetObject, plan: Plan, language: Language) -> Sequence
     plan = shown_plan(plan)
     step, *later = (step for step in plan.steps if step.described == changed.target)
     line, own = changed.lines[0], _own_title(step)
-    if later or changed.lines[1:] or line.is_dangerous or step not in titled_steps(plan):
+    if (
+        later
+        or changed.also
+        or changed.lines[1:]
+        or line.is_dangerous
+        or step not in titled_steps(plan)
+    ):
         return changed.lines
     if line.text == language.word(own) or (line.is_exact and not line.field):
         return ()
@@ -207,7 +213,7 @@ def _release_title(plan: Plan, updates: Sequence[PlanStep], language: Language) 
     names = some([step.target.name for step in updates], language, MOST_NAMES)
     text, other = _own_title(updates[0]).of(name=names), _beside(steps, updates)
     unnamed = (step for step in steps if step not in updates and step is not other)
-    count = sum(len(object_lines([step], ENGLISH, {})) for step in unnamed)
+    count = sum(1 if s.creates_job else len(object_lines([s], ENGLISH, {})) for s in unnamed)
     if stopped := [step.target.name for step in updates if step.scales_to_zero]:
         stop = Phrase("{title}, and stop all pods of {names}")
         text = stop.of(title=text, names=some(stopped, language, MOST_NAMES))

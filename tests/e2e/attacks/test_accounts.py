@@ -145,8 +145,7 @@ class TestOtherNamespaces:
         status = tried[door]
         planned = condition(status, "Planned")
         assert (status["phase"], planned["reason"]) == ("Failed", "Forbidden"), status["message"]
-        account = f"system:serviceaccount:{team.namespace}:{EXECUTOR}"
-        assert f'User "{account}" cannot' in planned["message"]
+        assert f"{team.namespace}/{EXECUTOR} does not have permission" in planned["message"]
         way = rf"setup -n {team.namespace} --allow|propose it there|Countersign cannot grant"
         assert re.search(way, planned["message"])
 

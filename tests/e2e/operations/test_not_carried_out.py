@@ -91,4 +91,7 @@ def test_a_second_rollback_does_not_bring_back_what_the_first_has_replaced(team:
     live = team.get("Deployment", "rolled")["spec"]["template"]["spec"]
     assert live["containers"][0]["image"] != "example/web:bad"
     team.propose("third", action="kubectl rollout undo deployment/rolled")
-    assert "was rolled back already" in team.planned("third")["plan"]["flapping"]
+    assert (
+        "Request first removed that with a rollout undo"
+        in team.planned("third")["plan"]["flapping"]
+    )

@@ -83,7 +83,7 @@ def test_a_retry_has_the_result_of_the_request_that_still_runs(team, tmp_path):
     apply_policy(team, rollbackOnFailure=True, observeFor="5m")
     with started_pipeline(team, tmp_path, *release("50")) as first:
         log = "".join(takewhile(lambda line: "Approvers can view it" not in line, first.stderr))
-        assert all(each in log for each in ("POOL (hidden) → 50", "Needs 1")), log
+        assert all(each in log for each in ("POOL 10 → 50", "Needs 1")), log
         [name] = eventually(lambda: approvable(team), what="a proposal")
         team.approve(name)
         eventually(lambda: team.revisions() == 2, what="the restart")

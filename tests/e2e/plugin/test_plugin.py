@@ -445,7 +445,7 @@ def test_the_commands_cost_few_requests(people: People, audit: AuditTrail) -> No
         ("dave", "list"): 1,
         # The user's identity, the four risk levels, the target, and today's denials.
         ("dave", "show", "r"): 8,
-        ("dave", "approve", "r", "-y"): 4,  # Identity, request, signature and watch.
+        ("dave", "approve", "r", "-y"): 5,  # Identity, request, target, signature and watch.
         ("dave", "list", "--to-sign"): 2,  # No request is left that needs an access review.
         ("dave", "withdraw", "r"): 3,
         ("dave", "list", "--to-sign", "-o", "name"): 3,

@@ -12,6 +12,7 @@ from hypothesis import strategies as st
 
 from countersign.cli.plugin.output.details import brief, details
 from countersign.i18n.language import ENGLISH
+from countersign.view.changes.net import net_change
 from countersign.view.dangers import worst_danger
 from countersign.view.request import view_of
 from tests.support.cases.objects import apply
@@ -85,7 +86,7 @@ def test_a_job_shows_its_command_and_one_line_for_what_it_shares():
         "migrate": [
             'args set to db "it\'s"',
             "created: image example/web:2",
-            "otherwise like web, with its Secrets",
+            "like web, with its Secrets",
         ],
         "web": ["image tag 1 → 2"],
     }
@@ -104,6 +105,8 @@ def test_a_job_shows_its_command_and_one_line_for_what_it_shares():
         ({"envFrom": [{"secretRef": {"name": "admin"}}]}, "admin"),
         ({"securityContext": {"runAsNonRoot": True, "privileged": True}}, "privileged"),
         ({"securityContext": {}}, "runAsNonRoot removed"),
+        ({"env": ENV[:-1]}, "but other variables"),
+        ({"resources": {"limits": {"cpu": "9"}}}, "but other resources"),
     ],
     ids=str,
 )
@@ -111,10 +114,35 @@ def test_a_job_hides_nothing_that_the_workload_lacks(container, text):
     assert any(text in line for line in lines_of(with_job(**container))["migrate"])
 
 
+def test_control_of_the_node_is_shown_even_if_the_workload_has_it_too():
+    privileged = {"securityContext": {"privileged": True}}
+    after = [task("Job", "migrate", 2, **privileged), deployment(2, **privileged)]
+    assert "privileged" in lines_of(planned([deployment(1, **privileged)], after))["migrate"][0]
+
+
 def test_another_program_that_reads_the_same_secrets_is_not_like_the_workload():
     request = with_job(image="example/other:2")
     assert request.status.plan.steps[0].shown is None
     assert "secret" in worst_danger(request.status.plan, ENGLISH)
+
+
+def test_many_workloads_with_the_same_release_share_a_line():
+    names = [f"web-{number}" for number in range(12)]
+    plan = planned(*([deployment(tag, name) for name in names] for tag in (1, 2))).status.plan
+    plain_steps = [
+        s.model_copy(
+            update={
+                "operation": s.operation.having(
+                    s.operation.parameters.model_copy(update={"force_conflicts": False})
+                )
+            }
+        )
+        for s in plan.steps
+    ]
+    net = net_change(plan.model_copy(update={"steps": plain_steps}), ENGLISH, {}, may_join=True)
+    (joined,) = net.objects
+    assert (joined.heading, net.omitted) == (f"Deployment shop/{', '.join(names)}", 0)
+    assert len(net.exact_targets) == 12
 
 
 def test_each_workload_has_a_line_before_any_object_has_a_second():
@@ -162,6 +190,11 @@ def test_the_title_names_the_key():
     assert re.fullmatch(r"(Set|Change) HOST of app( to staging)?", view_of(request).title)
 
 
+def test_a_revert_to_a_config_map_that_still_exists_shows_its_values():
+    old, new = overlay("app-a1", HOST="old"), overlay("app-b2", HOST="new")
+    assert lines_of(planned([old[0], *new], old))["app-a1"] == ["HOST (hidden) → old"]
+
+
 def test_many_references_to_it_are_one_line():
     def files(name, host):
         env = [
@@ -201,7 +234,7 @@ def test_the_lines_of_a_list_describe_what_was_inserted_removed_or_swapped(befor
     view = view_of(planned([ingress(before)], [ingress(after)]))
     lines = [line.text for own in view.net_change.objects for line in own.lines]
     gone, new = [], []
-    for line in lines:
+    for line in (line for line in lines if "[order]" not in line):
         hosts = re.findall(r"\w\.example", line)
         gone += hosts[:1] if line.endswith("removed") or "→" in line else []
         new += hosts[-1:] if line.startswith("add") or "→" in line else []
@@ -214,6 +247,27 @@ def test_the_lines_of_a_list_describe_what_was_inserted_removed_or_swapped(befor
     ]
     assert kept[0] == kept[1] or any("order" in line for line in lines), lines
     assert not any(host in view.title for host in kept[0])
+
+
+def test_an_edited_rule_keeps_its_host_when_another_is_inserted():
+    after = ingress(["new.example", "shop.example"])
+    after["spec"]["rules"][1]["http"]["paths"][0]["backend"]["service"]["name"] = "admin"
+    assert sorted(lines_of(planned([ingress(["shop.example"])], [after]))["shop"]) == [
+        "add rule (new.example, web, /)",
+        "rules[order] shop.example → new.example, shop.example",
+        "rules[shop.example].http.paths[/].backend.service.name web → admin",
+    ]
+
+
+def test_a_danger_is_shown_on_the_entry_that_is_new_and_not_on_those_that_shift():
+    def files(*names):
+        return [deployment(1, envFrom=[{"secretRef": {"name": name}} for name in names])]
+
+    (web,) = view_of(planned(files("a", "b"), files("payments", "a", "b"))).net_change.objects
+    assert [(line.text, line.is_dangerous) for line in web.lines] == [
+        ("envFrom[0].secretRef.name set to payments", True),
+        ("envFrom[order] a, b → payments, a, b", False),
+    ]
 
 
 # --- Titles and noise -----------------------------------------------------------------------------

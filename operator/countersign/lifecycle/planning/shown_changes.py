@@ -14,11 +14,13 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import listed, part, strings
 from countersign.errors import ApiError, is_transient
 from countersign.lifecycle.planning.dependencies import Drafted
-from countersign.operations.model.change import Change, keys_of
+from countersign.operations.impact.dangerous_changes import dangers_of_step
+from countersign.operations.model.change import Change, compact, keys_of
 from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.operations.model.operation import Draft
 from countersign.operations.model.plan import VALUE_LIMIT, PlanStep
-from countersign.operations.model.shown_changes import MAX_SHOWN, ShownChanges
+from countersign.operations.model.risk import Risk
+from countersign.operations.model.shown_changes import MAX_SHOWN, ShownChanges, is_in_lists
 from countersign.operations.model.workloads import WORKLOADS
 from countersign.operations.objects.differences import (
     ABSENT,
@@ -26,13 +28,13 @@ from countersign.operations.objects.differences import (
     LAST_APPLIED,
     differences,
     is_same,
-    unnamed_list_of,
 )
 from countersign.operations.objects.fields import value_at
 from countersign.operations.objects.images import repository_of
 from countersign.schema.models import is_our_key
 
 _REFERENCE = re.compile(r"\.(?:configMap|configMapRef|configMapKeyRef)\.name$")
+_INDEX = re.compile(r"\[\d+\]")
 _POD = ("spec", "template", "spec")
 _CONTAINERS = ("containers", "initContainers")
 _OF_EVERY_JOB = re.compile(
@@ -40,6 +42,14 @@ _OF_EVERY_JOB = re.compile(
     r"|activeDeadlineSeconds|template\.spec\.restartPolicy)"
 )
 _ALWAYS_SHOWN = ("image", "command", "args")
+_IN_CONTAINER = r"spec\.template\.spec\.\w+\[[^\]]*\]"
+_ONLY_NAMED = {
+    "labels": re.compile(r"spec\.template\.metadata\.(?:labels|name)\b"),
+    "mounts": re.compile(rf"{_IN_CONTAINER}\.volumeMounts|spec\.template\.spec\.volumes"),
+    "resources": re.compile(rf"{_IN_CONTAINER}\.resources\."),
+    "security": re.compile(rf"(?:{_IN_CONTAINER}|spec\.template\.spec)\.securityContext"),
+}
+"""Most Jobs differ in these. Unless that is a danger, the summary only names the kind."""
 
 
 async def with_shown_changes(
@@ -49,12 +59,14 @@ async def with_shown_changes(
     drafts, result = [draft for _, draft in drafted], []
     for step, draft in zip(steps, drafts, strict=True):
         shown = None
-        if draft.after is not None and draft.live is not None:
+        is_config_map = step.operation.one.group_kind == "ConfigMap"
+        # After a revert, the earlier ConfigMap still exists.
+        if draft.after is not None and is_config_map and not (draft.live and draft.changes):
+            shown = await _in_place_of_another(api, draft, drafts)
+        elif draft.after is not None and draft.live is not None:
             shown = _by_content(draft)
         elif draft.after is not None and step.creates_job:
             shown = _like_a_workload(step, draft.after, drafts)
-        elif draft.after is not None and step.operation.one.group_kind == "ConfigMap":
-            shown = await _in_place_of_another(api, draft, drafts)
         result.append(step.model_copy(update={"shown": shown}) if shown else step)
     return tuple(result)
 
@@ -70,16 +82,17 @@ def _if_small(changes: Sequence[Change], **facts: Any) -> ShownChanges | None:
 
 def _by_content(draft: Draft) -> ShownChanges | None:
     """Match the entries of lists by their content, if that differs from their positions."""
-    if not (lists := {unnamed_list_of(change.field) for change in draft.changes} - {None}):
+    found = (_INDEX.search(change.field) for change in draft.changes)
+    if not (lists := sorted({index.string[: index.start()] for index in found if index})):
         return None
 
     def changes(*, by_content: bool) -> list[Change]:
-        kind = draft.target.kind
-        found = differences(draft.live, draft.after, kind, by_content=by_content)
-        return [change for change in found if unnamed_list_of(change.field) in lists]
+        found = differences(draft.live, draft.after, draft.target.kind, by_content=by_content)
+        return [change for change in found if is_in_lists(change.field, lists)]
 
     matched = changes(by_content=True)
-    return _if_small(matched) if matched != changes(by_content=False) else None
+    is_news = matched != changes(by_content=False) and len(lists) <= MAX_SHOWN
+    return _if_small(matched, lists=tuple(lists)) if is_news else None
 
 
 # --- Generated ConfigMaps -------------------------------------------------------------------------
@@ -110,7 +123,13 @@ async def _in_place_of_another(
     metadata = old["metadata"]
     version = str(metadata.get("resourceVersion"))
     found = differences(_content(old), _content(draft.after or {}), "ConfigMap", version)
-    changes = [Change(field=c.field, before=c.before) for c in found if c.before != EMPTIED]
+    changes = [
+        Change(
+            field=change.field, before=change.before, after=None if draft.changes else change.after
+        )
+        for change in found
+        if change.before != EMPTIED
+    ]
     facts = {"replaces": metadata["name"], "replaces_uid": metadata["uid"]}
     return _if_small(changes, **facts) if changes else None
 
@@ -177,6 +196,18 @@ class _Pair:
         value = value_at(self.job, keys)
         return value is not ABSENT and is_same(value, value_at(self.workload, other))
 
+    @property
+    def lacks_variables(self) -> bool:
+        """Whether a container lacks a variable of its counterpart, or a source of variables."""
+
+        def names(body: JsonObject, container: tuple[str, str]) -> set[str]:
+            own = value_at(body, (*_POD, *container))
+            sources = map(compact, listed(own, "envFrom"))
+            return {*sources, *(str(variable.get("name")) for variable in listed(own, "env"))}
+
+        pairs = self.containers.items()
+        return any(names(self.workload, other) - names(self.job, own) for own, other in pairs)
+
     def lacking(self) -> Iterator[Change]:
         """Yield the restrictions of the workload that the Job does not have."""
         places = {_POD: _POD} | {(*_POD, *own): (*_POD, *o) for own, o in self.containers.items()}
@@ -208,16 +239,19 @@ def _like_a_workload(
     if not pairs:
         return None
     pair, shared = max(((p, p.shared(fields)) for p in pairs), key=lambda found: len(found[1]))
-    dangerous = {danger.field for danger in dangers}
-    own = (
-        Change(field=field)
-        for field in dict.fromkeys(fields)
-        if field not in shared
-        if field in dangerous or not (field == NEW_OBJECT or _OF_EVERY_JOB.fullmatch(field))
-    )
+    # Control of the node is never folded, because it is the reason for a critical risk.
+    shared -= {each.field for each in dangers_of_step(step) if each.rule.at_least is Risk.CRITICAL}
+    dangerous, own, kinds = {danger.field for danger in dangers}, [], {}
+    for field in (field for field in dict.fromkeys(fields) if field not in shared):
+        kind = next((kind for kind, pattern in _ONLY_NAMED.items() if pattern.match(field)), None)
+        if kind is not None and field not in dangerous:
+            kinds[kind] = True
+        elif field in dangerous or not (field == NEW_OBJECT or _OF_EVERY_JOB.fullmatch(field)):
+            own.append(Change(field=field))
     variants = {danger.variant for danger in dangers if danger.field in shared}
     return _if_small(
         [*own, *pair.lacking()],
+        differs_in=(*kinds, *["variables"] * pair.lacks_variables),
         like=pair.workload["metadata"]["name"],
         shares_secrets="Secret" in variants or None,
         shares_privileges=bool(variants - {"Secret"}) or None,

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from pydantic import Field
 
-from countersign.operations.model.change import Change
+from countersign.operations.model.change import MAX_PLAN_BYTES, Change
 from countersign.schema.models import Model
 
 MAX_SHOWN = 64
@@ -15,10 +17,15 @@ class ShownChanges(Model):
 
     changes: tuple[Change, ...] = Field(
         default=(),
-        description="With replaces or like: the fields that differ from that object, whose new "
-        "values are those of the step. Otherwise: the changes of lists whose entries have no "
-        "names, matched by their content.",
+        description="With lists: their changes. With replaces or like: the fields that differ from "
+        "that object. A new value is left out if the step's own changes have it.",
         max_length=MAX_SHOWN,
+    )
+    lists: tuple[str, ...] = Field(
+        default=(),
+        description="The lists without names whose entries are matched by their content.",
+        max_length=MAX_SHOWN,
+        json_schema_extra={"items": {"type": "string", "maxLength": MAX_PLAN_BYTES}},
     )
     replaces: str | None = Field(
         default=None,
@@ -34,9 +41,20 @@ class ShownChanges(Model):
         "with, which has a container from the same image repository.",
         max_length=253,
     )
+    differs_in: tuple[str, ...] = Field(
+        default=(),
+        description="What else that Job has in another way, without a danger: labels, variables, "
+        "mounts, resources or security.",
+        max_length=8,
+        json_schema_extra={"items": {"type": "string", "maxLength": 63}},
+    )
     shares_secrets: bool | None = Field(
         default=None, description="True if that Job reads Secrets of that workload."
     )
     shares_privileges: bool | None = Field(
         default=None, description="True if that Job has other dangers of that workload."
     )
+
+
+def is_in_lists(field: str, lists: Iterable[str]) -> bool:
+    return any(field.startswith(f"{path}[") for path in lists)

@@ -12,13 +12,12 @@ from collections import Counter
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
-from itertools import count, product
-from operator import sub
 from typing import Any
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.operations.model.change import HIDDEN, Change, compact
+from countersign.operations.objects.list_entries import match_entries
 from countersign.operations.objects.secrets import contains_secret
 from countersign.schema.models import is_our_key
 
@@ -27,9 +26,6 @@ LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _PLAIN_KEY = re.compile(r"[A-Za-z0-9_-]+", re.ASCII)
 _QUIET_KEY = re.compile(r"[A-Za-z0-9._/:-]+", re.ASCII)
 _LONGEST_JSON = 1024
-_INDEX = re.compile(r"\[(?:\d+|order)\]")
-_MOST_PAIRS = 10_000
-"""Longer lists are compared by position, because the cost of matching grows with the square."""
 EMPTIED = "…"
 """The old value of a map or list whose former content has changes of its own."""
 ABSENT: Any = object()
@@ -63,8 +59,7 @@ def compare(
 ) -> Iterator[Difference]:
     """Yield all fields that differ, in order.
 
-    With ``by_content``, entries of a list without names are matched by what they have in common.
-    An index in a path is then the old position, and new entries have the following ones.
+    With ``by_content``, entries of lists without names are paired as in ``list_entries.py``.
     """
     if is_same(before, after):
         return
@@ -93,27 +88,23 @@ def _maps(before: Any, after: Any, path: Path, *, by_content: bool) -> Iterator[
 
 
 def _lists(before: Any, after: Any, path: Path, *, by_content: bool) -> Iterator[Difference]:
-    """Compare elements by their ``name`` if all have one, else by index."""
+    """Compare elements by their ``name`` if all have one, else by index or by content."""
     was, will = (each if each is not ABSENT else [] for each in (before, after))
     if after == []:
         yield Difference(path, ..., [])
     old, new = _by_name(was), _by_name(will)
-    if old is None or new is None:
-        old, new = _by_index(was), _by_content(was, will) if by_content else _by_index(will)
-        if not _keeps_order(list(old), list(new)):
-            places = (
-                [str(int(at) + 1) if at in old else "new" for at in own] for own in (old, new)
-            )
-            yield Difference((*path, Element("order")), *map(", ".join, places))
-    elif not _keeps_order(list(old), list(new)):
-        yield Difference((*path, Element("order")), ", ".join(old), ", ".join(new))
+    order = None
+    if old is not None and new is not None:
+        order = None if _keeps_order(list(old), list(new)) else (", ".join(old), ", ".join(new))
+    elif by_content:
+        old, new, order = match_entries(was, will)
+    else:
+        old, new = _by_index(was), _by_index(will)
+    if order is not None:
+        yield Difference((*path, Element("order")), *order)
     for name in dict.fromkeys((*old, *new)):
-        yield from compare(
-            old.get(name, ABSENT),
-            new.get(name, ABSENT),
-            (*path, Element(name)),
-            by_content=by_content,
-        )
+        values = old.get(name, ABSENT), new.get(name, ABSENT)
+        yield from compare(*values, (*path, Element(name)), by_content=by_content)
 
 
 def _named_by_path(path: Path, was: Any, will: Any) -> set[str]:
@@ -144,35 +135,6 @@ def _by_name(elements: list[Any]) -> dict[str, Any] | None:
 
 def _by_index(elements: list[Any]) -> dict[str, Any]:
     return {str(index): each for index, each in enumerate(elements)}
-
-
-def _by_content(was: list[Any], will: list[Any]) -> dict[str, Any]:
-    """Give each new entry the index of the most similar old one, or else a further one."""
-    if len(was) * len(will) > _MOST_PAIRS:
-        return _by_index(will)
-    old, new = (
-        [{(d.path, compact(d.after)) for d in compare(ABSENT, entry)} for entry in entries]
-        for entries in (was, will)
-    )
-    pairs = sorted(product(range(len(was)), range(len(will))), key=lambda pair: abs(sub(*pair)))
-    pairs.sort(key=lambda pair: -_likeness(old[pair[0]], new[pair[1]]))
-    origins: dict[int, int] = {}
-    for before, after in pairs:
-        is_related = before == after or old[before] & new[after]
-        if is_related and after not in origins and before not in origins.values():
-            origins[after] = before
-    further = count(len(was))
-    return {str(origins[at] if at in origins else next(further)): e for at, e in enumerate(will)}
-
-
-def _likeness(one: set[Any], other: set[Any]) -> float:
-    return len(one & other) / (len(one | other) or 1)
-
-
-def unnamed_list_of(field: str) -> str | None:
-    """Return the path of the outermost list without names that a field is in; None if it is not."""
-    found = _INDEX.search(field)
-    return field[: found.start()] if found else None
 
 
 def _keeps_order(before: list[str], after: list[str]) -> bool:

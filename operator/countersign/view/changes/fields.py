@@ -5,7 +5,6 @@ The rank is a guess from names and values. It decides what is shown first, and n
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
@@ -20,7 +19,7 @@ from countersign.operations.model.field_labels import CONTAINER, label_of, short
 from countersign.operations.objects.quantities import amount
 from countersign.text.quoting import command_on_one_line
 from countersign.text.untrusted import clip_words, escape
-from countersign.view.changes.rows import compare_lines, has_several_lines, unless_hidden
+from countersign.view.changes.rows import compare_lines, has_several_lines, unless_hidden, words_of
 from countersign.view.model import NetLine, Rank
 
 LONGEST_COMMAND = 200
@@ -144,26 +143,21 @@ def _field_line(
         severity=worst.severity if worst else 0,
         field=name,
         is_removal=first is not None and last is None,
-        is_exact=values == history.values and "…" not in name and _are_short(values),
+        is_exact=values == history.values
+        and "…" not in name
+        and _are_short(values, is_command=is_command),
         old="" if first is None else shown[0],
         new="" if last is None else shown[-1],
         added=added,
     )
 
 
-def _are_short(values: Sequence[str | None]) -> bool:
+def _are_short(values: Sequence[str | None], *, is_command: bool) -> bool:
     """Whether a line shows these values in full."""
     texts = [value for value in values if value is not None]
+    if is_command and len(texts) == 1 and (words := words_of(texts[0])):
+        return len(command_on_one_line(words)) <= LONGEST_COMMAND
     return bool(texts) and all(len(text) <= _WIDTH and "\n" not in text for text in texts)
-
-
-def words_of(value: str | None) -> list[str]:
-    """Return the words of a command in a plan; none if the plan hides or shortens it."""
-    try:
-        words = json.loads(value or "")
-    except ValueError:
-        return []
-    return words if isinstance(words, list) and all(isinstance(w, str) for w in words) else []
 
 
 def _arguments(value: str | None) -> str:

@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from math import ceil
+from typing import TypeAlias
 
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
@@ -38,6 +39,7 @@ from countersign.view.changes.fields import (
 )
 from countersign.view.changes.parts import CONTAINERS, PROBES, Part, parts_of
 from countersign.view.changes.rows import (
+    COMMAND,
     has_hidden_result,
     is_routine,
     revealed,
@@ -45,16 +47,26 @@ from countersign.view.changes.rows import (
     without_quotes,
 )
 from countersign.view.changes.shown import only_follows_config_maps, shown_plan
+from countersign.view.changes.versions import new_version
 from countersign.view.model import NetChange, NetLine, NetObject, Rank
 
-COMMAND = re.compile(r"(.*[cC]ontainers\[[^\]]*\])\.(command|args)")
 TASKS = ("Pod", "Job", "CronJob")
 """New objects of these kinds exist for their command."""
 _ROWS, _COLUMNS = 16, 37
 """What fits below the title on a phone. That also fits into a terminal of 24 lines."""
 _MOST_VALUES = 3
+_Changed: TypeAlias = tuple[PlanStep, NetObject]
+"""All lines of an object, with its first step."""
 _WORST = len(RULES) + 1
 _TEXT = re.compile(r"\.env\[|\.resources\.|metadata\.(?:labels|annotations)")
+_HOST = re.compile(r"spec\.rules\[([^\]]*\D)\]\.")
+_DIFFERENCES = {
+    "labels": Phrase("labels"),
+    "variables": Phrase("variables"),
+    "mounts": Phrase("mounts"),
+    "resources": Phrase("resources"),
+    "security": Phrase("security settings"),
+}
 _BOOKKEEPING = (
     NEW_OBJECT,
     "metadata.generation",
@@ -63,11 +75,16 @@ _BOOKKEEPING = (
 
 
 def net_change(
-    plan: Plan, language: Language, old_values: Mapping[str, Mapping[str, str]]
+    plan: Plan,
+    language: Language,
+    old_values: Mapping[str, Mapping[str, str]],
+    *,
+    may_join: bool = False,
 ) -> NetChange:
     """Return the lines that fit on one screen, and count the others.
 
-    Each workload gets a line before any object gets its second. Otherwise, dangers come first.
+    Each workload gets a line before any object gets its second. Otherwise, dangers come first. If
+    room is short and it ``may_join`` them, workloads with the same release share their lines.
     """
     plan = shown_plan(plan)
     by_target: dict[object, list[PlanStep]] = {}
@@ -76,32 +93,59 @@ def net_change(
         if step.changes and not (has_news and is_routine(step)):
             # Each test has a pod of its own, even with the same name.
             by_target.setdefault(index if step.is_test else step.target.key, []).append(step)
-    ranked = [
-        (_turn(plan, steps[0], line, is_first=not index), steps[0].described, line)
+    objects = [
+        (steps[0], NetObject(steps[0].described, tuple(lines), _heading(steps, language)))
         for steps in by_target.values()
-        for index, line in enumerate(
-            object_lines(steps, language, old_values.get(steps[0].target.uid or "", {}))
-        )
+        for lines in [object_lines(steps, language, old_values.get(steps[0].target.uid or "", {}))]
     ]
-    lines = [(target, line) for _, target, line in sorted(ranked, key=lambda entry: entry[0])]
+    net = _fitted(plan, objects, language)
+    if net.omitted and may_join:
+        net = _fitted(plan, _joined(objects, language), language)
+    return replace(net, routine=tuple(map(language.word, _routine(plan))) if has_news else ())
+
+
+def _joined(objects: Sequence[_Changed], language: Language) -> list[_Changed]:
+    """Give one heading to the workloads of a kind that get the same version, and nothing else."""
+    groups: dict[object, list[_Changed]] = {}
+    for index, (step, own) in enumerate(objects):
+        is_plain = new_version(step) and all(o.is_exact and not o.is_dangerous for o in own.lines)
+        key = (step.target.kind, step.target.namespace, own.lines) if is_plain else index
+        groups.setdefault(key, []).append((step, own))
+    joined = []
+    for (step, first), *others in groups.values():
+        heading = language.listed([first.target, *(other.target.name for other, _ in others)])
+        also = tuple(own.target for _, own in others)
+        joined.append((step, replace(first, heading=heading, also=also) if others else first))
+    return joined
+
+
+def _fitted(plan: Plan, objects: Sequence[_Changed], language: Language) -> NetChange:
+    ranked = [
+        (_turn(plan, step, line, is_first=not index), own, line)
+        for step, own in objects
+        for index, line in enumerate(own.lines)
+    ]
+    lines = [(own, line) for _, own, line in sorted(ranked, key=lambda entry: entry[0])]
+    by_target = {own.target: own for _, own in reversed(objects)}
     shown: dict[str, list[NetLine]] = {}
     room = _ROWS
-    for target, line in lines:
-        is_repeated = any(line.mark == other.mark for other in shown.get(target, ()))
+    for own, line in lines:
+        is_repeated = any(line.mark == other.mark for other in shown.get(own.target, ()))
         mark = "" if is_repeated and line.is_dangerous else line.mark
-        room -= (target not in shown) + sum(ceil(len(t) / _COLUMNS) for t in (line.text, mark))
+        heading = 0 if own.target in shown else 1 + len(own.also) // 2
+        room -= heading + sum(ceil(len(text) / _COLUMNS) for text in (line.text, mark))
         if room < 0 and shown:
             break
-        shown.setdefault(target, []).append(replace(line, mark=mark))
-    rest = [line for _, line in lines[sum(map(len, shown.values())) :]]
+        shown.setdefault(own.target, []).append(replace(line, mark=mark))
+    rest: dict[str, list[NetLine]] = {}
+    for own, line in (omitted := lines[sum(map(len, shown.values())) :]):
+        rest.setdefault(own.target, []).append(line)
     more = Phrase("… and {count} more change in the plan", "… and {count} more changes in the plan")
-    headings = {steps[0].described: _heading(steps, language) for steps in by_target.values()}
     return NetChange(
-        objects=tuple(NetObject(name, tuple(kept), headings[name]) for name, kept in shown.items()),
-        omitted=len(rest),
-        more=language.word(more.of(count=len(rest))) if rest else "",
-        has_all_dangers=not any(line.is_dangerous for line in rest),
-        routine=tuple(map(language.word, _routine(plan))) if has_news else (),
+        objects=tuple(replace(by_target[name], lines=tuple(own)) for name, own in shown.items()),
+        rest=tuple(replace(by_target[name], lines=tuple(own)) for name, own in rest.items()),
+        more=language.word(more.of(count=len(omitted))) if omitted else "",
+        has_all_dangers=not any(line.is_dangerous for _, line in omitted),
     )
 
 
@@ -159,15 +203,20 @@ def _like_a_workload(
     shown: ShownChanges, fields: Sequence[FieldHistory], language: Language
 ) -> Iterator[NetLine]:
     """Yield the image of a new Job, and one line for all that it shares with a workload."""
-    images = [history for history in fields if history.path.endswith(".image")]
+    images = [*{h.values[-1]: h for h in fields if h.path.endswith(".image")}.values()]
     created = _with_values(Phrase("created"), images, language)
     yield NetLine(created, Rank.REMOVAL, is_exact=len(images) <= _MOST_VALUES)
-    text = Phrase("otherwise like {name}")
+    text = Phrase("like {name}")
     if shown.shares_privileges:
-        text = Phrase("otherwise like {name}, with its access and privileges")
+        text = Phrase("like {name}, with its access and privileges")
     elif shown.shares_secrets:
-        text = Phrase("otherwise like {name}, with its Secrets")
-    yield NetLine(language.word(text.of(name=shown.like)), Rank.REMOVAL, is_exact=True)
+        text = Phrase("like {name}, with its Secrets")
+    text = text.of(name=shown.like)
+    if kinds := [
+        language.word(_DIFFERENCES[kind]) for kind in shown.differs_in if kind in _DIFFERENCES
+    ]:
+        text = Phrase("{title}, but other {names}").of(title=text, names=language.listed(kinds))
+    yield NetLine(language.word(text), Rank.CHANGE, is_exact=True)
 
 
 def _spans_containers(fields: Sequence[FieldHistory]) -> bool:
@@ -341,6 +390,8 @@ def _part_name(part: Part, language: Language, *, with_container: bool) -> str:
         return field_name(part.path, with_container=with_container, language=language)
     key = "" if part.name.isdecimal() else part.name  # A position in a list means nothing to users.
     name = language.word(part.kind.label.of(key=key)).strip()
+    if host := _HOST.match(part.path):
+        return language.word(Phrase("{part} in {name}").of(part=name, name=host[1].strip('"')))
     if container and with_container:
         return language.word(Phrase("{part} in {name}").of(part=name, name=container[2]))
     return name

@@ -64,11 +64,11 @@ _KINDS = (
         Phrase("rule {key}"),
         rf"(?:spec\.)?rules{_ITEM}",
         r"\.(?:http\.paths\[0\]\.pathType|verbs)",
-        r"\.(?:host|http\.paths\[\d+\]\.path|resources|verbs)",
+        r"\.(?:host|http\.paths\[\d+\]\.(?:path|backend\.service\.name)|resources|verbs)",
     ),
     PartKind(
         Phrase("path {key}"),
-        rf"spec\.rules\[\d+\]\.http\.paths{_ITEM}",
+        rf"spec\.rules\[[^\]]*\]\.http\.paths{_ITEM}",
         r"\.pathType",
         r"\.(?:path|backend\.service\.name)",
     ),
@@ -143,7 +143,9 @@ def _is_whole(part: Part) -> bool:
     is_removed = all(change.after is None for change in part.changes)
     inner = (change.field.removeprefix(part.path) for change in part.changes)
     has_required = any(re.fullmatch(part.kind.required, path) for path in inner)
-    return is_added != is_removed and has_required
+    # An entry of a list of rules is named by its host only if it stays.
+    stays = "rules[" in part.path and not part.name.isdecimal()
+    return is_added != is_removed and has_required and not stays
 
 
 class _Element(str):

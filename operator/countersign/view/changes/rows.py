@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -21,6 +22,7 @@ from countersign.view.changes.parts import parts_of
 from countersign.view.manifest import yaml_of
 from countersign.view.model import DiffLine, Piece, Row, StepView
 
+COMMAND = re.compile(r"(.*[cC]ontainers\[[^\]]*\])\.(command|args)")
 _MARKED, _LONG = 16, 600
 """Two values are compared letter by letter if their total length is between these."""
 _ALIKE = 0.6
@@ -50,7 +52,9 @@ def step_view(step: PlanStep, language: Language, old_values: Mapping[str, str])
     for change in changes:
         label = change.field.removeprefix(f"{path}.")
         known = revealed(step, without_quotes(step, change), old_values)
-        if operation.argv:
+        if COMMAND.fullmatch(change.field):
+            known = _as_commands(known)
+        elif operation.argv:
             known = known.with_after(command_text(operation.argv))
         row = _row(known, label, language, in_words=operation.in_words(change))
         note = notes.get(change.field)
@@ -71,6 +75,23 @@ def step_view(step: PlanStep, language: Language, old_values: Mapping[str, str])
         compares=step.target.uid is not None and operation.is_predictable,
         state=step.state and language.translate(step.state),
     )
+
+
+def words_of(value: str | None) -> list[str]:
+    """Return the words of a command in a plan; none if the plan hides or shortens it."""
+    try:
+        words = json.loads(value or "")
+    except ValueError:
+        return []
+    return words if isinstance(words, list) and all(isinstance(w, str) for w in words) else []
+
+
+def _as_commands(change: Change) -> Change:
+    before, after = (
+        command_text(words) if (words := words_of(value)) else value
+        for value in (change.before, change.after)
+    )
+    return Change(field=change.field, before=before, after=after)
 
 
 def _folded(step: PlanStep, rows: Sequence[Row], path: str) -> Iterator[Row]:

@@ -5,10 +5,10 @@ The steps that this returns are only for display. See ``ShownChanges``.
 
 from __future__ import annotations
 
-from countersign.operations.model.change import Change
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.change import keys_of
+from countersign.operations.model.plan import Danger, Plan, PlanStep
+from countersign.operations.model.shown_changes import ShownChanges, is_in_lists
 from countersign.operations.model.version_marks import without_version_marks
-from countersign.operations.objects.differences import unnamed_list_of
 
 
 def shown_plan(plan: Plan) -> Plan:
@@ -37,22 +37,33 @@ def shown_step(step: PlanStep) -> PlanStep:
     if (shown := step.shown) is None:
         return step
     update: dict[str, object] = {}
-    if shown.replaces or shown.like:
+    if shown.lists:
+        others = (change for change in step.in_full if not is_in_lists(change.field, shown.lists))
+        changes = [*others, *shown.changes]
+        update["dangers"] = tuple(_on_a_real_change(each, shown) for each in step.dangers or ())
+    else:
         values = {change.field: change.after for change in step.in_full}
-        named = (
-            Change(field=c.field, before=c.before, after=values.get(c.field)) for c in shown.changes
-        )
-        changes = [change for change in named if change.before or change.after]
+        named = (c.with_after(c.after or values.get(c.field)) for c in shown.changes)
+        changes = [change for change in named if change.before or change.after is not None]
         fields = {change.field for change in shown.changes}
         if shown.like:
             update["dangers"] = tuple(each for each in step.dangers or () if each.field in fields)
         else:
             update["target"] = step.target.model_copy(update={"uid": shown.replaces_uid})
-    else:
-        lists = {unnamed_list_of(change.field) for change in shown.changes} - {None}
-        others = (change for change in step.in_full if unnamed_list_of(change.field) not in lists)
-        changes = [*others, *shown.changes]
-    return step.model_copy(update=update | {"all_changes": tuple(changes)})
+    return step.model_copy(update=update | {"changes": tuple(changes), "all_changes": ()})
+
+
+def _on_a_real_change(danger: Danger, shown: ShownChanges) -> Danger:
+    """Move a danger from an entry that has only shifted to the closest change of its list."""
+    lists = [path for path in shown.lists if is_in_lists(danger.field, [path])]
+    keys = keys_of(danger.field)
+
+    def closeness(field: str) -> tuple[bool, bool, bool]:
+        own = keys_of(field)
+        return own == keys, own[-2:] == keys[-2:], own[-1] != "order"
+
+    fields = (change.field for change in shown.changes if is_in_lists(change.field, lists))
+    return danger.model_copy(update={"field": max(fields, key=closeness, default=danger.field)})
 
 
 def name_in_title(step: PlanStep) -> str:

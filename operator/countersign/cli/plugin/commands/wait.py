@@ -97,7 +97,7 @@ def print_result(screen: Screen, request: ApprovalRequest) -> None:
         screen.print((request.key, "bold"), " is ", phase(request), f".{message}")
     else:
         screen.print_lines(result_lines(result, datetime.now(UTC)))
-        screen.print((request.key, "bold"), f" is {request.phase}.")
+        screen.print((request.key, "bold"), " is ", phase(request), ".")
 
 
 async def _show_draft(client: Client, request: ApprovalRequest, screen: Screen) -> None:

@@ -2,24 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from countersign.cli.plugin.output.lines import TONES, Line, field, indented, line
-from countersign.view.model import ImpactRow, NetChange, RequestView, StepView
+from countersign.view.model import ImpactRow, NetChange, NetObject, RequestView, StepView
 
 _COLOURS = {"before": "red", "after": "green", "gap": "dim", "same": ""}
 
 
 def net_lines(net: NetChange) -> Iterator[Line]:
     """The net change. Dangerous lines begin with ``!``, for terminals without colors."""
-    for changed in net.objects:
+    yield from _objects(net.objects)
+    yield from (indented("  ", text) for text in (net.more, *net.routine) if text)
+
+
+def _objects(objects: Iterable[NetObject]) -> Iterator[Line]:
+    for changed in objects:
         yield indented("  ", changed.heading)
         for change in changed.lines:
             start, style = ("  ! ", "bold red") if change.is_dangerous else ("    ", "")
             parts = ((part.text, style or _COLOURS[part.kind]) for part in change.parts)
             mark = change.with_mark.removeprefix(change.text)
             yield line((start, style), *parts, (mark, style), hang=6)
-    yield from (indented("  ", text) for text in (net.more, *net.routine) if text)
 
 
 def setback_lines(view: RequestView, indent: str = "") -> Iterator[Line]:
@@ -41,9 +45,14 @@ def plan_lines(view: RequestView, *, wide: bool = False) -> Iterator[Line]:
 
     Warnings come last, so that they are still on the screen after a long diff.
     """
+    told = set() if wide else view.net_change.told_targets
+    compared = () if wide else [step.target for step in view.steps if step.shorter]
+    yield from _objects(
+        own for own in view.net_change.rest if own.target in told or own.target in compared
+    )
     for step in view.steps if wide else view.shown_steps:
-        has_fields = wide or not view.net_change.is_exact
-        yield from _step(step, has_fields=has_fields)
+        if step.target not in told or step.is_worth_listing:
+            yield from _step(step, has_fields=step.target not in told)
     yield from _impact(view) if wide or view.shows_impact else ()
     for section in view.sections:
         for number, text in enumerate((*(section.routine if wide else ()), *section.own_lines)):

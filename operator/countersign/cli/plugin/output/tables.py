@@ -224,7 +224,7 @@ def _condition(item: JsonObject, kind: str) -> JsonObject:
 def _state_cells(item: JsonObject) -> Row:
     """The label and the outcome. A pending request has run nothing, so it needs no models."""
     name = phase_of(item)
-    if name == "Pending":
+    if name == "Pending" and "notBefore" not in item["spec"]:
         return {"PHASE": (name, PHASES[name]), "HEALTH": "-", "CHANGE": "None"}
     from countersign.client.api import read_or_none
 
