@@ -32,6 +32,7 @@ from tests.support.nights.night import (
     night_of,
 )
 from tests.support.nights.run import run
+from tests.support.nights.world import untouched_manifest
 from tests.support.properties import sampled
 
 pytestmark = pytest.mark.slow
@@ -163,6 +164,19 @@ def test_an_untouched_workload_that_was_broken_rolls_nothing_back(untouched, rol
     assert (request.cause, request.rolled_back, request.health) == (None, None, "Failing")
     assert request.message.startswith("reports is still")
     assert "this request has not changed its pods" in request.message
+
+
+def test_neither_does_a_broken_one_that_uses_the_changed_config_map(monkeypatch):
+    def with_settings():
+        live = untouched_manifest()
+        container = live["spec"]["template"]["spec"]["containers"][0]
+        container["envFrom"] = [{"configMapRef": {"name": "settings"}}]
+        return live
+
+    for module in ("world", "run"):
+        monkeypatch.setattr(f"tests.support.nights.{module}.untouched_manifest", with_settings)
+    result = run(Night(form="file", untouched="crashes", rollback="required"))
+    assert result.requests[0].rolled_back is None, result.story
 
 
 @pytest.mark.parametrize(("new", "is_kept"), [("work", True), ("fail", False)])

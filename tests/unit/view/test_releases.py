@@ -306,3 +306,17 @@ def test_a_new_pull_secret_is_named_once():
     request = planned([deployment(1)], [body])
     assert view_of(request).title == "Add image pull Secret regcred to web"
     assert lines_of(request) == {"web": ["add image pull Secret regcred"]}
+
+
+def test_the_reason_for_the_risk_is_not_a_label():
+    def files(tag):
+        metadata = {"name": "web-service", "labels": {"helm.sh/chart": f"web-{tag}"}}
+        service = {"apiVersion": "v1", "kind": "Service", "metadata": metadata}
+        return [service | {"spec": {"ports": [{"port": 80}]}}, deployment(tag)]
+
+    assert "Deployment" in planned(files(1), files(2)).status.plan.risk_reasons[0]
+
+
+def test_an_unchanged_object_adds_no_unknown_impact():
+    routes = ingress(["shop.example"])
+    assert view_of(planned([routes, deployment(1)], [routes, deployment(2)])).unknown == ()

@@ -20,7 +20,12 @@ from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.operations.model.operation import Draft
 from countersign.operations.model.plan import VALUE_LIMIT, PlanStep
 from countersign.operations.model.risk import Risk
-from countersign.operations.model.shown_changes import MAX_SHOWN, ShownChanges, is_in_lists
+from countersign.operations.model.shown_changes import (
+    MAX_SHOWN,
+    ShownChanges,
+    is_in_lists,
+    names_config_map,
+)
 from countersign.operations.model.workloads import WORKLOADS
 from countersign.operations.objects.differences import (
     ABSENT,
@@ -33,7 +38,6 @@ from countersign.operations.objects.fields import value_at
 from countersign.operations.objects.images import repository_of
 from countersign.schema.models import is_our_key
 
-_REFERENCE = re.compile(r"\.(?:configMap|configMapRef|configMapKeyRef)\.name$")
 _INDEX = re.compile(r"\[\d+\]")
 _POD = ("spec", "template", "spec")
 _CONTAINERS = ("containers", "initContainers")
@@ -108,7 +112,7 @@ async def _in_place_of_another(
         change.before
         for other in drafts
         for change in other.changes
-        if other.target.namespace == namespace and _REFERENCE.search(change.field)
+        if other.target.namespace == namespace and names_config_map(change)
         if change.after == name and change.before
         if stem in (change.before, change.before.rpartition("-")[0])
     }

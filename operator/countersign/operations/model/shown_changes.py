@@ -58,3 +58,8 @@ class ShownChanges(Model):
 
 def is_in_lists(field: str, lists: Iterable[str]) -> bool:
     return any(field.startswith(f"{path}[") for path in lists)
+
+
+def names_config_map(change: Change) -> bool:
+    """Whether a change is to the reference of a pod's volume or variable to a ConfigMap."""
+    return change.field.endswith((".configMap.name", ".configMapRef.name", ".configMapKeyRef.name"))

@@ -5,9 +5,9 @@ The steps that this returns are only for display. See ``ShownChanges``.
 
 from __future__ import annotations
 
-from countersign.operations.model.change import keys_of
+from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.plan import Danger, Plan, PlanStep
-from countersign.operations.model.shown_changes import ShownChanges, is_in_lists
+from countersign.operations.model.shown_changes import ShownChanges, is_in_lists, names_config_map
 from countersign.operations.model.version_marks import without_version_marks
 
 
@@ -20,16 +20,17 @@ def shown_plan(plan: Plan) -> Plan:
 
 def _with_each_reference_once(step: PlanStep, plan: Plan) -> PlanStep:
     """Each variable of a workload can name a generated ConfigMap, which is still one change."""
-    renamed = _renamed(plan)
-    changes = {
-        (c.before, c.after) if (c.before, c.after) in renamed else c.field: c for c in step.in_full
-    }
+    changes = {c.after if _follows(c, plan) else (c.field,): c for c in step.in_full}
     return step.model_copy(update={"all_changes": tuple(changes.values())})
 
 
-def _renamed(plan: Plan) -> set[tuple[str | None, str | None]]:
-    """Return the old and the new name of each generated ConfigMap."""
-    return {(s.shown.replaces, s.target.name) for s in plan.steps if s.shown and s.shown.replaces}
+def _follows(change: Change, plan: Plan) -> bool:
+    """Whether a change moves a reference to a generated ConfigMap of the plan."""
+    return names_config_map(change) and any(
+        (step.shown.replaces, step.target.name) == (change.before, change.after)
+        for step in plan.steps
+        if step.shown and step.shown.replaces
+    )
 
 
 def shown_step(step: PlanStep) -> PlanStep:
@@ -74,5 +75,5 @@ def name_in_title(step: PlanStep) -> str:
 
 def only_follows_config_maps(step: PlanStep, plan: Plan) -> bool:
     """Whether a step does nothing but point a workload to the plan's generated ConfigMaps."""
-    renamed, changes = _renamed(plan), without_version_marks(step.in_full)
-    return bool(changes) and all((c.before, c.after) in renamed for c in changes)
+    changes = without_version_marks(step.in_full)
+    return bool(changes) and all(_follows(change, plan) for change in changes)

@@ -6,6 +6,7 @@ import json
 from typing import Any
 
 from countersign.cluster.kinds import Resource
+from tests.support.cases.objects import apply
 from tests.support.fakes.api_server import unavailable
 from tests.support.for_each import for_each
 from tests.support.harnesses.operation import cron_job
@@ -167,6 +168,18 @@ async def test_helm_is_named_but_does_not_count_as_a_controller() -> None:
     stamp = {"countersign.dev/executed": "an-earlier-request"}
     for taken in (written_by("countersign"), []):  # An undo leaves the field without an owner.
         assert len(await warnings(managedFields=[rest, *taken], annotations=stamp)) == 1
+
+
+async def test_a_file_is_warned_of_helm_only_when_it_first_takes_a_field() -> None:
+    rest = written_by("helm")[0] | {"fieldsV1": {"f:spec": {"f:selector": {}}}}
+    stamp = {"countersign.dev/executed": "an-earlier-request"}
+    for owner, count in (("helm", 1), ("countersign", 0)):
+        body = {key: workload(replicas=5)[key] for key in ("apiVersion", "kind", "spec")}
+        release = apply(body | {"metadata": {"name": "web"}}, forceConflicts=True)
+        harness = ReconcilerHarness(action=None, operation=release)
+        fields = [rest, *written_by(owner)]
+        found = await warnings(managedFields=fields, annotations=stamp, harness=harness)
+        assert sum("Helm manages" in text for text in found) == count
 
 
 async def test_the_plan_names_controllers_and_an_older_plan_has_only_its_warnings() -> None:
