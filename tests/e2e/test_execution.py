@@ -89,7 +89,7 @@ def test_another_namespace_is_reached_only_by_an_account_with_permissions_there(
         status = team.ended("r")
         planned = condition(status, "Planned")
         assert (status["phase"], planned["reason"]) == ("Failed", "Forbidden")
-        assert f'in the namespace "{other.namespace}"' in planned["message"]
+        assert f"to get deployments.apps in {other.namespace}" in planned["message"]
         assert f"If namespace {other.namespace} exists" in planned["message"]
         assert other.revisions("web") == 1
         return

@@ -83,14 +83,15 @@ def test_the_knowledge_entry_is_in_a_config_map_under_the_requests_uid(team: Tea
 RESTART_COST = (
     "kubectl rollout restart deployment/web",
     23,  # Six of them list the other workloads, before and after the restart.
-    ["get", "patch", "get", "list", "patch", "watch", "list"],
+    ["get", "patch", "list", "get", "patch", "watch", "list"],
 )
 
 
 @pytest.mark.parametrize(
     ("spec", "action", "requests", "on_the_target"),
     [
-        ({}, "kubectl label deployment/web a=b", 13, ["get", "patch", "get", "patch"]),
+        # One of them lists what was taken back, which a restart does not need.
+        ({}, "kubectl label deployment/web a=b", 14, ["get", "patch", "get", "patch"]),
         ({}, *RESTART_COST),
         ({"replicas": 1, "minReadySeconds": 3}, *RESTART_COST),
     ],

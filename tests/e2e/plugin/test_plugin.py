@@ -448,7 +448,7 @@ def test_the_commands_cost_few_requests(people: People, audit: AuditTrail) -> No
         ("dave", "approve", "r", "-y"): 5,  # Identity, request, target, signature and watch.
         ("dave", "list", "--to-sign"): 2,  # No request is left that needs an access review.
         ("dave", "withdraw", "r"): 3,
-        ("dave", "list", "--to-sign", "-o", "name"): 3,
+        ("dave", "list", "--to-sign", "-o", "name"): 4,  # Also whether it can still run.
         ("dave", "history"): 3,  # The requests, the archive's report and the knowledge base.
         # Whether another user proposes the same or it was denied today, the request, and a watch
         # until it is planned.
