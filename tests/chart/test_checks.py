@@ -214,7 +214,7 @@ def test_a_repair_that_falls_short_stays_unless_another_series_gets_worse(
     assert outcome(team, "mixed") == ("CheckFailed", "Failed", "0.03", 1)
     status = team.ended("short")
     assert (status["outcome"]["health"], status["outcome"]["change"]) == ("Failing", "Applied")
-    assert "went from 1 to 0.03, so the change was kept" in status["message"]
+    assert "failed before too (1 then, 0.03 now), so the change was kept" in status["message"]
     operator.terminate()
 
 
