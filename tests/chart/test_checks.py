@@ -178,7 +178,8 @@ def test_checks_decide_the_outcome_also_across_a_crash(
         start(team, app)
     start(team, "idle", query=f"0 * {ERRORS['query'].replace('$(name)', 'good')} / 0")
     assert outcome(team, "good") == ("Done", "Passed", "0.002", 2)
-    assert outcome(team, "bad") == ("CheckFailed", "Failed", "0.5", 1)
+    # It was as bad before, so it stays. The spike below is rolled back.
+    assert outcome(team, "bad") == ("CheckFailed", "Failed", "0.5", 2)
     for app, problem in (("silent", "no data"), ("idle", "NaN")):
         assert outcome(team, app) == ("OutcomeUnknown", "Unknown", None, 2)
         assert problem in team.ended(app)["message"]
