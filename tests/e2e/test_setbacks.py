@@ -103,8 +103,9 @@ def test_an_undone_change_is_recognized_in_another_form_until_it_succeeds_again(
     apply_policy(team, autoApprove={"riskAtMost": "high"})
     assert setback(team, "dry", operation=as_file(), dryRun=True)["undoneBy"] == "repair"
     assert setback(team, "tuesday", operation=as_file())["request"] == "monday"
-    status = team.when("tuesday", is_decided)
-    assert (status["phase"], "Not approved automatically" in status["message"]) == ("Pending", True)
+    # The plan is stored first, and the next write adds why it needs an approver.
+    status = team.when("tuesday", lambda status: "Not approved automatically" in status["message"])
+    assert status["phase"] == "Pending"
     team.approve("tuesday")
     assert team.ended("tuesday")["phase"] == "Succeeded"
     team.kubectl("set", "env", "deployment/web", "POOL-")
