@@ -53,6 +53,9 @@ spec:
             fieldRef:
               apiVersion: v1
               fieldPath: metadata.namespace
+        # An empty host selects all addresses, of IPv4 and IPv6.
+        - name: COUNTERSIGN_PROBE_HOST
+          value: ""
         - name: COUNTERSIGN_PROBE_PORT
           value: "8080"
         ports:

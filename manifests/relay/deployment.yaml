@@ -34,6 +34,9 @@ spec:
         env:
         - name: COUNTERSIGN_NOTIFICATIONS
           value: /etc/countersign/notifications/notifications.yaml
+        # An empty host selects all addresses, of IPv4 and IPv6.
+        - name: COUNTERSIGN_PROBE_HOST
+          value: ""
         ports:
         - name: probes
           containerPort: 8080

@@ -39,6 +39,10 @@ spec:
       - name: server
         image: countersign
         args: [server]
+        env:
+        # An empty host selects all addresses, of IPv4 and IPv6.
+        - name: COUNTERSIGN_SERVER_HOST
+          value: ""
         envFrom:
         # COUNTERSIGN_SERVER_URL, _ISSUER, _CLIENT_ID, _CLIENT_SECRET and _SESSION_KEY: docs/guides/web-ui.md.
         - secretRef:

@@ -54,7 +54,7 @@ class Settings(EnvironmentSettings):
     team_approver_groups: dict[str, list[str]] = {}
     """The same for single namespaces, as a JSON object of lists."""
     probe_host: str = "0.0.0.0"  # noqa: S104
-    """Address of the HTTP server for probes and metrics."""
+    """Address of the HTTP server for probes and metrics; empty for all, of IPv4 and IPv6."""
     probe_port: int = 8080
     """Port of /healthz, /readyz and /metrics."""
     log_format: Literal["auto", "json", "console"] = "auto"

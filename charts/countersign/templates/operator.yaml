@@ -1,6 +1,8 @@
 {{- with .Values.operator }}
 {{- $env := dict "POD_NAME" (dict "fieldRef" (dict "apiVersion" "v1" "fieldPath" "metadata.name")) }}
 {{- $_ := set $env "POD_NAMESPACE" (dict "fieldRef" (dict "apiVersion" "v1" "fieldPath" "metadata.namespace")) }}
+{{- /* An empty host selects all addresses, of IPv4 and IPv6. */}}
+{{- $_ := set $env "COUNTERSIGN_PROBE_HOST" "" }}
 {{- $_ := set $env "COUNTERSIGN_PROBE_PORT" "8080" }}
 {{- if .notifications }}
 {{- $_ := set $env "COUNTERSIGN_NOTIFICATIONS" "/etc/countersign/notifications/notifications.yaml" }}

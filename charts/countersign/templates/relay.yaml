@@ -13,6 +13,8 @@
 {{- if not $listens }}{{ fail "relay.enabled requires a bot with approvals: true in operator.notifications.bots" }}{{ end }}
 {{- $operatorEnv := $.Values.operator.env | default dict }}
 {{- $env := pick $operatorEnv "COUNTERSIGN_LOCALE" "COUNTERSIGN_TIME_ZONE" "COUNTERSIGN_CLUSTER_NAME" "HTTPS_PROXY" "HTTP_PROXY" "NO_PROXY" "https_proxy" "http_proxy" "no_proxy" }}
+{{- /* An empty host selects all addresses, of IPv4 and IPv6. */}}
+{{- $_ := set $env "COUNTERSIGN_PROBE_HOST" "" }}
 {{- $_ := set $env "COUNTERSIGN_NOTIFICATIONS" "/etc/countersign/notifications/notifications.yaml" }}
 {{- $volumes := .volumes | default list }}
 {{- $mounts := .volumeMounts | default list }}

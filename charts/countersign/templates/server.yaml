@@ -1,6 +1,7 @@
 {{- with .Values.server }}
 {{- if .enabled }}
-{{- $env := dict }}
+{{- /* An empty host selects all addresses, of IPv4 and IPv6. */}}
+{{- $env := dict "COUNTERSIGN_SERVER_HOST" "" }}
 {{- if .mcp }}{{ $_ := set $env "COUNTERSIGN_SERVER_MCP" "true" }}{{ end }}
 {{- if .alerts }}{{ $_ := set $env "COUNTERSIGN_SERVER_ALERTS" "true" }}{{ end }}
 {{- if .impersonation }}{{ $_ := set $env "COUNTERSIGN_SERVER_IDENTITY" "impersonation" }}{{ end }}
@@ -34,10 +35,8 @@ spec:
       - name: server
         {{- include "countersign.container" $ | nindent 8 }}
         args: [server]
-        {{- with $env }}
         env:
-        {{- include "countersign.env" . | trim | nindent 8 }}
-        {{- end }}
+        {{- include "countersign.env" $env | trim | nindent 8 }}
         envFrom:
         # COUNTERSIGN_SERVER_URL, _ISSUER, _CLIENT_ID, _CLIENT_SECRET and _SESSION_KEY: docs/guides/web-ui.md.
         - secretRef:

@@ -15,6 +15,9 @@ from countersign.errors import ConfigError
 async def serving(app: web.Application, host: str, port: int, *, advice: str) -> AsyncIterator[int]:
     """Serve during the block. Yields the port, which is a free one if ``port`` is 0.
 
+    An empty ``host`` selects all addresses, and skips IPv6 if the kernel lacks it. ``::`` would be
+    IPv6 only, because asyncio sets IPV6_V6ONLY.
+
     Raises ``ConfigError`` if the address cannot be used; ``advice`` explains how to choose another
     one.
     """
@@ -25,7 +28,8 @@ async def serving(app: web.Application, host: str, port: int, *, advice: str) ->
             await web.TCPSite(runner, host, port).start()
         except OSError as error:
             why = "address already in use" if error.errno == errno.EADDRINUSE else error
-            raise ConfigError(f"Cannot listen on {host}:{port}: {why}. {advice}") from error
+            address = f"{host}:{port}" if host else f"port {port}"
+            raise ConfigError(f"Cannot listen on {address}: {why}. {advice}") from error
         yield runner.addresses[0][1]
     finally:
         await runner.cleanup()

@@ -40,7 +40,7 @@ class ServerSettings(EnvironmentSettings):
     session_key: SecretStr = Field(min_length=32)
     """Encrypts the cookies. All replicas need the same one: ``openssl rand -base64 32``."""
     host: str = "0.0.0.0"  # noqa: S104
-    """Address of the HTTP server."""
+    """Address of the HTTP server; empty for all, of IPv4 and IPv6."""
     port: int = 8080
     """Port of the HTTP server."""
     mcp: bool = False
