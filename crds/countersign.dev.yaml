@@ -2505,6 +2505,14 @@ spec:
                     type: string
                     description: Why they cannot approve this one. Absent if they can.
                     maxLength: 1024
+              policyGroups:
+                type: array
+                description: The groups that the matching policies name. If you have more than 64 groups,
+                  your approval lists only these.
+                maxItems: 256
+                items:
+                  type: string
+                  maxLength: 256
               blocks:
                 type: array
                 description: 'The emergency stops and freeze windows that keep a pending request from

@@ -6410,6 +6410,14 @@ spec:
                   type: object
                 maxItems: 64
                 type: array
+              policyGroups:
+                description: The groups that the matching policies name. If you have
+                  more than 64 groups, your approval lists only these.
+                items:
+                  maxLength: 256
+                  type: string
+                maxItems: 256
+                type: array
               progress:
                 description: 'For a request with steps or safeguards: the state of
                   each step, of the observation and of the rollback.'

@@ -78,6 +78,9 @@ spec:
     name: hasPlan
   - expression: 'has(request.userInfo.groups) ? request.userInfo.groups.filter(g,
       g != ''system:authenticated'' && size(g) <= 256) : []'
+    name: allGroups
+  - expression: 'variables.allGroups.size() <= 64 || oldObject == null ? variables.allGroups
+      : variables.allGroups.filter(g, g in oldObject.?status.?policyGroups.orValue([]))'
     name: groups
   - expression: oldObject != null && !object.metadata.?annotations[?'countersign.dev/original'].hasValue()
       && oldObject.metadata.?annotations[?'countersign.dev/original'].orValue('')

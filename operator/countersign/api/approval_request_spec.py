@@ -138,6 +138,7 @@ _WITHOUT_PLACEHOLDERS = schema(
 )
 
 
+DESCRIPTION_LIMIT = 4096
 MAX_REQUEST_STEPS = 10
 AT_MOST_AN_HOUR = schema(
     validations=[rule("duration(self) <= duration('1h')", "observeFor must be at most 1h.")]
@@ -330,7 +331,7 @@ class ApprovalRequestSpec(Model):
     description: str = Field(
         default="",
         description="Why the change is needed. Approvers see this text.",
-        max_length=4096,
+        max_length=DESCRIPTION_LIMIT,
         json_schema_extra=PROSE,
     )
     links: tuple[Link, ...] = Field(

@@ -46,6 +46,7 @@ COMPLETED_ON = "status.completedOn"
 LISTED_COMMAND = "status.approval.listedCommand"
 WITHOUT_COMMANDS = f"{LISTED_COMMAND}!=true"
 """The field selector that leaves out listed commands, which can be most of all requests."""
+MAX_POLICY_GROUPS = 256
 _COMPLETE = rule(
     "!has(self.completedOn) || !has(self.effects) "
     "|| self.effects.all(name, self.effects[name].state != 'Pending')",
@@ -181,6 +182,13 @@ class ApprovalRequestStatus(Model):
         default=None,
         description="While the request is Pending, and a policy has breakGlass.ownRequests: "
         "whether its requester can approve it. For information only.",
+    )
+    policy_groups: tuple[str, ...] = Field(
+        default=(),
+        description="The groups that the matching policies name. If you have more than 64 groups, "
+        "your approval lists only these.",
+        max_length=MAX_POLICY_GROUPS,
+        json_schema_extra={"items": {"type": "string", "maxLength": 256}},
     )
     blocks: tuple[Block, ...] = Field(
         default=(),

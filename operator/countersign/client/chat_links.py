@@ -10,6 +10,7 @@ from http import HTTPStatus
 from countersign.api.chat_link import LINK_PLURAL, ChatLink, ChatLinkSpec, hash_of
 from countersign.client.api import Client
 from countersign.client.errors import ClientError
+from countersign.client.groups import for_chat_link
 from countersign.client.transport import listing
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import ObjectPath, PatchType
@@ -55,7 +56,8 @@ async def create_link(client: Client, service: str) -> tuple[ChatLink, str]:
     """Create a link for the user, and delete their expired ones. Returns it with its code."""
     person, code, links = await client.who(), secrets.token_hex(16), await own_links(client)
     await delete_links(client, (link for link in links if link.has_ended(client.now())))
-    groups, hashed = person.groups_to_sign_with, hash_of(code, person.name)
+    groups = (await for_chat_link(client, person)).groups_to_sign_with
+    hashed = hash_of(code, person.name)
     spec = ChatLinkSpec(user=person.name, groups=groups, service=service, code_hash=hashed)
     about = {"apiVersion": API_VERSION, "kind": "ChatLink"}
     body = {**about, "metadata": {"generateName": f"{service}-"}, "spec": spec.to_json()}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 
 from countersign.client.transport.gather import gather
@@ -28,12 +28,25 @@ class Person:
     def groups_to_sign_with(self) -> tuple[str, ...]:
         """The groups for a signature, selected as the admission policy does it.
 
-        Empty for users with more groups than a signature can contain: they have to choose.
+        Empty for users with more groups than a signature can contain: ``within`` selects theirs.
         """
-        groups = tuple(
-            each for each in self.groups if each != _ALL_USERS and len(each) <= _MAX_GROUP
-        )
-        return groups if len(groups) <= _MAX_GROUPS else ()
+        return () if self.has_too_many_groups else self._storable_groups
+
+    @property
+    def has_too_many_groups(self) -> bool:
+        """Whether a signature or a chat link cannot contain all the user's groups."""
+        return len(self._storable_groups) > _MAX_GROUPS
+
+    def within(self, wanted: Collection[str]) -> Person:
+        """Return the user with only the ``wanted`` groups, if they have too many."""
+        if not self.has_too_many_groups:
+            return self
+        kept = tuple(group for group in self._storable_groups if group in wanted)
+        return Person(self.name, kept[:_MAX_GROUPS])
+
+    @property
+    def _storable_groups(self) -> tuple[str, ...]:
+        return tuple(each for each in self.groups if each != _ALL_USERS and len(each) <= _MAX_GROUP)
 
 
 @dataclass(frozen=True, order=True)

@@ -159,8 +159,8 @@ def signature_body(
     It contains the groups, because API servers without MutatingAdmissionPolicy do not add them.
     """
     entry: JsonObject = {"signer": person.name, "decision": decision.field_value, "plan": digest}
-    if person.groups_to_sign_with:
-        entry["groups"] = list(person.groups_to_sign_with)
+    if groups := _groups_for(request, person):
+        entry["groups"] = list(groups)
     if comment is not None:
         entry["comment"] = one_line(comment)
     if decision is Decision.BREAK_GLASS:
@@ -173,6 +173,10 @@ def signature_body(
         "metadata": {"name": metadata.name, "namespace": metadata.namespace, "uid": metadata.uid},
         "spec": {"signatures": [entry]},
     }
+
+
+def _groups_for(request: ApprovalRequest, person: Person) -> tuple[str, ...]:
+    return person.within(request.status.policy_groups).groups_to_sign_with
 
 
 def field_manager(person: Person) -> str:
@@ -192,8 +196,11 @@ def is_signed(
     entry = signature_of(request, person.name)
     if entry is None or entry.recorded_by is not None:
         return False
+    # A policy can have named another of the user's groups since.
+    counted = {*_groups_for(request, person)} & {*request.status.policy_groups}
     return (
         entry.decision == decision.field_value
+        and counted <= {*entry.groups}
         and entry.plan == digest
         and bool(entry.break_glass) == (decision is Decision.BREAK_GLASS)
         and (comment is None or entry.comment == one_line(comment))
@@ -211,6 +218,28 @@ def outdated(request: ApprovalRequest, person: Person) -> str | None:
         "The target has changed since the plan that you approved was made, so your approval does "
         "not count. Review the new plan and approve again."
     )
+
+
+def why_ineffective(before: ApprovalRequest, after: ApprovalRequest, person: Person) -> str | None:
+    """Why the user's approval has not done what it was for; None if it has.
+
+    ``before`` is the request without that approval, and ``after`` once the operator has counted it.
+    """
+    entry = signature_of(after, person.name)
+    if entry is None or entry.decision == "Deny" or after.phase is not Phase.PENDING:
+        return None
+    if entry.break_glass:
+        # With a valid one, nothing is missing, even if the request waits for a freeze to end.
+        is_waiting = bool(after.status.missing_signatures)
+        return "Your break-glass approval has not approved it." if is_waiting else None
+    if why := after.why_ignored(entry):
+        return f"Your approval does not count: {why}."
+    missing = before.status.missing_signatures
+    if not missing or signature_of(before, person.name) is not None:
+        return None
+    is_wanted = any(each.accepts(person.name, entry.groups) for each in missing)
+    overrides = any({*block.override_groups} & {*entry.groups} for block in before.status.blocks)
+    return None if is_wanted or overrides else "Your approval is not one of those that it needs."
 
 
 # --- Withdraw -------------------------------------------------------------------------------------

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+from collections.abc import Iterable
 from typing import Any
 
 from countersign.cluster.connection import Call, Connection
@@ -16,11 +18,27 @@ async def is_allowed(connection: Connection, right: JsonObject, **subject: Any) 
 
     The subject has a ``user``, ``groups`` or both; without one it is the connection's own user.
     """
+    return (await _review(connection, right, subject)).get("allowed") is True
+
+
+async def granting_groups(
+    connection: Connection, right: JsonObject, groups: Iterable[str]
+) -> list[str]:
+    """Those of the user's ``groups`` through which RBAC grants a permission. Raises ``ApiError``.
+
+    Only the reason of an access review tells that, and it names the first binding that applies.
+    """
+    reason = str((await _review(connection, right, {})).get("reason", ""))
+    quoted = {group: json.dumps(group, ensure_ascii=False) for group in groups}
+    return [group for group, name in quoted.items() if f" to Group {name}" in reason]
+
+
+async def _review(connection: Connection, right: JsonObject, subject: JsonObject) -> JsonObject:
     kind = "SubjectAccessReview" if subject else "SelfSubjectAccessReview"
     spec = {"resourceAttributes": right, **subject}
     body = {"apiVersion": _API_VERSION, "kind": kind, "spec": spec}
     answer = await connection.request(Call("POST", f"/apis/{_API_VERSION}/{kind.lower()}s", body))
-    return part(answer, "status").get("allowed") is True
+    return part(answer, "status")
 
 
 async def account_may(api: Api, permission: JsonObject) -> bool:

@@ -120,6 +120,15 @@ class PolicyRequire(
             if issubclass(kind, Requirement)
         )
 
+    @property
+    def named_groups(self) -> tuple[str, ...]:
+        """The groups that an approval can need: of thresholds, break-glass and freeze windows."""
+        return (
+            *(group for threshold in self.thresholds for group in threshold.groups),
+            *(self.break_glass.groups if self.break_glass else ()),
+            *(group for window in self.freeze_windows for group in window.override_groups),
+        )
+
     def rejects(self, signature: Signature) -> str | None:
         reasons = (each.rejects(signature) for each in self.requirements)
         return next((why for why in reasons if why is not None), None)

@@ -13,7 +13,7 @@ from datetime import MAXYEAR, datetime
 from functools import cached_property, reduce
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.approval_request_status import MAX_BLOCKS, Block
+from countersign.api.approval_request_status import MAX_BLOCKS, MAX_POLICY_GROUPS, Block
 from countersign.api.signature import Signature
 from countersign.api.status import Approval, ApprovalMode, MissingSignatures, PolicyReference
 from countersign.operations.model.plan import VALUE_LIMIT, Plan
@@ -108,6 +108,12 @@ class Assessment:
         """The name and digest of each policy that applies, for ``status.policies``."""
         default = (self.built_in.reference,) if self.built_in is not None else ()
         return (*default, *(each.reference for each in self.policies))[:_MAX_REFERENCES]
+
+    @property
+    def named_groups(self) -> tuple[str, ...]:
+        """The groups that the matching policies name, for ``status.policyGroups``."""
+        named = (group for policy in self.policies for group in policy.require.named_groups)
+        return tuple(dict.fromkeys(named))[:MAX_POLICY_GROUPS]
 
     @cached_property
     def quorum(self) -> Quorum:

@@ -198,3 +198,25 @@ def test_interrupting_the_command_voids_its_code(chat: Chat) -> None:
     said = People(chat.team).at_terminal(*arguments, keys="\x03", after="approve as dave")
     assert "no longer valid" in said.out
     assert accounts_of_dave(chat) == []
+
+
+def test_a_user_with_300_groups_links_an_account_and_meets_a_threshold(chat: Chat) -> None:
+    team, telegram, account = chat.team, chat.telegram, BOB + 30
+    team.create(
+        binding("countersign-approver-medium", {"kind": "Group", "name": "bound", "apiGroup": RBAC})
+    )
+    team.create(
+        binding("countersign-approver-low", {"kind": "Group", "name": "bound", "apiGroup": RBAC})
+    )
+    groups = [*(f"other-{number}" for number in range(298)), "bound", "named"]
+    with chat.policy(**{"from": [{"name": "SRE", "groups": ["named"]}]}):
+        approve = chat.ask("many-groups")["Approve"]
+        as_zoe = ("--as=zoe", *(f"--as-group={group}" for group in groups))
+        said = People(team).run("admin", "link", "telegram", *as_zoe)
+        assert "found to need: bound, named." in " ".join(said.err.split())
+        assert "linked to zoe" in telegram.write(account, said.out.strip())
+        card = chat.message("many-groups", "Approval needed", telegram)
+        telegram.answer(telegram.click(account, card, approve))
+        confirmation = telegram.within(account)[-1]
+        telegram.answer(telegram.click(account, confirmation, buttons(confirmation)["Approve"]))
+        assert team.ended("many-groups")["approval"]["signers"] == ["zoe"]

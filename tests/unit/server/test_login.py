@@ -8,6 +8,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any
 from urllib.parse import urlencode
+from uuid import uuid4
 
 import aiohttp
 import pytest
@@ -338,6 +339,18 @@ async def test_the_claims_of_an_id_token_are_read_as_by_the_api_server(
         Provider(**claims), Server(UNKNOWN, known("the same"), *NOTHING), **BY_EMAIL
     )
     assert said in page
+
+
+async def test_groups_that_do_not_fit_into_the_cookies_are_asked_for_with_each_page() -> None:
+    alice = {"status": {"userInfo": {"username": "alice", "groups": []}}}
+    alice["status"]["userInfo"]["groups"] = [str(uuid4()) for _ in range(300)]
+    api = Server(alice, alice, *NOTHING)
+    assert "<b>alice</b>" in (await log_in(Provider(), api))[1]
+    assert [call.path.endswith("selfsubjectreviews") for call in api.calls[:3]] == [
+        True,
+        True,
+        False,
+    ]
 
 
 async def test_a_session_ends_with_its_token() -> None:

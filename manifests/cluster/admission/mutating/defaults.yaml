@@ -65,12 +65,16 @@ spec:
   - name: hasPlan
     expression: >-
       oldObject != null && has(oldObject.status) && has(oldObject.status.plan)
-  # system:authenticated applies to all users, so policies cannot use it. The CRD allows 64 groups; callers
-  # with more have to choose, so nothing is set.
-  - name: groups
+  # system:authenticated applies to all users, so policies cannot use it.
+  - name: allGroups
     expression: >-
       has(request.userInfo.groups)
       ? request.userInfo.groups.filter(g, g != 'system:authenticated' && size(g) <= 256) : []
+  # The CRD allows 64 groups. Callers with more keep those that the request's policies name.
+  - name: groups
+    expression: >-
+      variables.allGroups.size() <= 64 || oldObject == null ? variables.allGroups
+      : variables.allGroups.filter(g, g in oldObject.?status.?policyGroups.orValue([]))
   # `kubectl replace` would drop the annotation that identifies the copies of a request. The operator does not watch
   # complete requests, so it could not write it again.
   - name: dropsMark

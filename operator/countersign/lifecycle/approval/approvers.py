@@ -177,12 +177,7 @@ def _candidate_groups(assessment: Assessment, signers: dict[str, tuple[str, ...]
 
 
 def _groups_named_in(policies: Iterable[ParsedPolicy]) -> Iterator[str]:
-    """Yield the groups that policies name as required approvers, or for break-glass."""
-    for each in policies:
-        for threshold in each.require.thresholds:
-            yield from threshold.groups
-        if each.require.break_glass is not None:
-            yield from each.require.break_glass.groups
+    return (group for policy in policies for group in policy.require.named_groups)
 
 
 def _candidate_users(

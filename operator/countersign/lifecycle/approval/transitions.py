@@ -143,7 +143,7 @@ def planned(
         "policies": assessment.references,
         "expires_at": assessment.expires_at,
         "next_attempt_at": None,
-    } | _timing_fields(assessment)
+    } | _newer_fields(assessment)
     advice = "" if plan.changes_anything else _NO_CHANGE_NOW
     return draft.done(f"{summary.removesuffix('.')}.{advice} {waits}")
 
@@ -233,7 +233,7 @@ def waiting(
             draft.add_event("sign", "success", signed, wait.message, actor=signers, role="signer")
         else:  # The last signature was withdrawn, or does not count anymore.
             draft.add_event("sign", "warning", "No approvals", wait.message, role="policy")
-    draft.fields |= fields | _timing_fields(wait.assessment)
+    draft.fields |= fields | _newer_fields(wait.assessment)
     return draft.done(wait.message)
 
 
@@ -274,12 +274,13 @@ def _assessed_fields(assessment: Assessment) -> dict[str, Any]:
     }
 
 
-def _timing_fields(assessment: Assessment) -> dict[str, Any]:
-    """Return the status fields ``quorumReachedAt`` and ``expiresBeforeStart``.
+def _newer_fields(assessment: Assessment) -> dict[str, Any]:
+    """Return the assessed fields of the status that the CRD of an earlier release lacks.
 
     They are written only when other fields change, because an older CRD drops them from each write.
     """
     return {
+        "policy_groups": assessment.named_groups,
         "quorum_reached_at": assessment.expiry.quorum_reached_at,
         "expires_before_start": assessment.expires_before_start or None,
     }
@@ -315,7 +316,7 @@ def approved(request: ApprovalRequest, approve: Approve, now: datetime) -> Appro
             )
     draft.set(ConditionType.APPROVED, "True", _APPROVED_REASONS[approval.mode], message)
     draft.fields |= {"approved_at": now, "approval": approval, "next_attempt_at": None}
-    draft.fields |= _assessed_fields(approve.assessment) | _timing_fields(approve.assessment)
+    draft.fields |= _assessed_fields(approve.assessment) | _newer_fields(approve.assessment)
     draft.fields["own_approval"] = None
     if approval.mode is ApprovalMode.AUTOMATIC:
         draft.fields["signed"] = "automatic"

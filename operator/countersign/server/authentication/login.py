@@ -82,6 +82,8 @@ class OidcLogin:
             raise web.HTTPUnauthorized(text=text, content_type="text/html")
         person = Person(session["name"], tuple(session["groups"]))
         token = session.get("opaque") or _joined(session["token"])
+        if session.get("omits_groups"):
+            person = await Client(self._acting(person, token), _NAMESPACE).who()
         client = Client(self._acting(person, token), _NAMESPACE)
         return User(client, person, can_log_out=True, permissions=self._permissions_of(person))
 
@@ -137,15 +139,23 @@ class OidcLogin:
         }
         if self.settings.identity == "token":
             content |= _stored(identity.access_token or identity.token)
-        try:
-            self.cookies.write(answer, _SESSION, content, _SESSION_SECONDS)
-        except CookieTooLargeError:
-            raise LoginError(
-                "The token is too large for cookies. Configure the identity provider to send "
-                "fewer groups."
-            ) from None
+        self._write_session(answer, content)
         log.info("logged in", user=person.name)
         return answer
+
+    def _write_session(self, answer: web.StreamResponse, content: dict[str, Any]) -> None:
+        """Set the cookies of a session. Raises ``LoginError`` if it does not fit into them."""
+        forms = [content]
+        if self.settings.identity == "token":  # The API server can tell the groups of a token.
+            forms.append(content | {"groups": [], "omits_groups": True})
+        for form in forms:
+            with suppress(CookieTooLargeError):
+                self.cookies.write(answer, _SESSION, form, _SESSION_SECONDS)
+                return
+        raise LoginError(
+            "The token is too large for cookies. Configure the identity provider to send fewer "
+            "groups."
+        )
 
     async def _begin(
         self, request: web.Request, to: str, scopes: str, *, again: bool = False

@@ -30,6 +30,9 @@ async def link(
     terminal, the command then names the account that has sent it. If you confirm that it is yours,
     your other accounts of this service are unlinked; otherwise, this one is. The link lasts 30
     days. To renew it, run the command again.
+
+    If you have more than 64 groups, the link stores those that let you approve or that policies
+    name, and the command lists them. Run it again after you get a new role.
     """
     from countersign.client.chat_links import create_link, delete_links
 
@@ -45,6 +48,8 @@ async def link(
                 "Send this code to the bot in a private message within 10 minutes. Do not share "
                 f"it: the account that sends it can approve as {created.spec.user}."
             )
+            if (await client.who()).has_too_many_groups:
+                _report_groups(screen, created)
             revoke = suggested("unlink")
             screen.info(f"To revoke all your links: {revoke}")
             if unconfirmed is not None:
@@ -56,6 +61,14 @@ async def link(
             async with where.connect() as client:  # Ctrl-C also ends the first client's proxy.
                 await delete_links(client, [unconfirmed])
             screen.info("The link is deleted, and its code is no longer valid.")
+
+
+def _report_groups(screen: Screen, created: ChatLink) -> None:
+    screen.info(
+        "You have more than 64 groups, so the link has only those that approvals were found to "
+        f"need: {', '.join(created.spec.groups) or 'none'}. If one is missing, run this again with "
+        "-n and the namespace in which it approves."
+    )
 
 
 async def _confirmed_use(screen: Screen, client: Client, created: ChatLink) -> ChatLink:

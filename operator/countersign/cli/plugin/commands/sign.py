@@ -77,7 +77,8 @@ async def approve(
     Shows the plan and asks for confirmation, then adds your entry to spec.signatures with the
     digest of that plan. If the plan changes in between, your approval is rejected. If the target
     has changed, the command exits with status 2, and there is a new plan to approve. It also exits
-    with 2 if the request can no longer run, for example because its target was deleted.
+    with 2 if the request can no longer run, for example because its target was deleted, or if your
+    approval does not count.
 
     The command reports the result of your approval, or after 30 seconds that no operator has
     counted it. -m is required if a policy requires comments. The plugin fills in your groups and
@@ -123,7 +124,7 @@ async def _sign(
                 f"You have already submitted your decision on {request.key}: "
                 f"{decision.field_value}."
             )
-            await _show_signed(screen, client, item, me, output)
+            await _show_signed(screen, client, request, item, me, output)
             return
         if not options.yes:
             _, changed = await gather(
@@ -147,7 +148,7 @@ async def _sign(
         if not output.for_programs:
             done = "Denied" if decision is signing.Decision.DENY else "Approval submitted"
             screen.print(f"{done}: ", (request.key, "bold"), f"{in_cluster()}.")
-        await _show_signed(screen, client, signed, me, output)
+        await _show_signed(screen, client, request, signed, me, output)
     if decision is not signing.Decision.DENY and not output.for_programs:
         follow = api.command_on(request, "wait")
         screen.info("Follow it with: ", (follow, "cyan"))
@@ -219,7 +220,12 @@ def _check_can_run(request: ApprovalRequest, targets: Targets) -> None:
 
 
 async def _show_signed(
-    screen: Screen, client: Client, item: JsonObject, me: Person, output: OutputOptions
+    screen: Screen,
+    client: Client,
+    before: ApprovalRequest,
+    item: JsonObject,
+    me: Person,
+    output: OutputOptions,
 ) -> None:
     """Show how the operator counted a signature. Raises ``ClientError`` if it does not count."""
     from countersign.client import api, signing, waiting
@@ -231,6 +237,7 @@ async def _show_signed(
     objection, approved = signing.outdated(request, me), waiting.counted(request, signed)
     # Its plan was stale, and no new one could be made.
     has_failed = request.phase == "Failed" and request.current_plan is None
+    useless = signing.why_ineffective(before, request, me) if approved and not objection else None
     if output.for_programs:
         await write_latest(client, item, screen, output)
     elif objection is not None:
@@ -240,13 +247,15 @@ async def _show_signed(
     elif approved is None:
         look = suggested("status")
         screen.info("No operator has counted it. To see why: ", (look, "cyan"))
-    elif not has_failed:
+    elif not (has_failed or useless):
         screen.print(approved.message)
     if has_failed:
         raise ClientError(f"{request.key} has failed: {request.status.message}")
     if objection is not None:
         again = api.command_on(request, "approve")
         raise ClientError(f"{objection} To approve it: {again}.")
+    if useless and approved:
+        raise ClientError(f"{request.key} is still Pending. {useless} {approved.message}")
 
 
 def _question(request: ApprovalRequest, me: Person, decision: Decision, comment: str | None) -> str:
