@@ -23,7 +23,7 @@ from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.differences import ABSENT, EMPTIED, text_of
 from countersign.operations.objects.fields import value_at
-from countersign.operations.objects.revisions import TEMPLATE_GENERATION
+from countersign.operations.objects.revisions import TEMPLATE_RECORDS
 
 UID = "metadata.uid"
 _CONTAINER = re.compile(r"spec\.[\w.]*[cC]ontainers\[[^\]]+\]")
@@ -138,7 +138,7 @@ def _is_comparable(change: Change) -> bool:
     field = change.field
     if not is_path(field) or field.partition(".")[0] == "status":
         return False
-    if field.endswith(("[order]", f"[{TEMPLATE_GENERATION}]")):
+    if field.endswith(("[order]", *(f"[{key}]" for key in TEMPLATE_RECORDS))):
         return False
     return change.before != EMPTIED and not is_shortened(change.after)
 

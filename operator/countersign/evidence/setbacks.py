@@ -27,7 +27,7 @@ from countersign.operations.model.setback import TEXT_LIMIT, Setback, SetbackRea
 from countersign.operations.model.version_marks import is_version_field
 from countersign.operations.objects.differences import EMPTIED, LAST_APPLIED, unquoted
 from countersign.operations.objects.fields import is_time
-from countersign.operations.objects.revisions import TEMPLATE_GENERATION
+from countersign.operations.objects.revisions import TEMPLATE_RECORDS
 from countersign.operations.objects.secrets import without_secrets
 from countersign.text.untrusted import clip, one_line
 
@@ -41,7 +41,7 @@ _TEMPORARY = (
 )
 """Undoing these is routine, and says nothing against setting them again."""
 _TEMPLATES = (("spec", "template"), ("spec", "jobTemplate"))
-_BOOKKEEPING = (LAST_APPLIED, TEMPLATE_GENERATION, "generation")
+_BOOKKEEPING = (LAST_APPLIED, *TEMPLATE_RECORDS, "generation")
 _CONTAINERS = (EMPTIED, "{}", "[]")
 """What a map or list held has changes of its own."""
 

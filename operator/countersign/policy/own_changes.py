@@ -16,7 +16,7 @@ from countersign.operations.model.change import Change, is_path, keys_of
 from countersign.operations.model.operation import OPERATIONS
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.differences import EMPTIED, LAST_APPLIED
-from countersign.operations.objects.revisions import TEMPLATE_GENERATION
+from countersign.operations.objects.revisions import AUTOPILOT_RECORDS, TEMPLATE_GENERATION
 from countersign.text.untrusted import clip
 
 _WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
@@ -202,6 +202,8 @@ def _is_bookkeeping(step: PlanStep, change: Change) -> bool:
         return bool(step.operation.manifest)
     if keys == ("metadata", "annotations", TEMPLATE_GENERATION):
         return step.changes_template
+    if keys[:-1] == ("metadata", "annotations") and keys[-1] in AUTOPILOT_RECORDS:
+        return step.target.kind in (*_WORKLOADS, "CronJob")  # A pod can read its own annotations.
     return change.before == EMPTIED and change.after in ("{}", "[]")
 
 

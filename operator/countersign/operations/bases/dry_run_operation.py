@@ -64,11 +64,13 @@ from countersign.operations.model.risk import Reason
 from countersign.operations.model.target import Target, reserved, with_article
 from countersign.operations.model.version_marks import without_version_marks
 from countersign.operations.objects.fields import is_generated, is_time
+from countersign.operations.objects.revisions import AUTOPILOT_RECORDS
 from countersign.operations.objects.rollout_status import change_progress, replaced_pods
 from countersign.operations.reverse.reverse_patch import reverse_of
 from countersign.schema.models import is_our_group
 from countersign.text.untrusted import clip, clip_before
 
+_AUTOPILOT_FIELDS = tuple(f"annotations[{key}]" for key in AUTOPILOT_RECORDS)
 _FIELDS_NAMED = 3
 _LONGEST_FIELD = 80
 
@@ -340,9 +342,11 @@ def _keeps_changing(target: Target) -> ApiError:
 
 
 def name_fields(changes: tuple[Change, ...]) -> str:
-    """The names of the first fields that change, for a sentence."""
-    named = ", ".join(clip(each.field, _LONGEST_FIELD) for each in changes[:_FIELDS_NAMED])
-    more = len(changes) - _FIELDS_NAMED
+    """The names of the first fields that change, without Autopilot's records, for a sentence."""
+    fields = [change.field for change in changes]
+    fields = [each for each in fields if not each.endswith(_AUTOPILOT_FIELDS)] or fields
+    named = ", ".join(clip(field, _LONGEST_FIELD) for field in fields[:_FIELDS_NAMED])
+    more = len(fields) - _FIELDS_NAMED
     return f"{named} and {more} more" if more > 0 else named
 
 

@@ -19,7 +19,7 @@ ARGO_CD, ARGO_CD_REPLACING = "argocd-controller", "argocd-application-controller
 HELM = "helm"
 HELM_RELEASE = "meta.helm.sh/release-name"
 """The annotation with which Helm marks the objects of a release."""
-_BOOKKEEPING = ("kubectl.kubernetes.io/", "deployment.kubernetes.io/")
+_BOOKKEEPING = ("kubectl.kubernetes.io/", "deployment.kubernetes.io/", "autopilot.gke.io/")
 TRACKING_ID = "argocd.argoproj.io/tracking-id"
 _TRACKING = {
     "annotations": (TRACKING_ID, "argocd.argoproj.io/installation-id"),

@@ -22,6 +22,10 @@ from countersign.operations.model.target import Target
 NUMBER = "deployment.kubernetes.io/revision"
 TEMPLATE_GENERATION = "deprecated.daemonset.template.generation"
 """The API server counts the templates of a DaemonSet in this annotation."""
+AUTOPILOT_RECORDS = ("autopilot.gke.io/resource-adjustment", "autopilot.gke.io/warden-version")
+"""In these annotations, GKE Autopilot records how it has adjusted the resources of a template."""
+TEMPLATE_RECORDS = (TEMPLATE_GENERATION, *AUTOPILOT_RECORDS)
+"""The annotations that the cluster changes together with a template. They are bookkeeping."""
 _HASH = "pod-template-hash"
 _MOST = 500
 _NUMBER = re.compile(r"[1-9][0-9]{0,17}")

@@ -17,7 +17,7 @@ from countersign.operations.objects.differences import (
     manifest_in,
 )
 from countersign.operations.objects.fields import SET_BY_SERVER
-from countersign.operations.objects.revisions import NUMBER, TEMPLATE_GENERATION
+from countersign.operations.objects.revisions import NUMBER, TEMPLATE_RECORDS
 from countersign.operations.objects.secrets import contains_secret
 from countersign.operations.reverse.edits import (
     APPLIED_MANIFEST,
@@ -85,7 +85,7 @@ def _written(live: JsonObject) -> JsonObject:
         metadata[field] = {
             key: value
             for key, value in strings(live, "metadata", field).items()
-            if not is_our_key(key) and key not in (NUMBER, TEMPLATE_GENERATION)
+            if not is_our_key(key) and key not in (NUMBER, *TEMPLATE_RECORDS)
         }
     return {**live, "metadata": metadata}
 

@@ -23,7 +23,7 @@ from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.shown_changes import ShownChanges
 from countersign.operations.model.workloads import WORKLOADS
 from countersign.operations.objects.differences import EMPTIED, LAST_APPLIED
-from countersign.operations.objects.revisions import TEMPLATE_GENERATION
+from countersign.operations.objects.revisions import TEMPLATE_RECORDS
 from countersign.operations.objects.secrets import contains_secret
 from countersign.text.quoting import command_on_one_line
 from countersign.text.untrusted import clip
@@ -70,7 +70,7 @@ _DIFFERENCES = {
 _BOOKKEEPING = (
     NEW_OBJECT,
     "metadata.generation",
-    *(f"metadata.annotations[{key}]" for key in (LAST_APPLIED, TEMPLATE_GENERATION)),
+    *(f"metadata.annotations[{key}]" for key in (LAST_APPLIED, *TEMPLATE_RECORDS)),
 )
 
 
