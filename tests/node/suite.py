@@ -25,6 +25,8 @@ _SERVER = {
     "CLIENT_SECRET": secrets.token_hex(),
     "SESSION_KEY": secrets.token_hex(),
 }
+AS_ON_OPENSHIFT = {"runAsUser": 1_000_650_000, "runAsGroup": 0, "fsGroup": 1_000_650_000}
+"""A user from a namespace's range, which is in no passwd file, and the group root."""
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -65,6 +67,7 @@ def install(cluster: Cluster, *, later_check: int, teams: dict | None = None) ->
     helm = Helm(cluster.state, cluster.env)
     values = {"image": {"repository": "localhost/countersign"}, "server": {"enabled": True}}
     values["teams"] = teams or {}
+    values["podSecurityContext"] = AS_ON_OPENSHIFT
     values["operator"] = {"env": {"COUNTERSIGN_REVERT_CHECK_SECONDS": later_check}}
     try:
         helm.run("install", *RELEASE, "--take-ownership", "--wait", values=values)

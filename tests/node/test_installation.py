@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from tests.node.suite import AS_ON_OPENSHIFT
 from tests.support.cluster.plugin import People
 from tests.support.cluster.team import Team
 from tests.support.objects.workloads import is_ready
@@ -17,3 +18,18 @@ def test_all_pods_of_the_chart_run_without_a_restart_and_status_finds_no_problem
     assert {pod["status"]["containerStatuses"][0]["restartCount"] for pod in pods} == {0}
     status = People(team).kubectl("admin", "status")
     assert status.status == 0, status.out + status.err
+
+
+def test_they_run_as_a_user_that_the_image_does_not_know_and_listen_on_all_addresses(
+    team: Team,
+) -> None:
+    program = (
+        "import os, socket; print(os.getuid(), os.getgid()); "
+        "[socket.create_connection((host, 8080)).close() for host in ('127.0.0.1', '::1')]"
+    )
+    system = Team(team.cluster, "countersign-system")
+    for component in ("operator", "server"):
+        done = system.kubectl(
+            "exec", f"deploy/countersign-{component}", "--", "python", "-c", program
+        )
+        assert done.stdout.split() == [str(AS_ON_OPENSHIFT["runAsUser"]), "0"]

@@ -58,25 +58,33 @@ class InstalledAdmission:
         return (*dict.fromkeys(names), *self.missing(_LABEL_GUARD, _LABEL_GUARD, "Deny"))
 
 
-async def missing_admission(
-    client: Client, installed: InstalledAdmission, *, same_version: bool, mutating: bool
-) -> tuple[str, ...]:
-    """What the cluster lacks of this package's policies and bindings. Raises ``ApiError``.
+def missing_validation(installed: InstalledAdmission, *, same_version: bool) -> tuple[str, ...]:
+    """What the cluster lacks of this package's validating policies and their bindings.
 
     Unless its manifests have the ``same_version``, only what every version has is expected.
-    ``mutating`` is whether the API server has MutatingAdmissionPolicy.
     """
     if not same_version:
         guards = (f"countersign-{each}" for each in _IN_EVERY_VERSION)
         return tuple(name for each in guards for name in installed.missing(each, each, "Deny"))
-    expected, reader = packaged(), PermittedReader(client)
-    names = list(_missing_validation(installed, expected))
-    for each in expected if mutating else ():
-        if plural := _MUTATING.get(each["kind"]):
-            name = each["metadata"]["name"]
-            if await reader.get(ObjectPath(_ADMISSION, plural, None, name)) == {}:
-                names.append(f"{each['kind'].lower()}/{name}")
-    return tuple(dict.fromkeys(names))
+    return tuple(dict.fromkeys(_missing_validation(installed, packaged())))
+
+
+async def missing_mutation(client: Client) -> tuple[str, ...] | None:
+    """What the cluster lacks of this package's mutating policies and their bindings.
+
+    Returns None if it has none of them. That is a supported installation, for clusters that
+    forbid them. Raises ``ApiError``.
+    """
+    reader = PermittedReader(client)
+    expected = [(o["kind"], o["metadata"]["name"]) for o in packaged() if o["kind"] in _MUTATING]
+    paths = (ObjectPath(_ADMISSION, _MUTATING[kind], None, name) for kind, name in expected)
+    found = await gather(*map(reader.get, paths))
+    missing = tuple(
+        f"{kind.lower()}/{name}"
+        for (kind, name), live in zip(expected, found, strict=True)
+        if live == {}
+    )
+    return None if len(missing) == len(expected) else missing
 
 
 def _missing_validation(installed: InstalledAdmission, expected: list[JsonObject]) -> Iterator[str]:

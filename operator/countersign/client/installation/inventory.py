@@ -17,7 +17,8 @@ from countersign.client.installation.bindings import ApproverBindings, read_appr
 from countersign.client.installation.enforcement import (
     MODES,
     has_mutating_policies,
-    missing_admission,
+    missing_mutation,
+    missing_validation,
     read_admission,
 )
 from countersign.client.installation.rollback_default import without_rollback
@@ -58,6 +59,11 @@ _BEFORE_1_36 = (
     ),
 )
 """Both came with Kubernetes 1.36. Constrained impersonation itself cannot be discovered."""
+_WITHOUT_MUTATION = (
+    "The mutating admission policies are not installed: changes cannot be held, and to approve "
+    "with plain kubectl, you set all fields. To add them, install Countersign again for this "
+    "version of Kubernetes."
+)
 
 
 @dataclass(frozen=True)
@@ -84,6 +90,8 @@ class Enforcement:
 
     missing: tuple[str, ...]
     by_mode: Mapping[str, tuple[str, ...]]
+    is_without_mutation: bool = False
+    """Whether no mutating policy is installed, although the API server has that kind."""
 
 
 @dataclass(frozen=True)
@@ -149,6 +157,7 @@ async def read_inventory(client: Client, operator_namespace: str) -> Inventory:
         unmet_thresholds(reader, required),
         read_storage(reader, reader.scope, operator_namespace),
     )
+    left_out = (_WITHOUT_MUTATION,) if enforcement and enforcement.is_without_mutation else ()
     return Inventory(
         scope=reader.scope,
         now=client.now(),
@@ -166,7 +175,7 @@ async def read_inventory(client: Client, operator_namespace: str) -> Inventory:
         unrecorded=unrecorded,
         storage=storage,
         unmet_thresholds=unmet,
-        missing_features=() if mutating else _BEFORE_1_36,
+        missing_features=left_out if mutating else _BEFORE_1_36,
         unseen=tuple(reader.unseen),
     )
 
@@ -289,10 +298,10 @@ class _InventoryReader(PermittedReader):
             )
             return None
         same = manifests == version("countersign-operator")
-        missing = await missing_admission(
-            self.client, installed, same_version=same, mutating=mutating
-        )
-        return Enforcement(missing, {mode: installed.missing_for(mode) for mode in MODES})
+        mutation = await missing_mutation(self.client) if same and mutating else ()
+        missing = (*missing_validation(installed, same_version=same), *(mutation or ()))
+        by_mode = {mode: installed.missing_for(mode) for mode in MODES}
+        return Enforcement(missing, by_mode, is_without_mutation=mutation is None)
 
 
 def _stall(lease: JsonObject, now: datetime) -> str | None:
