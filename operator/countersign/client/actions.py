@@ -133,13 +133,14 @@ def from_files(
     if has_objects(files):
         options = {"forceConflicts": force_conflicts, "clientSide": client_side or None}
         return _apply({"manifest": combined(files), "createOnly": create_only or None, **options})
-    if len(files) > 1:
-        name = next((each.name for each in files if any(map(_is_request, _documents(each)))), "")
+    documents = [each for file in files for each in _documents(file)]
+    if len(files) > 1 and documents:
+        name = next(each.name for each in files if _documents(each))
+        name = next((each.name for each in files if any(map(_is_request, _documents(each)))), name)
         raise ClientError(
             f"{name} has an ApprovalRequest or a document without a kind. Several files can only "
             "contain objects to apply."
         )
-    documents = _documents(files[0]) if files else []
     if all(document is None for document in documents):
         raise ClientError(
             "There is nothing to propose: the input is empty, or has only comments. Check the "
@@ -183,11 +184,13 @@ def _as_new_proposal(body: JsonObject) -> JsonObject:
 def has_objects(files: Sequence[ManifestFile]) -> bool:
     """Whether files contain objects to apply, rather than a request. Raises ``ClientError``."""
     documents = [each for file in files for each in _documents(file)]
+    if len(documents) == 1 and isinstance(documents[0], dict) and not documents[0].get("kind"):
+        return False  # It may be meant as a request.
     return bool(documents) and not any(map(_is_request, documents))
 
 
 def _is_request(document: Any) -> bool:
-    return isinstance(document, dict) and document.get("kind") in (None, KIND)
+    return isinstance(document, dict) and document.get("kind") == KIND
 
 
 def _documents(file: ManifestFile) -> list[Any]:

@@ -15,6 +15,7 @@ from pydantic import ValidationError
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import (
+    DESCRIPTION_LIMIT,
     MAX_REQUEST_STEPS,
     ApprovalRequestSpec,
     RequestStep,
@@ -22,8 +23,9 @@ from countersign.api.approval_request_spec import (
 from countersign.api.approval_request_status import COMPLETED_ON
 from countersign.api.phase import MOVING, OPEN, Phase
 from countersign.client.admission_phrases import MISSING_USER_FIELDS
-from countersign.client.api import Client, Person, command_on, gather, in_phases, read_or_none
+from countersign.client.api import Client, Person, Tier, command_on, gather, in_phases, read_or_none
 from countersign.client.errors import ClientError
+from countersign.client.groups import as_approver_of
 from countersign.client.proposing.undo_operations import caveats, undo_operations
 from countersign.client.transport.listing import newest
 from countersign.cluster.interface import JsonObject, PatchType
@@ -34,6 +36,7 @@ from countersign.operations.model.wait import Wait
 from countersign.parsing import Foreign, Rejection
 from countersign.parsing.request_secrets import secret_problem
 from countersign.schema.resources import API_VERSION, KIND
+from countersign.text.suggestions import suggested
 from countersign.text.untrusted import clip, one_line
 from countersign.view.offers import can_finish_early
 
@@ -64,7 +67,7 @@ async def propose(client: Client, body: JsonObject) -> JsonObject:
     Raises ``ClientError``, and sends nothing, if it contains a password or the data of a Secret.
     """
     spec, namespace = body["spec"], namespace_of(client, body)
-    if problem := secret_problem(spec):
+    if problem := _description_problem(spec) or secret_problem(spec):
         raise ClientError(f"Nothing was sent: {problem}")
     body["metadata"]["namespace"] = namespace
     if any(map(spec.get, SAFEGUARD_FIELDS)) and "steps" not in spec:
@@ -96,6 +99,15 @@ async def propose(client: Client, body: JsonObject) -> JsonObject:
     return await client.create(namespace, body)
 
 
+def _description_problem(spec: JsonObject) -> str | None:
+    if (length := len(str(spec.get("description", "")))) <= DESCRIPTION_LIMIT:
+        return None
+    return (
+        f"The description has {length} characters, and the limit is {DESCRIPTION_LIMIT}. Shorten "
+        "it, for example to the subject of your commit, and give the rest as a link."
+    )
+
+
 @dataclass(frozen=True)
 class Proposal:
     """A request that was created, or an open one of the same user that proposes the same.
@@ -122,7 +134,17 @@ async def propose_once(client: Client, body: JsonObject) -> Proposal:
             if item["spec"].get("requestedBy") == me and _same_terms(item["spec"], body["spec"]):
                 return Proposal(item, created=False)
     other = read_or_none(same[0]) if same else None
-    return Proposal(await _propose(client, body), created=True, other=other, denied=denied)
+    try:
+        return Proposal(await _propose(client, body), created=True, other=other, denied=denied)
+    except ApiError as error:
+        if error.code != HTTPStatus.CONFLICT or "name" not in body["metadata"]:
+            raise
+        namespace, name = namespace_of(client, body), body["metadata"]["name"]
+        raise ClientError(
+            f"The request {namespace}/{name} already exists, and nothing new was proposed. Choose "
+            "another name, or omit it.",
+            hint=f"To follow the existing one: {suggested(f'wait {name} -n {namespace}')}.",
+        ) from error
 
 
 async def find_same(client: Client, body: JsonObject) -> ApprovalRequest | None:
@@ -335,7 +357,9 @@ async def undo_once(
     operations = undo_operations(request)
     approval = request.status.approval
     is_sole = approval is not None and len(approval.signers) == 1
-    spec = undo_spec(request, reason, await client.who() if is_sole else None)
+    tier = Tier(str(request.status.risk_level), request.metadata.namespace)
+    person = await as_approver_of(client, await client.who(), tier) if is_sole else None
+    spec = undo_spec(request, reason, person)
     spec |= {"links": list(links)} if links else {}
 
     async def in_requests_of(size: int) -> list[Proposal]:

@@ -18,10 +18,17 @@ from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.model.version_marks import VERSION_LABELS
+from countersign.operations.objects import quantities
 from countersign.operations.objects.accumulation import merge_patched
+from countersign.operations.objects.differences import unquoted
 from countersign.operations.objects.three_way_merge import apply_patch
 
-_KINDS = ("ServiceAccount", "PersistentVolumeClaim", "Namespace")
+_RBAC = "rbac.authorization.k8s.io"
+_KINDS = {
+    **dict.fromkeys(("ServiceAccount", "PersistentVolumeClaim", "Namespace"), "v1"),
+    **dict.fromkeys(("Role", "RoleBinding"), f"{_RBAC}/v1"),
+}
+"""Their API versions, by kind."""
 
 
 async def leave_out_unchanged(client: Client, body: JsonObject) -> list[str]:
@@ -53,10 +60,10 @@ def _kinds_of(entry: JsonObject, namespace: str) -> Iterator[str | None]:
 async def _is_unchanged(client: Client, manifest: JsonObject, namespace: str) -> bool:
     """Whether the user can read an object, and applying it would change only version labels."""
     target = target_of(manifest).in_namespace(namespace)
-    if manifest["apiVersion"] != "v1" or target.name is None:
+    if manifest["apiVersion"] != _KINDS[manifest["kind"]] or target.name is None:
         return False
     place = {"kind": target.kind, "name": target.name, "namespace": target.namespace}
-    live = await read(client, ObjectReference(api_version="v1", **place))
+    live = await read(client, ObjectReference(api_version=manifest["apiVersion"], **place))
     if not live or "deletionTimestamp" in live["metadata"]:
         return False
     after = merge_patched(live, apply_patch(manifest, live))
@@ -64,6 +71,12 @@ async def _is_unchanged(client: Client, manifest: JsonObject, namespace: str) ->
 
 
 def _is_negligible(change: Change) -> bool:
-    """Whether it is a version label, or an empty list or map, which the API server drops."""
-    is_version = keys_of(change.field) in {("metadata", "labels", key) for key in VERSION_LABELS}
-    return is_version or (change.before is None and change.after in ("[]", "{}"))
+    """Whether it is a version label, or only another way to write what the API server stores."""
+    keys = keys_of(change.field)
+    if keys in {("metadata", "labels", key) for key in VERSION_LABELS}:
+        return True
+    if keys[:2] == ("spec", "resources") and change.before and change.after:
+        return quantities.same(str(unquoted(change.before)), str(unquoted(change.after)))
+    if keys[:1] in (("subjects",), ("roleRef",)) and keys[-1] == "apiGroup":
+        return change.before in (None, _RBAC) and not change.after  # The kind implies it.
+    return change.before is None and change.after in ("[]", "{}")

@@ -6,7 +6,7 @@ A value that the requester has stated to be no password is accepted, but is not 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import partial
 from typing import Any
 
@@ -47,21 +47,42 @@ def secret_problem(spec: Mapping[str, Any]) -> str | None:
     if any(_has_secret_data(step, parsed) for step, parsed in steps):
         return NO_SECRETS
     for field, value in spec.items():
-        if field not in (*_ACTIONS, "notPasswords") and contains_secret(value):
+        is_prose = field == "description" and value == _prose(spec)
+        if field not in (*_ACTIONS, "notPasswords") and not is_prose and contains_secret(value):
             return f"spec.{field} seems to contain a password or token, {_READERS}. Remove it."
     names = dict.fromkeys(password.name for step in steps for password in _passwords(*step))
-    if PRIVATE_KEY in names:
+    in_prose = dict.fromkeys(password.name for password in passwords_in(_prose(spec)))
+    if PRIVATE_KEY in names | in_prose:
         return f"The request contains a private key, {_READERS}. Keep it in a Secret."
+    if shown := _not_admitted(in_prose, spec):
+        return (
+            f"spec.description seems to contain a password or token, {_READERS}. Remove it. "
+            f"{_how_to_admit(shown)}"
+        )
+    if shown := _not_admitted(names, spec):
+        return (
+            f"The request seems to contain a password or token in {', '.join(shown)}, {_READERS}. "
+            "Read it from a Secret instead, for example through an environment variable. "
+            f"{_how_to_admit(shown)}"
+        )
+    return None
+
+
+def _prose(spec: Mapping[str, Any]) -> str:
+    """The description if it has several words, because ``public_request`` rewrites only those."""
+    description = spec.get("description")
+    return description if isinstance(description, str) and " " in description else ""
+
+
+def _not_admitted(names: Iterable[str], spec: Mapping[str, Any]) -> list[str]:
     stated = spec.get("notPasswords")
     rejected = [name for name in names if not (isinstance(stated, list) and name in stated)]
-    if not (shown := rejected[:_NAMES_SHOWN]):
-        return None
-    options = " ".join(f"--not-password={name}" for name in shown)
-    return (
-        f"The request seems to contain a password or token in {', '.join(shown)}, {_READERS}. "
-        "Read it from a Secret instead, for example through an environment variable. If it is no "
-        f"password, add {options}, or list the name in spec.notPasswords."
-    )
+    return rejected[:_NAMES_SHOWN]
+
+
+def _how_to_admit(names: Iterable[str]) -> str:
+    options = " ".join(f"--not-password={name}" for name in names)
+    return f"If it is no password, add {options}, or list the name in spec.notPasswords."
 
 
 def _parsed_steps(spec: Mapping[str, Any]) -> Iterator[tuple[Mapping[str, Any], Operation | None]]:
@@ -126,7 +147,8 @@ def public_request(request: ApprovalRequest) -> ApprovalRequest:
 
 def _hiding(request: ApprovalRequest) -> Callable[[str], str]:
     steps = _parsed_steps(request.spec.to_json(only=set(_ACTIONS)))
-    values = sorted({password.value for step in steps for password in _passwords(*step)})
+    in_steps = (password for step in steps for password in _passwords(*step))
+    values = sorted({each.value for each in (*in_steps, *passwords_in(request.spec.description))})
     if len(values) > _MOST_SEARCHED:
         return lambda _: HIDDEN
     patterns = [

@@ -30,6 +30,7 @@ _TAGS = {
 }
 """The types that JSON has, and the key ``<<``."""
 _INTEGER = "tag:yaml.org,2002:int"
+_MERGE = "tag:yaml.org,2002:merge"
 _MAX_DIGITS = 1000
 """Python cannot print a number with several thousand digits."""
 _MAX_DEPTH = 100
@@ -114,6 +115,8 @@ class _Loader(yaml.SafeLoader):
         event = self.peek_event()  # type: ignore[no-untyped-call]
         line = f"line {event.start_mark.line + 1}"
         self._check_depth(1, line)
+        if not isinstance(event, yaml.AliasEvent):
+            self.anchors.pop(event.anchor, None)  # As for kubectl, an anchor can be defined again.
         self._depth += 1
         node = cast("yaml.Node", super().compose_node(parent, index))
         self._depth -= 1
@@ -157,7 +160,7 @@ class _Loader(yaml.SafeLoader):
         node = super().compose_mapping_node(anchor)
         known: dict[str, yaml.Node] = {}
         for key, value in node.value:
-            if not isinstance(key, yaml.ScalarNode):
+            if not isinstance(key, yaml.ScalarNode) or key.tag == _MERGE:
                 continue
             # Helm charts often render a label twice, which is unambiguous if the values are equal.
             if not _is_same(known.setdefault(key.value, value), value):

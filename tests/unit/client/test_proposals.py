@@ -187,9 +187,9 @@ def test_an_operation_with_an_unknown_field_is_rejected_unless_that_is_empty() -
     ("text", "says"),
     [
         ("a: [", r"line 1 is not YAML"),
-        ("kind: List\nitems: [{metadata: &m {uid: a}}, {metadata: *m}]", "an anchor or alias"),
+        ("kind: List\nitems: [{metadata: &m {uid: a}}, {metadata: *m}]", "A List must have"),
         ("", "nothing to propose"),
-        ("a: 1\n---\nb: 2", "contain one ApprovalRequest"),
+        ("a: 1\n---\nb: 2", "with the keys a has no kind"),
         ("apiVersion: v1\nkind: ApprovalRequest", "apiVersion: countersign.dev/v1alpha1"),
         ("apiVersion: v1\nkind: ConfigMap", "ConfigMap has no metadata"),
         ("[{apiVersion: v1, kind: ConfigMap}]", "A document of the manifest is not a mapping"),

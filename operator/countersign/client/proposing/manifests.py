@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
@@ -11,6 +12,7 @@ from typing import Any
 import yaml
 
 from countersign.client.errors import ClientError
+from countersign.client.proposing.anchors import expanded
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.operations.bases.manifest import objects_in
@@ -18,6 +20,7 @@ from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.change import compact
 from countersign.operations.model.parameters import MANIFEST_LIMIT
 from countersign.operations.model.plan import MAX_STEPS
+from countersign.operations.model.target import KIND_PATTERN
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.documents import DocumentError, documents
 from countersign.operations.objects.fields import SET_BY_SERVER
@@ -42,10 +45,9 @@ class ManifestFile:
     def objects(self) -> list[Any]:
         """The documents, with the items of each ``List`` in its place. Raises ``ClientError``."""
         try:
-            found = documents(self.text, FILE_LIMIT, _MOST_DOCUMENTS)
+            return _objects(documents(self.text, FILE_LIMIT, _MOST_DOCUMENTS, expanded))
         except DocumentError as error:
             raise ClientError(f"Cannot read {self.name}: {error}.") from error
-        return [item for document in found for item in objects_in(document) or [document]]
 
     @classmethod
     def of(cls, name: str, objects: Sequence[Any]) -> ManifestFile:
@@ -54,36 +56,77 @@ class ManifestFile:
         return cls(name, json.dumps(whole, ensure_ascii=False), is_original=False)
 
 
+def _objects(found: Sequence[Any]) -> list[Any]:
+    return [item for document in found for item in objects_in(document) or [document]]
+
+
 def combined(files: Sequence[ManifestFile]) -> str:
     """Return one manifest with the objects of all files. Raises ``ClientError``.
 
-    It is the text of the files, with its comments, if a request can store that and it has no
-    fields that belong to a live object.
+    It is the text of the files, with its comments, if a request can store that and it has
+    neither anchors nor fields that belong to a live object.
     """
     objects = [_checked(each, file) for file in files for each in file.objects()]
     if len(objects) > MAX_STEPS:
         raise ClientError(
             f"There are {len(objects)} objects, and a request can have at most {MAX_STEPS}. "
-            "Propose them in several requests."
+            + (_how_to_split(objects) or "Propose them in several requests.")
         )
     for text in _spellings(files, objects):
         if len(text) <= MANIFEST_LIMIT and is_plainly_several_lines(text) and _means(text, objects):
             return text
-    raise ClientError(
-        f"The objects are too large for one request, which holds {MANIFEST_LIMIT} characters. "
+    advice = _how_to_split(objects) or (
         "Propose fewer objects, or change a large one with kubectl patch: "
         'kubectl countersign propose "kubectl patch KIND/NAME --patch-file FILE".'
+    )
+    raise ClientError(
+        f"The objects are too large for one request, which holds {MANIFEST_LIMIT} characters. "
+        f"{advice}"
+    )
+
+
+def _how_to_split(objects: Sequence[Any]) -> str:
+    """Return commands that move about half of the objects into another file; empty for one object.
+
+    Objects of the kind that takes the most space are moved, such as CronJobs.
+    """
+    sizes = Counter[str]()
+    for manifest in (each for each in objects if isinstance(each, dict)):
+        sizes[str(manifest.get("kind"))] += len(compact(manifest))
+    kind = max(sizes, key=sizes.__getitem__, default="")
+    if len(objects) == 1 or not re.fullmatch(KIND_PATTERN, kind):
+        return ""
+    moved = [each for each in objects if isinstance(each, dict) and each.get("kind") == kind]
+    if len(moved) == 1 and sizes[kind] > MANIFEST_LIMIT:
+        return ""
+    is_too_much = sizes[kind] > MANIFEST_LIMIT or len(moved) > min(MAX_STEPS, len(objects) - 1)
+    condition = f'.kind == "{kind}"' + (" and document_index % 2 == 0" if is_too_much else "")
+    return (
+        f"Split the file, and propose each part, which then has its own approval and rollback: "
+        f"yq 'select({condition})' FILE > part-1.yaml && "
+        f"yq 'select(({condition}) | not)' FILE > part-2.yaml"
     )
 
 
 def _checked(manifest: Any, file: ManifestFile) -> Any:
-    """Remove what ``kubectl get`` adds to an object, and reject a kustomization."""
+    """Remove what ``kubectl get`` adds to an object, and reject what is no object to apply."""
     if not isinstance(manifest, dict):
         return manifest
+    if not manifest.get("kind"):
+        raise ClientError(
+            f"{_without_kind(manifest, file)} has no kind. Remove it, or add apiVersion and kind."
+        )
     if manifest.get("kind") == "Kustomization" and "kustomize.config" in compact(manifest):
         raise kustomization_error(file.name)
     remove_live_metadata(manifest)
     return manifest
+
+
+def _without_kind(document: JsonObject, file: ManifestFile) -> str:
+    """Describe a stray document, such as the lines that Helm prints when it pulls a chart."""
+    keys = clip(", ".join(document), 80)
+    where = f" in {file.name}" if file.name else ""
+    return f"The document{where} with the keys {keys}" if keys else f"An empty object{where}"
 
 
 def short_name(manifest: JsonObject) -> str:
@@ -117,7 +160,8 @@ def _spellings(files: Sequence[ManifestFile], objects: list[Any]) -> Iterator[st
 
 
 def _means(text: str, objects: list[Any]) -> bool:
+    """Whether the operator, which expands no anchors, reads a text as these objects."""
     try:
-        return compact(ManifestFile("", text).objects()) == compact(objects)
-    except ClientError:
+        return compact(_objects(documents(text, FILE_LIMIT, _MOST_DOCUMENTS))) == compact(objects)
+    except DocumentError:
         return False

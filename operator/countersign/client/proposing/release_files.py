@@ -6,8 +6,9 @@ from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
 from countersign.client.errors import ClientError
-from countersign.client.proposing.manifests import ManifestFile, combined
+from countersign.client.proposing.manifests import ManifestFile, combined, short_name
 from countersign.cluster.interface import JsonObject
+from countersign.cluster.objects import part
 from countersign.errors import RejectedError
 from countersign.operations.bases.manifest import read_manifest
 from countersign.operations.objects.hooks import is_skipped_in_upgrades
@@ -68,3 +69,21 @@ def _obstacles(files: Sequence[ManifestFile], not_passwords: Sequence[str]) -> I
     operation = {"apply": {"manifest": valid}}
     if problem := secret_problem({"operation": operation, "notPasswords": list(not_passwords)}):
         yield problem
+
+
+def namespace_warning(files: Sequence[ManifestFile], namespace: str) -> str | None:
+    """Warn of objects in ``default`` if the user works in another namespace."""
+    objects = (own for file in files for own in file.objects())
+    stray = next(
+        (own for own in objects if part(own, "metadata").get("namespace") == "default"), None
+    )
+    if stray is None or namespace == "default":
+        return None
+    return (
+        f"{short_name(stray)} is for namespace default, not {namespace}. {how_to_render(namespace)}"
+    )
+
+
+def how_to_render(namespace: str) -> str:
+    """Helm writes the namespace ``default`` into a chart that is rendered without one."""
+    return f"If Helm has rendered the file, run helm template again with -n {namespace}."

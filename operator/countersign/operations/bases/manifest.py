@@ -27,6 +27,8 @@ from countersign.text.untrusted import clip
 
 TEST = f"{GROUP}/test"
 """The annotation that makes a pod a test. Releases up to 0.5.0 reject it."""
+WITHOUT_SECRETS = """yq 'select(.kind != "Secret")'"""
+"""A filter for a file or a pipe. docs/guides/helm.md has it too."""
 _IGNORED = (*SET_BY_SERVER, "deletionGracePeriodSeconds", "deletionTimestamp", "selfLink")
 _LONGEST = 64
 
@@ -144,8 +146,8 @@ def _reject_secret(manifest: JsonObject, what: str) -> None:
     if manifest.get("data") or manifest.get("stringData") or held:
         raise _rejected(
             f"{what} has data, which anyone who can read this request would see. Create the "
-            "Secret in another way, and apply only the objects that refer to it. Most Helm charts "
-            "have a value such as existingSecret for that."
+            "Secret in another way, for example with your chart's value existingSecret. If it "
+            f"exists and does not change, leave it out of the file: {WITHOUT_SECRETS}"
         )
 
 

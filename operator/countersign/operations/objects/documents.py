@@ -11,7 +11,7 @@ from __future__ import annotations
 import json
 import math
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any, NoReturn
 
 import yaml
@@ -47,20 +47,25 @@ _AMBIGUOUS = re.compile(
     re.ASCII,
 )
 
+Rewrite = Callable[[Iterator[yaml.Event]], Iterator[yaml.Event]]
+
 
 class DocumentError(ValueError):
     """The text is rejected; the message shows where and what to write instead."""
 
 
-def documents(text: str, limit: int = MANIFEST_LIMIT, most: int = MAX_DOCUMENTS) -> tuple[Any, ...]:
+def documents(
+    text: str, limit: int = MANIFEST_LIMIT, most: int = MAX_DOCUMENTS, rewrite: Rewrite = iter
+) -> tuple[Any, ...]:
     """Return all documents that are not empty, at least one. Raises ``DocumentError``.
 
-    ``limit`` is the maximum number of characters, and ``most`` that of documents.
+    ``limit`` is the maximum number of characters, and ``most`` that of documents. ``rewrite``
+    changes the events of YAML before they are judged. Only the client uses it, to expand anchors.
     """
     if len(text) > limit:
         raise DocumentError(f"it is longer than {limit} characters; shorten it")
     try:
-        found = _parse_json(text, most) or _parse_yaml(text)
+        found = _parse_json(text, most) or _parse_yaml(text, rewrite)
     except RecursionError as error:
         raise DocumentError(
             f"it is nested deeper than {MAX_DEPTH} levels; reduce the nesting"
@@ -126,21 +131,21 @@ def _integer(text: str) -> int:
     return int(text)
 
 
-def _parse_yaml(text: str) -> list[Any]:
+def _parse_yaml(text: str, rewrite: Rewrite) -> list[Any]:
     if any(each in text for each in _ODD_BREAKS):
         raise DocumentError(
             "it has line breaks that are specific to YAML 1.1; use standard line breaks"
         )
     try:
-        return [each for each in _read_events(text) if each is not None]
+        events = rewrite(yaml.parse(text, Loader=_LOADER))
+        return [each for each in _read_events(events) if each is not None]
     except yaml.YAMLError as error:
         mark = getattr(error, "problem_mark", None)
         where = f"line {mark.line + 1}, column {mark.column + 1}" if mark else "some character"
         raise DocumentError(f"{where} cannot be read; write plain YAML or JSON") from error
 
 
-def _read_events(text: str) -> Iterator[Any]:
-    events: Iterator[yaml.Event] = yaml.parse(text, Loader=_LOADER)
+def _read_events(events: Iterator[yaml.Event]) -> Iterator[Any]:
     for event in events:
         if isinstance(event, yaml.DocumentStartEvent):
             if event.version is not None or event.tags:
@@ -153,8 +158,8 @@ def _node(event: yaml.Event, events: Iterator[yaml.Event]) -> Any:
     if isinstance(event, yaml.AliasEvent) or getattr(event, "anchor", None) is not None:
         what = "an anchor or alias"
         raise DocumentError(
-            f"line {_line(event)} contains {what}; write the value in each place, or expand it "
-            "with kubectl create --dry-run=client -o yaml -f FILE"
+            f"line {line_of(event)} contains {what}; write the value in each place, or propose "
+            "the objects with kubectl countersign propose -f, which expands them"
         )
     if getattr(event, "tag", None) is not None:
         raise _fault(event, "a tag")
@@ -196,7 +201,7 @@ def _plain(event: yaml.ScalarEvent) -> str | int | float | bool | None:
         return int(text, 8)
     if _AMBIGUOUS.fullmatch(text):
         raise DocumentError(
-            f"line {_line(event)}: {_quoted(text)} is ambiguous without quotes; put it in quotes "
+            f"line {line_of(event)}: {_quoted(text)} is ambiguous without quotes; put it in quotes "
             "if it is a string, or else use true, false or a plain decimal number"
         )
     return str(text)
@@ -204,12 +209,12 @@ def _plain(event: yaml.ScalarEvent) -> str | int | float | bool | None:
 
 def _fault(event: yaml.Event, what: str) -> DocumentError:
     return DocumentError(
-        f"line {_line(event)} contains {what}; write plain YAML without anchors, tags and "
+        f"line {line_of(event)} contains {what}; write plain YAML without anchors, tags and "
         "repeated keys"
     )
 
 
-def _line(event: yaml.Event) -> int:
+def line_of(event: yaml.Event) -> int:
     return event.start_mark.line + 1 if event.start_mark else 0
 
 

@@ -81,7 +81,7 @@ async def propose(
     With -f and -k, as with kubectl apply, a file describes the whole object: fields that you
     applied earlier and that the file no longer has are removed. To change single fields, propose
     kubectl patch. The command leaves out hooks that an upgrade does not run, and unchanged
-    ServiceAccounts, claims and Namespaces (docs/guides/plugin.md).
+    ServiceAccounts, Roles, RoleBindings, claims and Namespaces (docs/guides/helm.md).
 
     With --playbook, no request is created if the playbook is Retired, the step must be run manually
     over SSH, the incident has ended, or none of its alerts matches the playbook's symptoms.
@@ -186,6 +186,7 @@ async def _prepare(client: Client, proposed: Proposed, screen: Screen) -> list[s
     from countersign.client import unchanged_objects
     from countersign.client.proposing import contexts, exported_objects, installation_hooks
     from countersign.client.proposing.manifests import short_name
+    from countersign.client.proposing.release_files import namespace_warning
 
     for note in proposed.notes:
         screen.info(note)
@@ -193,6 +194,8 @@ async def _prepare(client: Client, proposed: Proposed, screen: Screen) -> list[s
     body, files = proposed.body, proposed.files
     if not files:
         return []
+    if warning := namespace_warning(files, client.namespace):
+        screen.info(_WARNING, warning)
     namespace = body["metadata"].get("namespace") or client.namespace
     for name in await exported_objects.check_current(client, files, namespace):
         screen.info(_WARNING, f"Cannot check whether {name} has changed since it was exported.")

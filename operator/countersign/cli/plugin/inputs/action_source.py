@@ -223,6 +223,7 @@ class ActionSource:
         from countersign.cli.plugin.inputs.local_machine import read_manifests
         from countersign.client import actions, proposals
         from countersign.client.proposing.apply_command import FileOptions
+        from countersign.client.proposing.release_files import how_to_render
 
         options = FileOptions(self.file or [], self.kustomize, self.recursive)
         files = machine.to_apply(read_manifests(options))
@@ -233,8 +234,10 @@ class ActionSource:
             metadata.pop("generateName", None)
             metadata |= {"name": name} if name else {"generateName": "request-"}
         if chosen and metadata.setdefault("namespace", chosen) != chosen:  # As kubectl does it.
+            advice = f" {how_to_render(chosen)}" if metadata["namespace"] == "default" else ""
             raise ClientError(
                 f"The file is for namespace {metadata['namespace']}, but -n specifies {chosen}."
+                f"{advice}"
             )
         return Proposed(body, files if actions.has_objects(files) else [])
 
