@@ -103,10 +103,11 @@ test-alerts: $(SYNCED) ## Test with a real Alertmanager (built on first use)
 	@$(RUN)/python -m devcluster build alertmanager
 	@$(RUN)/pytest tests/alertmanager
 
-test-chart: $(SYNCED) ## Test the Helm chart and the metrics (Helm and Prometheus are installed on first use)
+test-chart: $(SYNCED) ## Test the Helm chart and the metrics (Helm, Prometheus and yq are installed on first use)
 	@$(RUN)/python -m devcluster build
 	@$(RUN)/python -m devcluster build helm
 	@$(RUN)/python -m devcluster build prometheus
+	@$(RUN)/python -m devcluster build yq
 	@$(RUN)/pytest tests/chart
 
 test-browser: $(SYNCED) $(NPM) ## Test the web UI in Chromium (apt install chromium) and the MCP tools in the MCP Inspector

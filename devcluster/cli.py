@@ -22,6 +22,7 @@ from devcluster.programs.pins import (
     HELM_BUNDLE,
     PROMETHEUS_BUNDLE,
     ROLLOUTS_BUNDLE,
+    YQ_BUNDLE,
     Bundle,
     control_plane,
 )
@@ -41,6 +42,7 @@ _OTHERS = (
     ALERTMANAGER_BUNDLE,
     HELM_BUNDLE,
     PROMETHEUS_BUNDLE,
+    YQ_BUNDLE,
 )
 
 
@@ -54,6 +56,7 @@ class Build(StrEnum):
     FLUX = "flux"
     HELM = "helm"
     PROMETHEUS = "prometheus"
+    YQ = "yq"
 
     @property
     def bundle(self) -> Bundle:

@@ -22,6 +22,7 @@ KUSTOMIZE_CONTROLLER = "1.9.6"
 # The last release whose module contains its web UI. Later ones need Node to be built.
 ALERTMANAGER = "0.31.1"
 HELM = "4.3.2"
+YQ = "4.55.1"
 # The Go module version of Prometheus 3.16.0.
 PROMETHEUS = "0.316.0"
 
@@ -200,6 +201,16 @@ HELM_BUNDLE = Bundle(
     packages=1184,
     minutes=2,
     conda=CondaPackages({"kubernetes-helm": "4.2.0"}, ("helm",)),
+)
+
+YQ_BUNDLE = Bundle(
+    name="yq",
+    title=f"yq {YQ}",
+    versions={"yq": YQ},
+    programs={"yq": "github.com/mikefarah/yq/v4"},
+    packages=323,
+    minutes=1,
+    conda=CondaPackages({"go-yq": "4.53.2"}, ("yq",)),
 )
 
 PROMETHEUS_BUNDLE = Bundle(
