@@ -77,9 +77,11 @@ def view_of(
     bad_news = filter(None, [no_help(request, language)])
     net = net_change(plan, language, old_values or {}, may_join=is_only_planned(request))
     checked = checked_summary(request, plan, language)
+    # A reason such as "a Service is changed" is not true of a plan without changes.
+    reasons = plan.risk_reasons if plan.changes_anything else ()
     return replace(
         view,
-        risk_reasons=tuple(map(language.translate, plan.risk_reasons)),
+        risk_reasons=tuple(map(language.translate, reasons)),
         effect=language.sentences((worst, others)),
         dangers=worst,
         outages=outages(plan, language),

@@ -133,7 +133,9 @@ def _unstated_lines(step: PlanStep) -> int:
     version = new_version(step)
     lines = object_lines([step], ENGLISH, {})
     images = (line for line in lines if line.field.partition(" (")[0] == "image")
-    return len(lines) - sum(version in (line.new, *re.split("[:@]", line.new)) for line in images)
+    stated = sum(version in (line.new, *re.split("[:@]", line.new)) for line in images)
+    # Deleting stuck pods is a part of the rollout, and no change of its own.
+    return len(lines) - stated - bool(step.replaces_stuck_pods)
 
 
 def _with_more_changes(text: Phrase, count: int) -> Phrase:

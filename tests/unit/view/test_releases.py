@@ -295,6 +295,28 @@ def test_a_title_counts_an_image_whose_tag_only_contains_the_version():
     assert view_of(request).title == "Update web to 42, and 1 more change"
 
 
+def test_a_title_does_not_count_the_deletion_of_stuck_pods_as_a_change():
+    request = planned([deployment(1)], [deployment(2)])
+    plan = request.status.plan
+    steps = tuple(
+        step.model_copy(update={"replaces_stuck_pods": ("web-0",)}) for step in plan.steps
+    )
+    status = request.status.model_copy(update={"plan": plan.model_copy(update={"steps": steps})})
+    assert view_of(request.with_status(status)).title == "Update web to 2"
+
+
+def test_a_job_names_its_workload_before_what_it_lacks_of_that():
+    web = deployment(2, env=ENV)
+    web["spec"]["template"]["spec"]["securityContext"] = {"fsGroup": 991}
+    request = planned([web], [task("Job", "migrate", 2, env=ENV), web])
+    *_, like, lacking = lines_of(request)["migrate"]
+    assert (like.startswith("like web"), "removed" in lacking) == (True, True), (like, lacking)
+
+
+def test_a_plan_without_changes_has_no_reason_for_its_risk():
+    assert view_of(planned([deployment(1)], [deployment(1)])).risk_reasons == ()
+
+
 def test_a_file_that_scales_up_says_how_many_pods_it_adds():
     request = planned([deployment(1)], [deployment(1, replicas=9)])
     assert view_of(request).consequences == "Adds 6 pods."

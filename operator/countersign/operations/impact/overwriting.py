@@ -242,8 +242,11 @@ def _helm(operation: Operation, draft: Draft) -> Iterator[Caution]:
             f"Helm manages {where}. If this change stays, a helm upgrade with another value for "
             f"{field} needs --force-conflicts, and then overwrites it."
         )
+    advice = "Update the release as well."
+    if operation.manifest:
+        advice = "If you still use Helm for it, update the release as well."
     yield Caution(
-        Notice.of("Helm", f"{text} Update the release as well.", where),
+        Notice.of("Helm", f"{text} {advice}", where),
         subject="" if port else HELM,
         is_minor=not without_version_marks(draft.changes),
     )

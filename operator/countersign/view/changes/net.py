@@ -216,7 +216,8 @@ def _like_a_workload(
         language.word(_DIFFERENCES[kind]) for kind in shown.differs_in if kind in _DIFFERENCES
     ]:
         text = Phrase("{title}, but other {names}").of(title=text, names=language.listed(kinds))
-    yield NetLine(language.word(text), Rank.CHANGE, is_exact=True)
+    # It comes early, because lines such as "fsGroup removed" compare with that workload.
+    yield NetLine(language.word(text), Rank.REMOVAL, is_exact=True)
 
 
 def _spans_containers(fields: Sequence[FieldHistory]) -> bool:
