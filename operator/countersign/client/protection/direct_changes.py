@@ -30,6 +30,7 @@ _OWN_MANAGERS = {
 }
 _SKIPPED_GROUPS = {GROUP, "authorization.k8s.io", "events.k8s.io", "metrics.k8s.io"}
 _SKIPPED_KINDS = {("", "Event"), ("coordination.k8s.io", "Lease")}
+_NAME_LABEL = "app.kubernetes.io/name"
 _LAST_APPLIED = "metadata.annotations[kubectl.kubernetes.io/last-applied-configuration]"
 
 
@@ -44,6 +45,11 @@ class DirectChange:
     time: datetime | None
     """When the program last changed any of the fields. Scaling records no time."""
     fields: tuple[str, ...]
+    is_setup: bool = False
+    """Whether the program has created an account, a role or a binding of Countersign's.
+
+    Anyone can choose such names and labels, so this may only shorten a table.
+    """
 
 
 @dataclass(frozen=True)
@@ -108,7 +114,14 @@ def changes_of(item: JsonObject, kind: str) -> Iterator[DirectChange]:
             continue
         fields = tuple(each for each in _paths(part(entry, "fieldsV1")) if each != _LAST_APPLIED)
         moment = datetime.fromisoformat(time) if time else None
-        yield DirectChange(f"{kind}/{metadata.get('name')}", program, moment, fields)
+        is_setup = _is_own_object(metadata, kind) and f"metadata.labels[{_NAME_LABEL}]" in fields
+        yield DirectChange(f"{kind}/{metadata.get('name')}", program, moment, fields, is_setup)
+
+
+def _is_own_object(metadata: JsonObject, kind: str) -> bool:
+    """Whether it looks like an object that ``setup`` or the chart creates for a team."""
+    has_label = part(metadata, "labels").get(_NAME_LABEL) == "countersign"
+    return has_label and kind in ("serviceaccount", "role", "rolebinding")
 
 
 def _paths(fields: JsonObject, path: str = "") -> Iterator[str]:

@@ -25,7 +25,7 @@ _LIMITS = (
     "This list comes from managedFields. It cannot show deleted objects, removed fields, exec "
     "sessions, or changes that were overwritten later. AGE is a program's last change to the "
     "object, not to each field; scaling records no time. Programs choose their own names. For "
-    "user names you need the API server's audit log (docs/guides/protection.md)."
+    "user names you need the API server's audit log (docs/guides/audit.md)."
 )
 
 
@@ -47,7 +47,10 @@ async def changes(
     output: Annotated[
         Literal["wide", "json"] | None,
         typer.Option(
-            "--output", "-o", help="Output format. Both list all changed fields.", show_choices=True
+            "--output",
+            "-o",
+            help="Output format. Both list all objects and all changed fields.",
+            show_choices=True,
         ),
     ] = None,
 ) -> None:
@@ -73,13 +76,21 @@ async def changes(
         for each in found.changes
         if each.program not in (ignore or ()) and (each.time is None or each.time >= start)
     ]
+    folded = [each for each in shown if each.is_setup] if output is None else []
+    shown = [each for each in shown if each not in folded]
     if output == "json":
         write_json(screen, {"changes": [*map(_as_json, shown)], "unread": found.unread})
     elif shown:
         screen.print_lines(_table(shown, now, None if output == "wide" else _FIELDS))
-    else:
+    elif not folded:
         limit = ", among the kinds that you can list" if found.unread else ""
         screen.info(f"No direct changes found in namespace {namespace}{limit}.")
+    if folded:
+        programs = ", ".join(sorted({each.program for each in folded}))
+        screen.info(
+            f"Not shown: {len(folded)} of Countersign's own service accounts, roles and bindings, "
+            f"set up by {programs} (-o wide)."
+        )
     if found.unread:
         screen.info(("! ", "bold red"), f"Could not list: {', '.join(found.unread)}.")
     if output != "json":
