@@ -5,14 +5,16 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 from pathlib import Path
+from typing import Any
 
 from countersign.manifests import crds
+from countersign.manifests.crds import is_operation
 from countersign.operations.model.operation import OPERATIONS, Operation
 from hack.reference.fields import Schema, SchemaField
 from hack.reference.markdown import code, document, fenced, inline, paragraph, table
 
 _INTRODUCTION = """
-    This page describes every field of the custom resources in the API group `countersign.dev`:
+    This page describes the fields of the custom resources in the API group `countersign.dev`:
     [ApprovalRequest](#approvalrequest), [ApprovalPolicy](#approvalpolicy), [Incident](#incident)
     and [Playbook](#playbook). To read the same descriptions in a terminal, run `kubectl explain
     approvalrequests.spec`. The plugin and the chat relay maintain a fifth kind,
@@ -21,6 +23,9 @@ _INTRODUCTION = """
     A *duration* is a string such as `30s`, `5m` or `1h30m`. A *timestamp* is an RFC 3339 string
     such as `2027-01-31T22:00:00Z`.
     """
+_SIZE_LIMITS = ("maxLength", "maxItems", "maxProperties")
+_WORKING_NOTES = re.compile(r"status\.(workloads\[]\.\w+|progress\.(?!steps$|failure$)\w+)")
+"""The operator's notes between two attempts. Their own fields are left to ``kubectl explain``."""
 _WITH_HEADINGS = ("spec.match", "spec.require")
 """Fields whose own fields get a heading each."""
 
@@ -44,8 +49,19 @@ def _resource(crd: Schema, root: Path) -> Iterator[str]:
     yield paragraph(spec.description)
     yield from _sections(spec)
     yield f"### {kind} status"
-    yield paragraph(status.description)
-    yield _table(status.descendants())
+    yield paragraph(f"{status.description} The CRD also limits the size of each field.")
+    yield _table(_without_limits(status).children())
+
+
+def _without_limits(status: SchemaField) -> SchemaField:
+    """Leave out the limits of size, which concern only the operator that writes a status."""
+
+    def cleaned(schema: Any) -> Any:
+        if not isinstance(schema, dict) or is_operation(schema):
+            return schema
+        return {key: cleaned(value) for key, value in schema.items() if key not in _SIZE_LIMITS}
+
+    return status._replace(schema=cleaned(status.schema))
 
 
 def _sections(parent: SchemaField) -> Iterator[str]:
@@ -56,7 +72,7 @@ def _sections(parent: SchemaField) -> Iterator[str]:
         if field.path in _WITH_HEADINGS:
             yield from _sections(field)
         else:
-            yield _table(field.descendants())
+            yield _table(() if field.is_operation else field.children())
 
 
 def _operation() -> Iterator[str]:
@@ -69,15 +85,28 @@ def _operation() -> Iterator[str]:
         "named after its type, such as `scale` for `Scale`. [Operations](operations.md) has an "
         "example and the parameters of each type."
     )
-    yield _table(field for each in shared for field in (each, *each.descendants()))
+    yield _table(shared)
 
 
 def _table(fields: Iterable[SchemaField]) -> str:
-    rows = (
-        (code(each.path), _type(each), f"{each.description} {each.constraints}".strip())
-        for each in fields
-    )
-    return table(("Field", "Type", "Description"), rows)
+    return table(("Field", "Type", "Description"), _rows(fields, {}))
+
+
+def _rows(fields: Iterable[SchemaField], described: dict[str, str]) -> Iterator[tuple[str, ...]]:
+    """Yield a row for each field and its own fields, unless an earlier field has the same ones.
+
+    ``described`` has the path of each object so far, by its fields.
+    """
+    for field in fields:
+        children = [] if field.is_operation else list(field.children())
+        shape = repr([(own.path.rpartition(".")[2], own.schema, own.required) for own in children])
+        first = described.setdefault(shape, field.path) if children else field.path
+        same = "" if first == field.path else f"It has the same fields as {code(first)}."
+        if children and _WORKING_NOTES.fullmatch(field.path):
+            same = "`kubectl explain` describes its fields."
+        text = " ".join(filter(None, (field.description, field.constraints, same)))
+        yield code(field.path), _type(field), text
+        yield from () if same else _rows(children, described)
 
 
 def _type(field: SchemaField) -> str:

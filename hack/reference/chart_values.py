@@ -27,8 +27,9 @@ def page(root: Path) -> str:
     defaults = yaml.safe_load((chart / "values.yaml").read_text("utf-8"))
     general: list[tuple[str, ...]] = []
     sections: list[str] = []
+    described: dict[str, str] = {}
     for name, value in schema["properties"].items():
-        first, *nested = _rows(name, value, defaults.get(name), schema["$defs"])
+        first, *nested = _rows(name, value, defaults.get(name), schema["$defs"], described)
         if nested:
             sections += [f"## `{name}`", paragraph(first[-1]), table(_HEADER, nested)]
         else:
@@ -37,27 +38,38 @@ def page(root: Path) -> str:
     return document("the Helm chart", "Helm chart values", _INTRODUCTION, blocks)
 
 
-def _rows(path: str, value: Schema, default: Any, shared: Schema) -> Iterator[tuple[str, ...]]:
-    """Yield a row for the value, and for each nested value that has a description."""
+def _rows(
+    path: str, value: Schema, default: Any, shared: Schema, described: dict[str, str]
+) -> Iterator[tuple[str, ...]]:
+    """Yield a row for the value, and for each nested value that has a description.
+
+    ``described`` has the path of each value so far, by its nested values. Those are listed once.
+    """
     value = _resolved(value, shared)
     inner, prefix = value, path
     for key, suffix in (("items", "[]"), ("additionalProperties", ".NAME")):
         if isinstance(value.get(key), dict) and "properties" not in value:
             inner, prefix = _resolved(value[key], shared), path + suffix
     known = default if isinstance(default, dict) else {}
+    inside = {
+        name: each for name, each in inner.get("properties", {}).items() if "description" in each
+    }
+    first = described.setdefault(repr((inside, known)), path) if inside else path
+    same = "" if first == path else f" It has the same values as {code(first)}."
     nested = [
         row
-        for name, each in inner.get("properties", {}).items()
-        if "description" in each
-        for row in _rows(f"{prefix}.{name}", each, known.get(name, each.get("default")), shared)
+        for name, each in ({} if same else inside).items()
+        for row in _rows(
+            f"{prefix}.{name}", each, known.get(name, each.get("default")), shared, described
+        )
     ]
     types = value.get("type", "string" if "enum" in value else "")
     choices = f" Values: {', '.join(map(code, value['enum']))}." if "enum" in value else ""
     yield (
         code(path),
         " or ".join(types) if isinstance(types, list) else types,
-        "" if default is None or nested else code(default),
-        (inline(value.get("description", "")) + choices).strip(),
+        "" if default is None or inside else code(default),
+        (inline(value.get("description", "")) + choices + same).strip(),
     )
     yield from nested
 

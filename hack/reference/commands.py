@@ -68,6 +68,9 @@ def _common_options(name: str, common: list[tuple[str, str]], rows: list[tuple[s
         return ""
     if len(accepted) == len(common):
         return f"Also accepts the {link}."
+    others = [row[0] for row in common if row not in rows]
+    if len(others) < len(accepted):
+        return paragraph(f"Also accepts the {link}, except {', '.join(others)}.")
     return paragraph(f"Also accepts these {link}: {', '.join(accepted)}.")
 
 

@@ -25,9 +25,9 @@ _INTRODUCTION = """
     - **Risk** is the level for a typical target. [Risk](risk.md) lists what raises it.
     - **Undo** shows whether `kubectl countersign undo` can revert the operation. The plan of a
       request shows whether that particular change can be undone.
-    - **Trust** shows whether the operation earns [trust](../concepts/trust.md) without a playbook.
-    - **Chat** shows whether it can be [approved in chat](../guides/chat.md) without a policy that
-      names it.
+    - An operation earns [trust](../concepts/trust.md) only with a playbook, unless it has **Trust:
+      yes**. It can be [approved in chat](../guides/chat.md) only if a policy names it, unless it
+      has **Chat: yes**.
     - **Role** is the least privileged built-in ClusterRole that allows the operation. To bind it
       to the executor service account, run `kubectl countersign setup --allow OPERATION`.
     """
@@ -56,8 +56,8 @@ def _section(of: type[Operation]) -> Iterator[str]:
         "Targets": ", ".join(kinds),
         "Risk": risk,
         "Undo": _undo(of),
-        "Trust": "yes" if of.earns_trust else "only with a playbook",
-        "Chat": "yes" if of.__name__ in CHAT_OPERATIONS else "only with a policy",
+        "Trust": "yes" if of.earns_trust else None,
+        "Chat": "yes" if of.__name__ in CHAT_OPERATIONS else None,
         "Role": code(of.role.cluster_role),
     }
     yield f"## {of.__name__}"
@@ -66,7 +66,7 @@ def _section(of: type[Operation]) -> Iterator[str]:
     yield fenced(
         "yaml", yaml.safe_dump(written, sort_keys=False, default_flow_style=False, width=110)
     )
-    yield "\n".join(paragraph(f"- **{name}:** {fact}") for name, fact in facts.items())
+    yield "\n".join(paragraph(f"- **{name}:** {fact}") for name, fact in facts.items() if fact)
     yield table(("Parameter", "Flag", "Type", "Description"), _parameters(of))
 
 

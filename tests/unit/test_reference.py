@@ -44,7 +44,8 @@ def test_every_field_of_a_spec_has_a_heading_and_the_operation_is_described_once
         assert set(re.findall(r"(?m)^#### `spec\.(\w+)`$", own)) == fields["properties"].keys()
     assert "Type: timestamp." in section(page, "`spec.notBefore`")
     assert "`spec.require.rateLimit.per` | duration" in section(page, "`spec.require.rateLimit`")
-    assert page.count("targets[].name`") == 1
+    assert page.count("| `target.name`") == 1
+    assert "It has the same fields as `target`." in page
 
 
 def test_every_command_has_a_section_with_its_options() -> None:
