@@ -52,7 +52,7 @@ _NAME_THE_VERSION = (
     "manifests/server/kustomization.yaml",
 )
 _HOLD_POLICY = "manifests/cluster/admission/mutating/hold.yaml"
-_WITH_STAGES = {"docs/reference/verdicts.md": False, "docs/contributing/architecture.md": True}
+_WITH_STAGES = "docs/reference/verdicts.md"
 _MONITORING = ("prometheus.yaml", "grafana-dashboard.json")
 
 
@@ -79,8 +79,7 @@ def generated() -> Iterator[tuple[str, str]]:
     yield "docs/reference/commands.md", commands.page()
     yield "docs/reference/labels.md", labels.page()
     yield "docs/reference/operations.md", operations.page()
-    for name, has_names in _WITH_STAGES.items():
-        yield name, stages.with_table((ROOT / name).read_text("utf-8"), has_names=has_names)
+    yield _WITH_STAGES, stages.with_table((ROOT / _WITH_STAGES).read_text("utf-8"))
 
 
 def versioned(text: str) -> str:

@@ -10,10 +10,10 @@ from typing import Any, Final
 
 from benchmarks.risk.kinds import CUSTOM, KINDS, stand_in
 from devcluster import Cluster
-from tests.support.cluster.recommended_team import INSTALL, values_in
+from tests.support.cluster.recommended_team import PRODUCTION, values_in
 
 JsonObject = dict[str, Any]
-TEAM: Final[JsonObject] = values_in(INSTALL)["teams"]["shop"]
+TEAM: Final[JsonObject] = values_in(PRODUCTION)["teams"]["shop"]
 DEPLOYER: Final = "admin"
 """Deploys the old version of an edit, in the place of the team's deployment tool."""
 

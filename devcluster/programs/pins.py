@@ -114,7 +114,7 @@ def _control_plane(name: str, kubernetes: str, *, etcd: str, kwok: str, packages
             "kwok": "sigs.k8s.io/kwok/cmd/kwok",
         },
         packages=packages,
-        minutes=10,
+        minutes=5,
         extract=KWOK_STAGES,
         # Otherwise the API server's version would be v0.0.0-master.
         ldflags=(

@@ -10,13 +10,13 @@ _START = "<!-- This table is generated from the stages of the watch by `make gen
 _END = "<!-- End of the generated table. -->"
 
 
-def with_table(page: str, *, has_names: bool) -> str:
-    """Return a page with the present table between its markers. ``has_names`` adds their names."""
+def with_table(page: str) -> str:
+    """Return a page with the present table between its markers."""
     sources = [name.replace("_", " ").capitalize().replace("Url", "URL") for name in Roles._fields]
-    rows = [["Stage", *sources], ["---"] * (1 + len(sources))]
+    rows = [["Stage", "What happens", *sources], ["---"] * (2 + len(sources))]
     for stage, roles in ROLES.items():
-        name = f"`{stage.name}`: " if has_names else ""
-        rows.append([name + stage.value, *(role.value for role in roles)])
+        name = stage.name.replace("_", " ").capitalize()
+        rows.append([name, stage.value, *(role.value for role in roles)])
     table = "\n".join(f"| {' | '.join(row)} |" for row in rows)
     block = f"{_START}\n\n{table}\n\n{_END}"
     text, count = re.subn(f"(?s){re.escape(_START)}.*{re.escape(_END)}", lambda _: block, page)

@@ -18,7 +18,7 @@ from devcluster.programs.builder import build
 from devcluster.programs.pins import HELM_BUNDLE
 from tests.support.cluster.caller import Caller
 from tests.support.cluster.pod_accounts import run_as_pod
-from tests.support.cluster.recommended_team import GUIDES, INSTALL, yaml_blocks
+from tests.support.cluster.recommended_team import GUIDES, PRODUCTION, yaml_blocks
 from tests.support.cluster.team import EXECUTOR, JsonObject, Team
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import config_map
@@ -60,7 +60,7 @@ def can_approve(team: Team, group: str, risk: str) -> bool:
 
 
 def test_teams_are_rolled_out_changed_and_removed_from_git(bare: Cluster, tmp_path: Path) -> None:
-    blocks = yaml_blocks(INSTALL, GUIDES / "teams.md")
+    blocks = yaml_blocks(PRODUCTION, GUIDES / "teams.md")
     values, more, _, manifest, policy = map(yaml.safe_load, blocks)
     values |= policy
     values["teams"] |= more["teams"]

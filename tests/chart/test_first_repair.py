@@ -25,7 +25,7 @@ from devcluster.programs.builder import build
 from devcluster.programs.pins import HELM_BUNDLE
 from devcluster.system.ports import free_port
 from tests.support.cluster.caller import Caller
-from tests.support.cluster.recommended_team import GUIDES, INSTALL, values_in
+from tests.support.cluster.recommended_team import GUIDES, INSTALL, PRODUCTION, values_in
 from tests.support.cluster.team import Team
 from tests.support.eventually import answers, eventually
 from tests.support.objects.workloads import workload
@@ -44,6 +44,14 @@ PHONE = 7
 def blocks(page: Path, language: str = "(?:sh|shell)") -> list[str]:
     text = page.read_text("utf-8").replace("REGISTRY", "example")
     return re.findall(rf"(?ms)^```{language}\n(.*?)^```", text)
+
+
+def installation() -> tuple[str, str, str, str]:
+    """The commands that install it, store the webhook, apply the values and check the result."""
+    _, install, apply_and_check, *_ = blocks(INSTALL)
+    apply_values, _, status = apply_and_check.replace("\\\n", "").splitlines(keepends=True)
+    store_webhook, find_writers = blocks(PRODUCTION)
+    return install, store_webhook, apply_values, status + find_writers
 
 
 @contextmanager
@@ -99,7 +107,7 @@ def approve(telegram: FakeTelegram, message: dict[str, Any]) -> None:
 
 
 def test_an_agent_repairs_a_deployment_after_an_approval_in_telegram(tmp_path: Path) -> None:
-    _, install, apply_values, status, find_writers = blocks(INSTALL)
+    install, store_webhook, apply_values, checks = installation()
     _, store_token, test_chat, link = blocks(CHAT)
     identity, connect, *_ = blocks(AGENTS)
     for folder in ("charts", "agent-plugin"):
@@ -127,26 +135,26 @@ def test_an_agent_repairs_a_deployment_after_an_approval_in_telegram(tmp_path: P
             assert done.returncode == 0, done.stdout + done.stderr
             return done.stdout
 
-        values = values_in(INSTALL)
+        values = values_in(PRODUCTION)
         values["teams"]["shop"]["policy"]["urlChecks"][0]["url"] = page.url  # Pods are simulated.
         (tmp_path / "values.yaml").write_text(yaml.safe_dump(values), "utf-8")
         (tmp_path / "slack-url").write_text(f"{slack.url}\n", "utf-8")
         run(install)
         wait_for_release(cluster)  # A user takes longer to write the values.
-        run(apply_values)
+        run(store_webhook + apply_values)
 
         for_chat = yaml.safe_load(blocks(CHAT, "yaml")[0].replace("-1001234567890", str(GROUP)))
         values["operator"]["notifications"] |= for_chat["operator"]["notifications"]
         values["relay"] = for_chat["relay"]
         (tmp_path / "values.yaml").write_text(yaml.safe_dump(values), "utf-8")
         (tmp_path / "token").write_text(f"{TELEGRAM_TOKEN}\n", "utf-8")
-        run(store_token + apply_values.partition("\n")[2])
+        run(store_token + apply_values)
 
         with running_pods(cluster, tmp_path, telegram) as settings:
-            assert "Namespace shop only warns" in run(status + find_writers)
+            assert "Namespace shop only warns" in run(checks)
             values["teams"]["shop"]["protection"]["mode"] = "refuse"
             (tmp_path / "values.yaml").write_text(yaml.safe_dump(values), "utf-8")
-            run(apply_values.partition("\n")[2])
+            run(apply_values)
             run(test_chat.splitlines()[0].partition(" -- ")[2], **settings)
             assert "linked to admin" in telegram.write(PHONE, run(link).strip())
             copy_skill, add_server, _ = connect.splitlines()

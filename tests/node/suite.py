@@ -15,6 +15,7 @@ from devcluster.install import USERS_MANIFEST
 from tests.support.cluster import recommended_team
 from tests.support.services.helm import NAMESPACE, RELEASE, Helm
 
+_FIRST = "tests/node/test_first_team.py"
 # The day is last, because it leaves pods without a controller, which would block a drain.
 _ALONE = ("tests/node/test_disruptions.py", "tests/node/test_day.py")
 # The server contacts the identity provider only when a user logs in, which no test here does.
@@ -30,9 +31,6 @@ AS_ON_OPENSHIFT = {"runAsUser": 1_000_650_000, "runAsGroup": 0, "fsGroup": 1_000
 
 
 def main(arguments: Sequence[str]) -> int:
-    with start(Options(Source.CURRENT, install=False)) as cluster:
-        # The later check comes after web:late crashes.
-        install(cluster, later_check=38, teams=recommended_team.teams())
     env = {**os.environ, "COUNTERSIGN_NODE_TESTS": "1"}
     # Confined nodes cannot write to the checkout.
     command = [
@@ -44,20 +42,24 @@ def main(arguments: Sequence[str]) -> int:
         "-p",
         "no:hypothesispytest",
     ]
+
+    def run(*selection: str) -> int:
+        return subprocess.run([*command, *selection, *arguments], env=env, check=False).returncode
+
+    statuses = {run(_FIRST)}
+    with start(Options(Source.CURRENT, install=False)) as cluster:
+        # The later check comes after web:late crashes.
+        install(cluster, later_check=38, teams=recommended_team.teams())
     # Most tests wait for containers, so they run concurrently. Those that keep both cores busy or
     # stop the operator cannot.
-    ignored = (f"--ignore={file}" for file in _ALONE)
-    concurrent = ["tests/node", *ignored, "-n", "4", "--maxschedchunk=1"]
-    statuses = {
-        subprocess.run([*command, *selection, *arguments], env=env, check=False).returncode
-        for selection in (concurrent, _ALONE)
-    }
+    ignored = (f"--ignore={file}" for file in (_FIRST, *_ALONE))
+    statuses |= {run("tests/node", *ignored, "-n", "4", "--maxschedchunk=1"), run(*_ALONE)}
     # With -k, one of the runs can be empty.
     return 0 if statuses - {pytest.ExitCode.NO_TESTS_COLLECTED} == {pytest.ExitCode.OK} else 1
 
 
 def install(cluster: Cluster, *, later_check: int, teams: dict | None = None) -> None:
-    """Install the chart. `later_check` is the delay of the check whether a request helped."""
+    """Install or upgrade the chart. `later_check` is the delay of the check whether a request helped."""
     cluster.kubectl("apply", "--filename", USERS_MANIFEST)
     cluster.kubectl(
         "label", "namespace", NAMESPACE[1], "pod-security.kubernetes.io/enforce=restricted"
@@ -70,7 +72,7 @@ def install(cluster: Cluster, *, later_check: int, teams: dict | None = None) ->
     values["podSecurityContext"] = AS_ON_OPENSHIFT
     values["operator"] = {"env": {"COUNTERSIGN_REVERT_CHECK_SECONDS": later_check}}
     try:
-        helm.run("install", *RELEASE, "--take-ownership", "--wait", values=values)
+        helm.run("upgrade", "--install", *RELEASE, "--take-ownership", "--wait", values=values)
     except RuntimeError:
         print(cluster.kubectl(*NAMESPACE, "describe", "pods").stdout, file=sys.stderr)
         raise

@@ -2,7 +2,7 @@
 
 A ready pod is not a working one. If the first new pod migrates the database, it is the old pods
 that fail, and restoring them would turn a passing fault into a total outage.
-docs/reference/verdicts.md has the same rules.
+docs/contributing/rules/judging.md has the same rules.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""The team that the installation guide recommends, and its users, who have no other permissions."""
+"""The team that the manual recommends for production, and its users, who have no other permissions."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ from devcluster import Cluster
 
 GUIDES = Path(__file__).parents[3] / "docs/guides"
 INSTALL = GUIDES.parent / "getting-started/install.md"
+PRODUCTION = INSTALL.with_name("production.md")
 USERS = {
     "dana": ["shop-developers"],
     "sam": ["shop-sre"],
@@ -39,8 +40,8 @@ def teams(url: str | None = None) -> dict[str, Any]:
 
     Without the URL of their page, they have no policy, as in the first installation.
     """
-    billing = values_in(INSTALL)["teams"]["shop"]
-    billing["protection"]["mode"] = "refuse"  # The last step of the installation.
+    billing = values_in(PRODUCTION)["teams"]["shop"]
+    billing["protection"]["mode"] = "refuse"  # The last step before production.
     if url is None:
         del billing["policy"]
     else:
@@ -63,7 +64,7 @@ def write_kubeconfig(cluster: Cluster, file: Path, user: str, token: str = "") -
     return file
 
 
-BLOCKS = yaml_blocks(INSTALL, GUIDES / "teams.md")
+BLOCKS = yaml_blocks(PRODUCTION, GUIDES / "teams.md")
 [_COMMAND] = re.findall(r"(?m)^helm (upgrade .*)$", INSTALL.read_text("utf-8").replace("\\\n", ""))
 UPGRADE = _COMMAND.replace(" --values values.yaml", "").split()
 """The arguments of the guide's `helm upgrade`, without its file of values."""

@@ -251,7 +251,7 @@ LIMITS = (
     ),
     Limit(
         "a later request does harm that cannot roll it back",
-        "A later request harms a URL that cannot roll it back",
+        "A later request breaks a page, but does not check that page or has no rollback",
         _ROLLS_BACK,
         _has_unchecked_later_request,
         _URL,

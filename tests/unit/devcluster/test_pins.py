@@ -72,9 +72,9 @@ def test_the_downloads_are_releases_of_the_versions_that_are_announced() -> None
         assert f"/v{versions['kwok']}/kwok-" in kwok
 
 
-def test_the_readme_reports_how_long_the_first_run_takes() -> None:
-    readme = (Path(__file__).parents[3] / "README.md").read_text("utf-8")
-    assert CONTROL_PLANE.expected in " ".join(readme.split())
+def test_a_build_announces_the_time_that_was_measured() -> None:
+    benchmarks = (Path(__file__).parents[3] / "benchmarks/README.md").read_text("utf-8")
+    assert f"| Building Kubernetes 1.37 | {CONTROL_PLANE.minutes} min |" in benchmarks
 
 
 @for_each("bundle", CONTROL_PLANES.values())

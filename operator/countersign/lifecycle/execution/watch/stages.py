@@ -1,6 +1,6 @@
 """The stages in which an attempt waits, and the role that each source of evidence has in them.
 
-``make generate`` writes this table into the manual and the architecture page.
+``make generate`` writes this table into docs/reference/verdicts.md.
 """
 
 from __future__ import annotations
@@ -12,8 +12,8 @@ from typing import NamedTuple
 class Stage(Enum):
     """Each value is the stage's description in the manual."""
 
-    VERIFICATION = "A step is verified. It fails by itself if another writer replaces its values."
-    LAST_ROLLOUT = "A step is verified, and is part of a rolling update that is the last change."
+    VERIFICATION = "The operator waits for a step to take effect."
+    LAST_ROLLOUT = "The same, for a rolling update that is the last change."
     WAIT = "A wait or a check runs between two changes, or while the page may be down on purpose."
     FINAL_WAIT = "A wait or a check runs after the last change."
     FINAL_POLL = "The earlier steps of a request without an observation are read once more."
