@@ -2041,6 +2041,13 @@ spec:
     messageExpression: '''Your approval lists no groups, so it does not count for
       any group. Add the groups that policies require to '' + ''your entry, for example:
       groups: ['' + dyn(variables).groups[0] + ''].'''
+  - expression: dyn(variables).missing.size() == 0 || oldObject.spec.?signatures.orValue([]).exists(s,
+      s.signer == request.userInfo.username) || dyn(variables).own.all(s, s.?decision.orValue('')
+      == 'Deny' || s.?breakGlass.orValue(false) || dyn(variables).missing.exists(m,
+      !has(m.policy) || s.signer in m.?users.orValue([]) || m.?groups.orValue([]).exists(g,
+      g in dyn(variables).groups)) || oldObject.status.?blocks.orValue([]).exists(b,
+      b.?overrideGroups.orValue([]).exists(g, g in dyn(variables).groups)))
+    message: Your approval is not one of those that the request needs. See status.missingSignatures.
   variables:
   - expression: 'has(oldObject.status) && has(oldObject.status.plan) ? oldObject.status.plan.digest
       : '''''
@@ -2048,9 +2055,11 @@ spec:
   - expression: 'has(object.spec.signatures) ? object.spec.signatures.filter(s, s.signer
       == request.userInfo.username && !has(s.recordedBy)) : []'
     name: own
-  - expression: 'has(request.userInfo.groups) ? request.userInfo.groups.filter(g,
-      g != ''system:authenticated'') : []'
+  - expression: request.userInfo.?groups.orValue([]).filter(g, g != 'system:authenticated'
+      && g in oldObject.?status.?policyGroups.orValue([g]))
     name: groups
+  - expression: oldObject.?status.?missingSignatures.orValue([])
+    name: missing
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

@@ -199,7 +199,7 @@ def _is_bookkeeping(step: PlanStep, change: Change) -> bool:
     """Whether a change only records others: those of a file, a template or a map's content."""
     keys = keys_of(change.field)
     if keys == ("metadata", "annotations", LAST_APPLIED):
-        return bool(step.operation.manifest)
+        return bool(step.operation.manifest or step.undone_operation)  # An undo restores it.
     if keys == ("metadata", "annotations", TEMPLATE_GENERATION):
         return step.changes_template
     if keys[:-1] == ("metadata", "annotations") and keys[-1] in AUTOPILOT_RECORDS:

@@ -12,6 +12,7 @@ from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.team import temporary_team
 from tests.support.cluster.users import RBAC
+from tests.support.objects.workloads import workload
 
 SCALE = "kubectl scale deployment/web --replicas=2"
 OTHERS = [str(UUID(int=number)) for number in range(298)]
@@ -109,3 +110,29 @@ def test_an_approval_that_counts_is_a_success_although_others_are_missing(people
     proposed(people.team)
     for _ in ("submitted", "already submitted"):
         assert zoe(people, "approve", "it", "--yes", groups=["bound"]).status == 0
+
+
+@pytest.mark.parametrize("group", ["named", "another"])
+def test_kubectl_warns_of_an_approval_that_the_request_does_not_need(people: People, group):
+    apply_policy(people.team, from_=[SRE[0] | {"count": 2}])
+    proposed(people.team)
+    patch = json.dumps({"spec": {"signatures": [{"signer": "zoe"}]}})
+    words = ("patch", "approval/it", "--type=merge", "-p", patch, *as_zoe("bound", group))
+    warnings = people.team.kubectl(*words).stderr.splitlines()
+    assert ["not one of those" in line for line in warnings] == [True] * (group == "another")
+
+
+def test_a_requester_on_call_undoes_their_own_file_alone(team, tmp_path):
+    people, file = People(team), tmp_path / "web.json"
+    team.kubectl("apply", "-f-", input=json.dumps(web := workload("Deployment", replicas=1)))
+    team.settled()
+    rules = {"groups": ["named"], "ownRequests": {"riskAtMost": "high"}, "reviewWithin": "72h"}
+    apply_policy(team, breakGlass=rules, rollbackOnFailure=True, observeFor="1s")
+    web["spec"]["template"]["spec"]["containers"][0]["image"] += "-fix"
+    file.write_text(json.dumps(web))
+    for name, words in (("it", ("propose", "-f", str(file))), ("back", ("undo", "it"))):
+        zoe(people, *words, f"--name={name}")
+        team.planned(name)
+        said = zoe(people, "approve", name, "--yes", "--break-glass", "-m", "No one answers.")
+        assert said.status == 0, said.err
+        assert team.ended(name)["phase"] == "Succeeded"

@@ -28,10 +28,13 @@ spec:
       ? object.spec.signatures.filter(s,
       s.signer == request.userInfo.username && !has(s.recordedBy))
       : []
+  # If the policies name groups, only those matter.
   - name: groups
     expression: >-
-      has(request.userInfo.groups)
-      ? request.userInfo.groups.filter(g, g != 'system:authenticated') : []
+      request.userInfo.?groups.orValue([]).filter(g, g != 'system:authenticated' &&
+      g in oldObject.?status.?policyGroups.orValue([g]))
+  - name: missing
+    expression: oldObject.?status.?missingSignatures.orValue([])
   validations:
   # The plan in a signature was added by admission, so server-side apply has no owner for it: applying
   # {signer: alice} again changes nothing.
@@ -44,11 +47,20 @@ spec:
     messageExpression: >-
       'Your approval has no plan digest, so it does not count if one is required, as for high risk. Add '
       + 'this to your entry: plan: ' + dyn(variables).digest
-  # It adds no groups either if there are more than an entry can contain.
   - expression: dyn(variables).own.all(s, has(s.groups)) || dyn(variables).groups.size() == 0
     messageExpression: >-
       'Your approval lists no groups, so it does not count for any group. Add the groups that policies require to '
       + 'your entry, for example: groups: [' + dyn(variables).groups[0] + '].'
+  # A first approval that meets none of the open thresholds, and overrides no freeze.
+  - expression: >-
+      dyn(variables).missing.size() == 0 ||
+      oldObject.spec.?signatures.orValue([]).exists(s, s.signer == request.userInfo.username) ||
+      dyn(variables).own.all(s, s.?decision.orValue('') == 'Deny' || s.?breakGlass.orValue(false) ||
+      dyn(variables).missing.exists(m, !has(m.policy) || s.signer in m.?users.orValue([]) ||
+      m.?groups.orValue([]).exists(g, g in dyn(variables).groups)) ||
+      oldObject.status.?blocks.orValue([]).exists(b,
+      b.?overrideGroups.orValue([]).exists(g, g in dyn(variables).groups)))
+    message: Your approval is not one of those that the request needs. See status.missingSignatures.
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
