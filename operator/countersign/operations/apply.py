@@ -21,7 +21,12 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import has_condition, listed, part
 from countersign.errors import ApiError, RejectedError, is_denial
 from countersign.i18n.phrase import Phrase
-from countersign.operations.bases.dry_run_changes import RECORD_RISK, is_only_record, without_record
+from countersign.operations.bases.dry_run_changes import (
+    RECORD_RISK,
+    is_autopilot_record,
+    is_only_record,
+    without_record,
+)
 from countersign.operations.bases.dry_run_operation import DryRunOperation, name_fields
 from countersign.operations.bases.hold_marks import write
 from countersign.operations.bases.manifest import is_test, read_manifest, target_of
@@ -345,6 +350,8 @@ class Apply(DryRunOperation):
             changes = super().changes(live, after)
             if not self._is_client_side:
                 return changes
+            if all(map(is_autopilot_record, without_record(changes))):  # No pod would change.
+                changes = tuple(change for change in changes if not is_autopilot_record(change))
             # Any other change writes the record too, and the plan shows that change instead.
             return without_record(changes) or (changes if records_other_fields(live, after) else ())
         manifest = _without_nulls(_manifest(self))

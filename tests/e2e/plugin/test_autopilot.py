@@ -9,6 +9,7 @@ import pytest
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.team import temporary_team
+from tests.support.objects.workloads import workload
 
 KEY = "autopilot.gke.io/resource-adjustment"
 ON_CALL = {"groups": ["sre"], "ownRequests": {"riskAtMost": "high"}, "reviewWithin": "72h"}
@@ -42,3 +43,13 @@ def test_no_requester_can_write_it_alone_into_a_pod_that_could_read_it(people: P
     [pod] = people.team.every("Pod")
     status = planned(people.team, f"pod/{pod['metadata']['name']}", {})
     assert "not on the list" in status["ownApproval"]["whyNot"]
+
+
+def test_a_file_that_would_change_only_that_annotation_changes_nothing(team, tmp_path):
+    web, file = workload("Deployment", replicas=1), tmp_path / "web.json"
+    web["metadata"]["annotations"] = {KEY: "100m"}
+    team.kubectl("apply", "-f-", input=json.dumps(web))
+    team.settled()
+    file.write_text(json.dumps(web).replace("100m", "200m"))
+    said = People(team).run("agent", "propose", "-f", str(file), "--if-changed")
+    assert "Nothing to change" in said.out + said.err

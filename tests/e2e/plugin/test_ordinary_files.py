@@ -98,6 +98,18 @@ def test_a_chart_that_was_rendered_without_a_namespace_gets_the_option(team, pro
     assert advice in " ".join(propose(f"{stray}---\n{SETTINGS}", "--dry-run").err.split())
 
 
+def test_so_does_one_that_names_it_only_in_a_role_binding(team, propose):
+    binding = team.binding("RoleBinding", "view")
+    binding["subjects"][0]["namespace"] = "default"
+    said = propose(json.dumps(binding), "--dry-run")
+    assert "RoleBinding view names the namespace default" in " ".join(said.err.split())
+
+
+def test_an_object_that_no_request_can_hold_is_named(propose):
+    files = yaml.safe_dump_all([config_map(), config_map("dashboard", json="a b " * 20_000)])
+    assert "ConfigMap dashboard is too large" in error_of(propose(files))
+
+
 def test_a_name_that_exists_and_a_long_description_have_a_next_step(team, propose):
     assert propose(SETTINGS, "--name=it", "-d", "é" * 4096).status == 0
     assert f"countersign wait it -n {team.namespace}" in error_of(propose(SETTINGS, "--name=it"))

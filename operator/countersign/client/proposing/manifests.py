@@ -70,39 +70,38 @@ def combined(files: Sequence[ManifestFile]) -> str:
     if len(objects) > MAX_STEPS:
         raise ClientError(
             f"There are {len(objects)} objects, and a request can have at most {MAX_STEPS}. "
-            + (_how_to_split(objects) or "Propose them in several requests.")
+            + _how_to_split(objects)
         )
     for text in _spellings(files, objects):
         if len(text) <= MANIFEST_LIMIT and is_plainly_several_lines(text) and _means(text, objects):
             return text
-    advice = _how_to_split(objects) or (
-        "Propose fewer objects, or change a large one with kubectl patch: "
-        'kubectl countersign propose "kubectl patch KIND/NAME --patch-file FILE".'
-    )
+    largest = max(objects, key=lambda manifest: len(compact(manifest)))
+    if isinstance(largest, dict) and len(compact(largest)) > MANIFEST_LIMIT:
+        raise ClientError(
+            f"{short_name(largest)} is too large for one request, which holds {MANIFEST_LIMIT} "
+            "characters. Deploy it through Git, or propose only its changed fields, if they fit: "
+            'kubectl countersign propose "kubectl patch KIND/NAME --patch-file FILE".'
+        )
     raise ClientError(
         f"The objects are too large for one request, which holds {MANIFEST_LIMIT} characters. "
-        f"{advice}"
+        f"{_how_to_split(objects)}"
     )
 
 
 def _how_to_split(objects: Sequence[Any]) -> str:
-    """Return commands that move about half of the objects into another file; empty for one object.
-
-    Objects of the kind that takes the most space are moved, such as CronJobs.
-    """
+    """Return advice with commands that move the kind that takes the most space to another file."""
+    advice = "Propose them in several requests, each with its own approval and rollback."
     sizes = Counter[str]()
     for manifest in (each for each in objects if isinstance(each, dict)):
         sizes[str(manifest.get("kind"))] += len(compact(manifest))
     kind = max(sizes, key=sizes.__getitem__, default="")
-    if len(objects) == 1 or not re.fullmatch(KIND_PATTERN, kind):
-        return ""
+    if not re.fullmatch(KIND_PATTERN, kind):
+        return advice
     moved = [each for each in objects if isinstance(each, dict) and each.get("kind") == kind]
-    if len(moved) == 1 and sizes[kind] > MANIFEST_LIMIT:
-        return ""
     is_too_much = sizes[kind] > MANIFEST_LIMIT or len(moved) > min(MAX_STEPS, len(objects) - 1)
     condition = f'.kind == "{kind}"' + (" and document_index % 2 == 0" if is_too_much else "")
     return (
-        f"Split the file, and propose each part, which then has its own approval and rollback: "
+        f"{advice} Give each request some of the files, or split a single file: "
         f"yq 'select({condition})' FILE > part-1.yaml && "
         f"yq 'select(({condition}) | not)' FILE > part-2.yaml"
     )

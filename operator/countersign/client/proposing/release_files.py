@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from countersign.client.errors import ClientError
 from countersign.client.proposing.manifests import ManifestFile, combined, short_name
 from countersign.cluster.interface import JsonObject
-from countersign.cluster.objects import part
+from countersign.cluster.objects import listed, part
 from countersign.errors import RejectedError
 from countersign.operations.bases.manifest import read_manifest
 from countersign.operations.objects.hooks import is_skipped_in_upgrades
@@ -72,16 +72,17 @@ def _obstacles(files: Sequence[ManifestFile], not_passwords: Sequence[str]) -> I
 
 
 def namespace_warning(files: Sequence[ManifestFile], namespace: str) -> str | None:
-    """Warn of objects in ``default`` if the user works in another namespace."""
-    objects = (own for file in files for own in file.objects())
-    stray = next(
-        (own for own in objects if part(own, "metadata").get("namespace") == "default"), None
-    )
+    """Warn of objects that name the namespace ``default`` if the user works in another one."""
+    stray = next((own for file in files for own in file.objects() if _names_default(own)), None)
     if stray is None or namespace == "default":
         return None
-    return (
-        f"{short_name(stray)} is for namespace default, not {namespace}. {how_to_render(namespace)}"
-    )
+    advice = how_to_render(namespace)
+    return f"{short_name(stray)} names the namespace default, not {namespace}. {advice}"
+
+
+def _names_default(manifest: JsonObject) -> bool:
+    subjects = listed(manifest, "subjects") if manifest["kind"] == "RoleBinding" else ()
+    return any(own.get("namespace") == "default" for own in (part(manifest, "metadata"), *subjects))
 
 
 def how_to_render(namespace: str) -> str:

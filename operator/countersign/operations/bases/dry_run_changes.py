@@ -9,6 +9,7 @@ from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.risk import Reason, Risk
 from countersign.operations.objects.differences import LAST_APPLIED, differences
 from countersign.operations.objects.fields import SET_BY_SERVER, is_allocated, is_generated
+from countersign.operations.objects.revisions import AUTOPILOT_RECORDS
 
 _ALLOCATED = "what the API server allocates"
 RECORD_RISK: Reason = (Risk.LOW, "only the record of the applied fields changes")
@@ -30,6 +31,11 @@ def changes_between(
 def without_record(changes: tuple[Change, ...]) -> tuple[Change, ...]:
     """Leave out kubectl's copy of the manifest, because a plan shows the changes themselves."""
     return tuple(change for change in changes if LAST_APPLIED not in keys_of(change.field))
+
+
+def is_autopilot_record(change: Change) -> bool:
+    """Whether it is an annotation in which GKE Autopilot records what a write has asked for."""
+    return change.field.endswith(tuple(f"annotations[{key}]" for key in AUTOPILOT_RECORDS))
 
 
 def is_only_record(changes: tuple[Change, ...]) -> bool:

@@ -24,6 +24,7 @@ from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.dry_run_changes import (
     RECORD_RISK,
     changes_between,
+    is_autopilot_record,
     is_only_record,
     without_placeholders,
     without_record,
@@ -64,13 +65,11 @@ from countersign.operations.model.risk import Reason
 from countersign.operations.model.target import Target, reserved, with_article
 from countersign.operations.model.version_marks import without_version_marks
 from countersign.operations.objects.fields import is_generated, is_time
-from countersign.operations.objects.revisions import AUTOPILOT_RECORDS
 from countersign.operations.objects.rollout_status import change_progress, replaced_pods
 from countersign.operations.reverse.reverse_patch import reverse_of
 from countersign.schema.models import is_our_group
 from countersign.text.untrusted import clip, clip_before
 
-_AUTOPILOT_FIELDS = tuple(f"annotations[{key}]" for key in AUTOPILOT_RECORDS)
 _FIELDS_NAMED = 3
 _LONGEST_FIELD = 80
 
@@ -343,8 +342,7 @@ def _keeps_changing(target: Target) -> ApiError:
 
 def name_fields(changes: tuple[Change, ...]) -> str:
     """The names of the first fields that change, without Autopilot's records, for a sentence."""
-    fields = [change.field for change in changes]
-    fields = [each for each in fields if not each.endswith(_AUTOPILOT_FIELDS)] or fields
+    fields = [c.field for c in changes if not is_autopilot_record(c)] or [c.field for c in changes]
     named = ", ".join(clip(field, _LONGEST_FIELD) for field in fields[:_FIELDS_NAMED])
     more = len(fields) - _FIELDS_NAMED
     return f"{named} and {more} more" if more > 0 else named
