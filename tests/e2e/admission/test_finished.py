@@ -80,6 +80,7 @@ ONLY_WHILE_OPEN = {
     "observedUntil",
     "waitingForRequest",
     "ownApproval",
+    "policyGroups",
 }
 WITH_OWN_RULES = {"uid", "phase", "conditions"}
 

@@ -53,3 +53,8 @@ def test_a_file_that_would_change_only_that_annotation_changes_nothing(team, tmp
     file.write_text(json.dumps(web).replace("100m", "200m"))
     said = People(team).run("agent", "propose", "-f", str(file), "--if-changed")
     assert "Nothing to change" in said.out + said.err
+    web["spec"]["template"]["metadata"]["annotations"] = {KEY: "in the template, it replaces pods"}
+    file.write_text(json.dumps(web))
+    assert (
+        "Replaces 1 pod" in People(team).run("agent", "propose", "-f", str(file), "--dry-run").out
+    )

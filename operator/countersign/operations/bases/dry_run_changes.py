@@ -35,7 +35,7 @@ def without_record(changes: tuple[Change, ...]) -> tuple[Change, ...]:
 
 def is_autopilot_record(change: Change) -> bool:
     """Whether it is an annotation in which GKE Autopilot records what a write has asked for."""
-    return change.field.endswith(tuple(f"annotations[{key}]" for key in AUTOPILOT_RECORDS))
+    return change.field in (f"metadata.annotations[{key}]" for key in AUTOPILOT_RECORDS)
 
 
 def is_only_record(changes: tuple[Change, ...]) -> bool:
