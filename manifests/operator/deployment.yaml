@@ -53,9 +53,8 @@ spec:
             fieldRef:
               apiVersion: v1
               fieldPath: metadata.namespace
-        # An empty host selects all addresses, of IPv4 and IPv6.
+        # An empty host selects all addresses, of IPv4 and IPv6. With value: "", each apply would be a change.
         - name: COUNTERSIGN_PROBE_HOST
-          value: ""
         - name: COUNTERSIGN_PROBE_PORT
           value: "8080"
         ports:

@@ -34,9 +34,8 @@ spec:
         env:
         - name: COUNTERSIGN_NOTIFICATIONS
           value: /etc/countersign/notifications/notifications.yaml
-        # An empty host selects all addresses, of IPv4 and IPv6.
+        # An empty host selects all addresses, of IPv4 and IPv6. With value: "", each apply would be a change.
         - name: COUNTERSIGN_PROBE_HOST
-          value: ""
         ports:
         - name: probes
           containerPort: 8080

@@ -40,9 +40,8 @@ spec:
         image: countersign
         args: [server]
         env:
-        # An empty host selects all addresses, of IPv4 and IPv6.
+        # An empty host selects all addresses, of IPv4 and IPv6. With value: "", each apply would be a change.
         - name: COUNTERSIGN_SERVER_HOST
-          value: ""
         envFrom:
         # COUNTERSIGN_SERVER_URL, _ISSUER, _CLIENT_ID, _CLIENT_SECRET and _SESSION_KEY: docs/guides/web-ui.md.
         - secretRef:

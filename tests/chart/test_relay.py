@@ -53,8 +53,9 @@ def settings_of(deployment: dict) -> tuple[dict[str, str], set[str]]:
     volumes = {volume["name"] for volume in pod["volumes"]}
     assert len(volumes) == len(pod["volumes"]) == len(container["volumeMounts"])
     assert volumes == {mount["name"] for mount in container["volumeMounts"]}
-    env = {variable["name"]: variable["value"] for variable in container["env"]}
+    env = {variable["name"]: variable.get("value", "") for variable in container["env"]}
     del env["COUNTERSIGN_NOTIFICATIONS"]
+    assert env.pop("COUNTERSIGN_PROBE_HOST") == ""
     return env, volumes - {"notifications", "tokens"}
 
 

@@ -48,6 +48,7 @@ def test_the_server_comes_with_the_roles_that_its_features_need(helm: Helm) -> N
     on |= {"mcp": True, "alerts": True, "impersonation": True}
     objects = by_name(helm.template(values={"server": on}))
     assert environment(objects, "server") == {
+        "COUNTERSIGN_SERVER_HOST": "",
         "COUNTERSIGN_SERVER_MCP": "true",
         "COUNTERSIGN_SERVER_ALERTS": "true",
         "COUNTERSIGN_SERVER_IDENTITY": "impersonation",
@@ -64,7 +65,7 @@ def test_the_cluster_name_reaches_the_operator_and_the_server(helm: Helm) -> Non
 def environment(objects: dict[str, JsonObject], component: str) -> dict[str, Any]:
     """The environment variables of a Deployment."""
     [container] = pod(objects, component)["containers"]
-    return {each["name"]: each.get("value", each.get("valueFrom")) for each in container["env"]}
+    return {each["name"]: each.get("value", each.get("valueFrom", "")) for each in container["env"]}
 
 
 def pod(objects: dict[str, JsonObject], component: str) -> JsonObject:

@@ -40,7 +40,10 @@ Merges a list of maps into JSON. Later keys replace earlier ones, even with fals
   {{- if kindIs "map" $value }}
   valueFrom: {{ toJson $value }}
   {{- else if kindIs "string" $value }}
-  value: {{ quote $value }}
+  {{- /* The API server drops an empty value, which tools would then report as a difference. */}}
+  {{- with $value }}
+  value: {{ quote . }}
+  {{- end }}
   {{- else }}
   value: {{ toJson $value | quote }}
   {{- end }}

@@ -11,7 +11,6 @@ from collections.abc import Iterable
 
 from countersign.client.api import Client, Person, Tier, gather, read_or_none
 from countersign.client.namespaces import read_permitted
-from countersign.client.permitted import PermittedReader
 from countersign.cluster.access import granting_groups
 from countersign.operations.model.risk import Risk
 from countersign.schema.resources import permission_to_approve
@@ -30,6 +29,8 @@ async def for_chat_link(client: Client, person: Person) -> Person:
     """Return the user with the groups that any approval of theirs can need. Raises ``ApiError``."""
     if not person.has_too_many_groups:
         return person
+    from countersign.client.permitted import PermittedReader  # It loads slowly.
+
     recent, policies = await gather(
         read_permitted(client, lambda where: client.requests(where, newest=_RECENT_REQUESTS)),
         PermittedReader(client).policies(),

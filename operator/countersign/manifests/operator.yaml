@@ -55,7 +55,6 @@ spec:
               apiVersion: v1
               fieldPath: metadata.namespace
         - name: COUNTERSIGN_PROBE_HOST
-          value: ""
         - name: COUNTERSIGN_PROBE_PORT
           value: "8080"
         image: countersign:0.11.0

@@ -49,16 +49,13 @@ def secret_problem(spec: Mapping[str, Any]) -> str | None:
     for field, value in spec.items():
         is_prose = field == "description" and value == _prose(spec)
         if field not in (*_ACTIONS, "notPasswords") and not is_prose and contains_secret(value):
-            return f"spec.{field} seems to contain a password or token, {_READERS}. Remove it."
+            return _to_remove(field)
     names = dict.fromkeys(password.name for step in steps for password in _passwords(*step))
     in_prose = dict.fromkeys(password.name for password in passwords_in(_prose(spec)))
     if PRIVATE_KEY in names | in_prose:
         return f"The request contains a private key, {_READERS}. Keep it in a Secret."
     if shown := _not_admitted(in_prose, spec):
-        return (
-            f"spec.description seems to contain a password or token, {_READERS}. Remove it. "
-            f"{_how_to_admit(shown)}"
-        )
+        return f"{_to_remove('description')} {_how_to_admit(shown)}"
     if shown := _not_admitted(names, spec):
         return (
             f"The request seems to contain a password or token in {', '.join(shown)}, {_READERS}. "
@@ -66,6 +63,10 @@ def secret_problem(spec: Mapping[str, Any]) -> str | None:
             f"{_how_to_admit(shown)}"
         )
     return None
+
+
+def _to_remove(field: str) -> str:
+    return f"spec.{field} seems to contain a password or token, {_READERS}. Remove it."
 
 
 def _prose(spec: Mapping[str, Any]) -> str:

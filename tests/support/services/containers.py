@@ -102,8 +102,8 @@ class Pod:
 
     def _env(self) -> dict[str, str]:
         def value(entry: dict[str, Any]) -> str:
-            if "value" in entry:
-                return str(entry["value"])
+            if "valueFrom" not in entry:
+                return str(entry.get("value", ""))
             return self.metadata[entry["valueFrom"]["fieldRef"]["fieldPath"].split(".")[1]]
 
         return {entry["name"]: value(entry) for entry in self._container.get("env", [])}

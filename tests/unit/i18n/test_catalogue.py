@@ -106,6 +106,7 @@ NO_SENTENCES = {
     # Parts of commands.
     "auth can-i",
     "auth whoami",
+    "yq 'select",
     # Keys of a map.
     "by default",
     "with the flag",

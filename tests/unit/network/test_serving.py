@@ -36,7 +36,7 @@ def application():
 def installed_host(component):
     deployment = yaml.safe_load((MANIFESTS / component / "deployment.yaml").read_text())
     [container] = deployment["spec"]["template"]["spec"]["containers"]
-    [host] = (own["value"] for own in container["env"] if own["name"].endswith("_HOST"))
+    [host] = (own.get("value", "") for own in container["env"] if own["name"].endswith("_HOST"))
     return host
 
 

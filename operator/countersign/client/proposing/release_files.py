@@ -63,7 +63,8 @@ def _obstacles(files: Sequence[ManifestFile], not_passwords: Sequence[str]) -> I
         except (ClientError, RejectedError) as error:
             yield str(error)
     try:
-        combined([ManifestFile.of("", valid)] if valid else [])
+        if valid:
+            combined([ManifestFile.of("", valid)])
     except ClientError as error:
         yield str(error)
     operation = {"apply": {"manifest": valid}}

@@ -158,8 +158,8 @@ def _node(event: yaml.Event, events: Iterator[yaml.Event]) -> Any:
     if isinstance(event, yaml.AliasEvent) or getattr(event, "anchor", None) is not None:
         what = "an anchor or alias"
         raise DocumentError(
-            f"line {line_of(event)} contains {what}; write the value in each place, or propose "
-            "the objects with kubectl countersign propose -f, which expands them"
+            f"line {line_of(event)} contains {what}; write the value in each place, or let the "
+            "plugin expand it by proposing the file with -f"
         )
     if getattr(event, "tag", None) is not None:
         raise _fault(event, "a tag")
