@@ -29,7 +29,7 @@ async def for_chat_link(client: Client, person: Person) -> Person:
     """Return the user with the groups that any approval of theirs can need. Raises ``ApiError``."""
     if not person.has_too_many_groups:
         return person
-    from countersign.client.permitted import PermittedReader  # It loads slowly.
+    from countersign.client.permitted import PermittedReader  # noqa: PLC0415 - it loads slowly
 
     recent, policies = await gather(
         read_permitted(client, lambda where: client.requests(where, newest=_RECENT_REQUESTS)),
