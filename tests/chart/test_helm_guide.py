@@ -69,6 +69,14 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: 
 """
 
 
+@pytest.fixture(scope="module")
+def operator(cluster):
+    """It ends with this module, because the tests of the metrics need their own to lead."""
+    running = cluster.start_operator()
+    yield running
+    running.terminate()
+
+
 @pytest.fixture
 def team(cluster, operator):
     with temporary_team(cluster, operator, "all") as team:
