@@ -33,8 +33,11 @@ def _column(results: _Results) -> Iterator[tuple[str, str]]:
     ended = [result.outage for result in outages if result.traffic == "up"]
     yield "Right changes that were rolled back", _count(right, lambda r: r.outcome == "rolled back")
     yield "Harmful changes that stayed", _count(harmful, lambda r: r.outcome != "rolled back")
-    yield "Outages that they caused and that went on", _count(outages, lambda r: r.traffic != "up")
-    yield "Median length of the other outages", f"{median(ended):g} s" if ended else "-"
+    yield (
+        "Outages that were never ended, among those that the changes caused",
+        _count(outages, lambda r: r.traffic != "up"),
+    )
+    yield "Median length of the outages that were ended", f"{median(ended):g} s" if ended else "-"
     yield "Wrong repairs of an outage that succeeded", _count(useless, lambda r: r.has_succeeded)
     yield "Those that also reported no doubt", _count(useless, _reports_no_doubt)
 
