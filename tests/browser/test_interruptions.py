@@ -70,6 +70,53 @@ def test_a_deleted_request_can_no_longer_be_decided(web: Team, opened: Open) -> 
     expect(page.get_by_text("Pending")).to_have_count(0)
 
 
+def test_a_deletion_drops_the_update_that_was_to_follow(web: Team, opened: Open) -> None:
+    web.propose("restart-web", action=RESTART)
+    web.planned("restart-web")
+    page = opened("alice")
+    held = []
+
+    def is_update(request):
+        return request.resource_type == "fetch" and request.url.endswith("/restart-web")
+
+    page.route(
+        "**/*", lambda route: held.append(route) if is_update(route.request) else route.fallback()
+    )
+    with page.expect_request(is_update):
+        show(page, web, "restart-web")
+        web.delete("ApprovalRequest", "restart-web")
+    # A return to the tab asks for another update, while the first one has no answer yet.
+    page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
+    [first] = held
+    first.continue_()
+    expect(page.get_by_text("This request was deleted.")).to_be_visible()
+    assert page.page_errors() == []
+
+
+def test_a_late_answer_to_a_decision_leaves_a_deleted_request_as_it_is(
+    web: Team, opened: Open
+) -> None:
+    web.propose("restart-web", action=RESTART, requiredSignatures=2)
+    web.planned("restart-web")
+    page = opened("alice")
+    show(page, web, "restart-web")
+    held = []
+    page.route("**/approve", lambda route: held.append(route))
+    with page.expect_request("**/approve"):
+        approve(page)
+    button = page.locator("#approve").element_handle()
+    [decision] = held
+    answer = decision.fetch()
+    assert answer.ok
+    web.delete("ApprovalRequest", "restart-web")
+    expect(page.get_by_text("This request was deleted.")).to_be_visible()
+    decision.fulfill(response=answer)
+    page.wait_for_function("button => !button.disabled", arg=button)  # The answer has arrived.
+    assert page.page_errors() == []
+    expect(page.get_by_text("This request was deleted.")).to_be_visible()
+    expect(page.get_by_text("Pending")).to_have_count(0)
+
+
 def test_an_updated_list_keeps_the_focus(web: Team, opened: Open) -> None:
     web.propose("restart-web", action=RESTART)
     web.planned("restart-web")

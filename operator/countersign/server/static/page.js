@@ -3,6 +3,7 @@
 
 const PAUSE = 5000; // Milliseconds between two attempts to reach the server.
 const FOCUSABLE = "a[href], button, summary, textarea, select, input";
+// It becomes null when its request is deleted, which can happen during any wait for the server.
 let live = document.querySelector("[data-page]");
 let served = live?.innerHTML; // Before local times were written into it.
 let upToDateAt = new Date();
@@ -38,10 +39,10 @@ let composing = false; // Chinese is written in several steps, which a new text 
 
 async function update() {
   again = true;
-  if (updating || composing || !live) return;
+  if (updating || composing) return;
   updating = true;
   try {
-    while (again) {
+    while (again && live) {
       again = false;
       await load();
     }
@@ -73,7 +74,7 @@ function show(text) {
   const latest = fetched.querySelector("[data-page]");
   upToDateAt = new Date();
   clear("away", "ended", "refused");
-  if (!latest) return;
+  if (!latest || !live) return;
   for (const part of ["header", "#stops"]) {
     const [old, now] = [document, fetched].map((each) => each.querySelector(part));
     if (old.innerHTML !== now.innerHTML && !old.contains(document.activeElement)) old.replaceWith(now);
