@@ -70,18 +70,28 @@ def test_a_deleted_request_can_no_longer_be_decided(web: Team, opened: Open) -> 
     expect(page.get_by_text("Pending")).to_have_count(0)
 
 
+def is_update(call):
+    return call.resource_type == "fetch" and call.method == "GET" and "/requests/" in call.url
+
+
+def is_decision(call):
+    return call.method == "POST"
+
+
+def hold_back(page, chosen):
+    """Return a list that collects the chosen calls of the page, which then wait for the test."""
+    held = []
+    page.route(
+        "**/*", lambda route: held.append(route) if chosen(route.request) else route.fallback()
+    )
+    return held
+
+
 def test_a_deletion_drops_the_update_that_was_to_follow(web: Team, opened: Open) -> None:
     web.propose("restart-web", action=RESTART)
     web.planned("restart-web")
     page = opened("alice")
-    held = []
-
-    def is_update(request):
-        return request.resource_type == "fetch" and request.url.endswith("/restart-web")
-
-    page.route(
-        "**/*", lambda route: held.append(route) if is_update(route.request) else route.fallback()
-    )
+    held = hold_back(page, is_update)
     with page.expect_request(is_update):
         show(page, web, "restart-web")
         web.delete("ApprovalRequest", "restart-web")
@@ -100,9 +110,8 @@ def test_a_late_answer_to_a_decision_leaves_a_deleted_request_as_it_is(
     web.planned("restart-web")
     page = opened("alice")
     show(page, web, "restart-web")
-    held = []
-    page.route("**/approve", lambda route: held.append(route))
-    with page.expect_request("**/approve"):
+    held = hold_back(page, is_decision)
+    with page.expect_request(is_decision):
         approve(page)
     button = page.locator("#approve").element_handle()
     [decision] = held
