@@ -3,7 +3,7 @@
 
 const PAUSE = 5000; // Milliseconds between two attempts to reach the server.
 const FOCUSABLE = "a[href], button, summary, textarea, select, input";
-// It becomes null when its request is deleted, which can happen during any wait for the server.
+// The part of the page that is kept up to date. It is null after its request was deleted, which can happen during any await.
 let live = document.querySelector("[data-page]");
 let served = live?.innerHTML; // Before local times were written into it.
 let upToDateAt = new Date();
