@@ -112,6 +112,8 @@ def test_from_the_alert_to_the_approved_repair_and_its_trust(
     fire("web-1")
     reported = incident([False])
     assert reported["spec"]["summary"] == "Pod is crash looping."
+    [routed] = httpx.get(f"{alertmanager}/api/v2/alerts").json()
+    assert {each["name"] for each in routed["receivers"]} == {"countersign", "default"}
     fire("web-1", "web-2")
     incident([False, False])
     name = reported["metadata"]["name"]
