@@ -23,9 +23,11 @@ from countersign.api.phase import Phase
 from countersign.cli.plugin.inputs.action_source import ActionSource
 from countersign.cli.plugin.options import ClusterOptions
 from countersign.client import proposals, waiting
-from countersign.client.api import Client, Tier, connect, read
+from countersign.client.api import Client, connect
 from countersign.client.errors import ClientError
 from countersign.client.goal import Goal
+from countersign.client.person import Tier
+from countersign.client.transport.decoding import read
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.errors import ApiError

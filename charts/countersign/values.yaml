@@ -167,8 +167,7 @@ grafana:
 teams: {}
 
 # The groups that can read which namespaces have requests, so that the inbox and `list -A` find a team's namespaces.
-# The groups and agents of `teams` always can. If this is not set, no one else can, except that an upgrade keeps an
-# existing binding of system:authenticated. Set it to [] to remove that binding.
+# The groups and agents of `teams` always can. If this is not set, no one else can.
 # namespaceReaders: [auditors]
 
 # Additional objects, such as ApprovalPolicies. They are not evaluated as templates.

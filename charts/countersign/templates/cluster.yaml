@@ -7,19 +7,12 @@
 {{- end }}
 {{- /* The CRDs are not in crds/, because Helm does not upgrade that folder. */}}
 {{- $account := dict "metadata" (.Values.operator.serviceAccount | default dict) }}
-{{- $groups := .Values.namespaceReaders }}
-{{- /* Without the value, keep the default of earlier releases where it is in use. An empty list means no one. */}}
-{{- if kindIs "invalid" $groups }}
-{{- range (lookup "rbac.authorization.k8s.io/v1" "RoleBinding" "countersign-system" "countersign-namespace-reader").subjects }}
-{{- if and (eq .kind "Group") (eq .name "system:authenticated") }}{{ $groups = list .name }}{{ end }}
-{{- end }}
-{{- end }}
 {{- $readers := list }}
-{{- range $groups }}
+{{- range .Values.namespaceReaders }}
 {{- $readers = append $readers (dict "apiGroup" "rbac.authorization.k8s.io" "kind" "Group" "name" .) }}
 {{- end }}
 {{- $patches := dict "ServiceAccount" $account }}
-{{- if not (kindIs "invalid" $groups) }}
+{{- if not (kindIs "invalid" .Values.namespaceReaders) }}
 {{- $_ := set $patches "RoleBinding/countersign-namespace-reader" (dict "subjects" $readers) }}
 {{- end }}
 {{- /* The error of a protected namespace suggests commands, which name the cluster. */}}

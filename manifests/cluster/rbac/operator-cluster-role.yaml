@@ -70,15 +70,6 @@ rules:
 - apiGroups: [authentication.k8s.io]
   resources: [userextras/countersign.dev/request]
   verbs: [impersonate]
-# Allows a downgrade to version 0.1.0, which reads these at startup.
-- apiGroups: [apiextensions.k8s.io]
-  resources: [customresourcedefinitions]
-  resourceNames:
-  - approvalrequests.countersign.dev
-  - approvalpolicies.countersign.dev
-  - incidents.countersign.dev
-  - playbooks.countersign.dev
-  verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

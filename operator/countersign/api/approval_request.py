@@ -79,8 +79,7 @@ class ApprovalRequest(Model):
     def blocks(self) -> tuple[Block, ...]:
         """The emergency stops and freeze windows that hold up the pending request.
 
-        The result is empty unless the request waits with a current plan, because an older operator
-        does not clear ``status.blocks``.
+        The result is empty unless the request waits with a current plan.
         """
         is_waiting = self.phase is Phase.PENDING and self.current_plan is not None
         return self.status.blocks if is_waiting else ()
@@ -112,6 +111,11 @@ class ApprovalRequest(Model):
         """Whether the request was denied by a policy, and not by an approver."""
         last = [(each.type, each.actor_role) for each in self.status.timeline[-1:]]
         return self.phase is Phase.DENIED and last == [("decide", "policy")]
+
+    @property
+    def needs_comment(self) -> bool:
+        """Whether a policy ignores the missing approvals unless they have a comment."""
+        return any(missing.comment for missing in self.status.missing_signatures)
 
     @property
     def has_default_reason(self) -> bool:

@@ -38,7 +38,7 @@ MUTABLE_SPEC_FIELDS = (
     "holdEndedBy",
     "review",
 )
-LINK_NAME = "^[A-Za-z0-9-]+$"
+LINK_NAME = "^[A-Za-z0-9-]+( [A-Za-z0-9-]+)*$"
 _URL = r"^https?://[-.:\[\]A-Za-z0-9]+([/?#][!#-;=?-\[\]^_a-~]*)?$"
 """A host without a login before it, and then only characters that are visible and no markup."""
 
@@ -47,7 +47,8 @@ class Link(Model):
     """A link that helps approvers review the request."""
 
     name: str = Field(
-        description="Label of the link: one word, for example dashboard or runbook.",
+        description="Label of the link: ASCII letters, digits, hyphens and spaces, for example "
+        "runbook.",
         max_length=63,
         pattern=LINK_NAME,
     )

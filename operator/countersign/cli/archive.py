@@ -52,9 +52,7 @@ async def archive_requests(screen: Screen, settings: Settings, options: ArchiveO
             clock=clock,
         )
         stack.push_async_callback(connection.close)
-        # Jobs from before 0.8.0 have only --older-than, and no permission to write the report.
-        is_required = options.commands_older_than is not None
-        reporter = Reporter(connection, settings.namespace, is_required=is_required)
+        reporter = Reporter(connection, settings.namespace)
         # Not COUNTERSIGN_CLUSTER_NAME, which stays in a shell when its context changes.
         index = await read_index(Client(connection, settings.namespace), settings.namespace)
         cluster = index.get(INDEX_CLUSTER_KEY, "")
@@ -68,8 +66,6 @@ async def archive_requests(screen: Screen, settings: Settings, options: ArchiveO
         await reporter.succeeded(
             Success(at=clock.now(), managed=managed, only_commands=ages.others is None)
         )
-        if reporter.problem:
-            screen.info(reporter.problem)
 
 
 def _print(screen: Screen, result: RetentionReport, archive: Archive | None) -> None:

@@ -13,7 +13,7 @@ from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
-    from countersign.client.api import Client, Person, connect, read
+    from countersign.client.api import Client, connect
     from countersign.client.errors import (
         ClientError,
         NotFoundError,
@@ -21,9 +21,11 @@ if TYPE_CHECKING:
         WaitTimeoutError,
     )
     from countersign.client.goal import Goal
+    from countersign.client.person import Person
     from countersign.client.proposals import cancel, propose, undo
     from countersign.client.signing import Decision, digest_to_sign, sign, withdraw
     from countersign.client.steps import split_steps
+    from countersign.client.transport.decoding import read
     from countersign.client.waiting import wait
 
 __all__ = [

@@ -14,5 +14,3 @@ MISSING_USER_FIELDS = {
 MISSING_PERMISSION = "requires the get and update verbs"
 """A policy's authorization check has failed. The other policies that a command of the plugin can
 fail use the API server's own sentence: ``User "NAME" cannot VERB resource …``."""
-RELEASED_MISSING_PERMISSION = "takes the verb"
-"""What the policies of 0.3.0 and earlier have instead of that sentence."""

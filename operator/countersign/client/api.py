@@ -17,7 +17,6 @@ from countersign.client.errors import (
     ClientError,
     CredentialsError,
     NotFoundError,
-    UnreachableError,
     from_api_error,
     lacks_permission,
     not_installed,
@@ -26,21 +25,18 @@ from countersign.client.person import Person, Tier
 from countersign.client.transport import listing
 from countersign.client.transport.decoding import (
     Found,
-    is_open_incident,
     read,
     read_as,
-    read_or_none,
     readable,
 )
-from countersign.client.transport.gather import gather
-from countersign.cluster.connection import Call, Connection
+from countersign.cluster.connection import Call, Connection, selecting
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import part
 from countersign.cluster.transport.connecting import connect_as_user
 from countersign.cluster.transport.kubeconfig import Context, KubeconfigError, read_context
 from countersign.errors import ApiError
 from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL, PLAYBOOK_PLURAL, PLURAL
-from countersign.text.suggestions import connection_options, place_options, suggested
+from countersign.text.suggestions import place_options, suggested
 from countersign.timing.clock import Clock, ServerClock
 
 if TYPE_CHECKING:
@@ -48,9 +44,6 @@ if TYPE_CHECKING:
     from countersign.api.incident import Incident
     from countersign.api.playbook import Playbook
 
-# Re-exported, because version 0.1.0 had them here (docs/reference/compatibility.md).
-__all__ = ["Client", "Person", "Tier", "command_name", "connect", "gather", "read", "read_or_none"]
-__all__ += ["UnreachableError", "connection_options"]
 
 MANAGER = "kubectl-countersign"
 """The user agent, and the field manager of everything but signatures."""
@@ -169,16 +162,9 @@ class Client:
             incomplete, lambda item: listing.awaits_users(item) and wanted(item), None
         )
 
-    async def pages(
-        self, namespace: str | None, fields: str = "", *, narrowed: str = ""
-    ) -> AsyncIterator[list[JsonObject]]:
-        """Yield pages of the requests that match a field selector, in a namespace or all (None).
-
-        ``narrowed`` is a further selector, which has no effect with the CRD of an older release.
-        """
-        selector = (("fieldSelector", fields),) if fields else ()
-        call = Call("GET", _url(namespace), query=selector)
-        async for page in listing.pages(self.connection, call, narrowed=narrowed):
+    async def pages(self, namespace: str | None, *fields: str) -> AsyncIterator[list[JsonObject]]:
+        """Yield pages of the requests that match all field selectors, in a namespace or in all."""
+        async for page in listing.pages(self.connection, selecting(_url(namespace), *fields)):
             yield page
 
     async def version(self, namespace: str | None) -> str:
@@ -220,9 +206,7 @@ class Client:
         """The incidents of a namespace that are open, the newest first."""
         from countersign.api.incident import OPEN_INCIDENTS, Incident
 
-        return await self._list(
-            INCIDENT_PLURAL, namespace, newest, Incident, is_open_incident, narrowed=OPEN_INCIDENTS
-        )
+        return await self._list(INCIDENT_PLURAL, namespace, newest, Incident, OPEN_INCIDENTS)
 
     async def _list(
         self,
@@ -230,15 +214,11 @@ class Client:
         namespace: str,
         newest: int | None,
         model: type[Found],
-        wanted: Callable[[JsonObject], bool] = lambda _: True,
-        *,
-        narrowed: str = "",
+        fields: str = "",
     ) -> list[Found]:
-        """List the wanted objects as models, newest first, skipping any that cannot be read."""
-        call = Call("GET", ObjectPath(API_VERSION, plural, namespace).url)
-        items = await listing.newest(
-            listing.pages(self.connection, call, narrowed=narrowed), wanted, newest
-        )
+        """List the selected objects as models, newest first, skipping any that cannot be read."""
+        call = selecting(ObjectPath(API_VERSION, plural, namespace).url, fields)
+        items = await listing.newest(listing.pages(self.connection, call), lambda _: True, newest)
         return readable(model, reversed(items))
 
     async def _get(self, plural: str, namespace: str, name: str) -> JsonObject:

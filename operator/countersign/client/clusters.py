@@ -13,10 +13,10 @@ from dataclasses import dataclass
 from http import HTTPStatus
 from typing import Any, TypeVar, cast
 
-from countersign.client.api import Client, gather
+from countersign.client.api import Client
 from countersign.client.errors import ClientError, UnknownClusterError, UnreachableError
 from countersign.client.namespaces import index_object
-from countersign.client.transport.gather import send
+from countersign.client.transport.gather import gather, send
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings

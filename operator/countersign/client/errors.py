@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from http import HTTPStatus
 
-from countersign.client.admission_phrases import MISSING_PERMISSION, RELEASED_MISSING_PERMISSION
+from countersign.client.admission_phrases import MISSING_PERMISSION
 from countersign.errors import LOGIN_FAILED, ApiError, CountersignError
 from countersign.schema.resources import INSTALL_COMMAND
 
@@ -110,9 +110,7 @@ def not_installed(error: ApiError) -> bool:
 def lacks_permission(error: ApiError) -> bool:
     """Whether RBAC forbids it, or an admission policy that checks a permission."""
     text = str(error)
-    is_missing = _FORBIDDEN.search(text) is not None or any(
-        phrase in text for phrase in (MISSING_PERMISSION, RELEASED_MISSING_PERMISSION)
-    )
+    is_missing = _FORBIDDEN.search(text) is not None or MISSING_PERMISSION in text
     return error.code == HTTPStatus.FORBIDDEN and is_missing
 
 

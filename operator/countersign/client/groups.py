@@ -9,8 +9,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from countersign.client.api import Client, Person, Tier, gather, read_or_none
+from countersign.client.api import Client
 from countersign.client.namespaces import read_permitted
+from countersign.client.person import Person, Tier
+from countersign.client.transport.decoding import read_or_none
+from countersign.client.transport.gather import gather
 from countersign.cluster.access import granting_groups
 from countersign.operations.model.risk import Risk
 from countersign.schema.resources import permission_to_approve

@@ -8,11 +8,13 @@ from datetime import UTC, datetime
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import Phase
-from countersign.client.api import Client, Person, gather
+from countersign.client.api import Client
 from countersign.client.approvers import approvable
 from countersign.client.permitted import PermittedReader
+from countersign.client.person import Person
 from countersign.client.playbooks import incident_of
 from countersign.client.since_planned import look_at_targets
+from countersign.client.transport.gather import gather
 from countersign.client.transport.listing import METADATA_OF_ONE
 from countersign.cluster.interface import ObjectPath
 from countersign.cluster.objects import part

@@ -13,8 +13,9 @@ from dataclasses import dataclass
 from http import HTTPStatus
 from typing import Generic, TypeVar
 
-from countersign.client.api import Client, gather
+from countersign.client.api import Client
 from countersign.client.errors import ClientError
+from countersign.client.transport.gather import gather
 from countersign.cluster.access import is_allowed
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath

@@ -14,8 +14,9 @@ from countersign.api.incident import Incident, IncidentPhase
 from countersign.api.metadata import OBJECT_NAME
 from countersign.api.playbook import Playbook, PlaybookState, PlaybookStep
 from countersign.api.tasks import PLAYBOOK, TaskState
-from countersign.client.api import Client, gather
+from countersign.client.api import Client
 from countersign.client.errors import ClientError, NotFoundError
+from countersign.client.transport.gather import gather
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError, RejectedError
 from countersign.incidents.links import incident_reference, locate_incident

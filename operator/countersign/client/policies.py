@@ -10,8 +10,10 @@ from http import HTTPStatus
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import WITHOUT_COMMANDS
 from countersign.api.conditions import ConditionType
-from countersign.client.api import Client, gather, read_or_none
+from countersign.client.api import Client
 from countersign.client.permitted import PermittedReader
+from countersign.client.transport.decoding import read_or_none
+from countersign.client.transport.gather import gather
 from countersign.cluster.interface import ObjectPath
 from countersign.cluster.objects import listed, strings
 from countersign.errors import ApiError
@@ -37,7 +39,7 @@ from countersign.policy.facts import (
 )
 from countersign.policy.match import NamespaceLabels
 from countersign.policy.requirement import TrustScore, Undone
-from countersign.schema.resources import API_VERSION, DEFAULT_POLICY, PLURAL
+from countersign.schema.resources import API_VERSION, PLURAL
 
 
 @dataclass(frozen=True)
@@ -125,23 +127,8 @@ def _as_recorded(request: ApprovalRequest, partial: Explanation) -> dict[str, ob
         "signed": status.signed,
         "met": (),
         "missing": status.missing_signatures,
-        "comment_required": _comment_recorded(request),
+        "comment_required": request.needs_comment,
     }
-
-
-def _comment_recorded(request: ApprovalRequest) -> bool:
-    return any(each.comment for each in request.status.missing_signatures)
-
-
-async def comment_required(client: Client, request: ApprovalRequest, now: datetime) -> bool:
-    """Whether a policy ignores signatures without a comment; False if that is unknown."""
-    if _comment_recorded(request):
-        return True
-    # Operators of version 0.1 do not record it.
-    if all(each.name == DEFAULT_POLICY for each in request.status.policies):
-        return False  # The built-in policy requires no comment.
-    explained = await explain_request(client, request, now)
-    return explained.explanation.comment_required and not explained.unseen
 
 
 async def _policies(reader: PermittedReader) -> tuple[ParsedPolicy, ...]:
@@ -200,11 +187,11 @@ async def _past(
     if not period:
         return ()
     counts_commands = any(each.command_history for each in policies)
-    narrowed = (
+    commands = (
         "" if counts_commands and only_runs_commands(request.status.plan) else WITHOUT_COMMANDS
     )
     try:
-        return await _approved(reader.client, None, period, now, narrowed)
+        return await _approved(reader.client, None, period, now, commands)
     except ApiError as error:
         if error.code != HTTPStatus.FORBIDDEN:
             raise
@@ -212,16 +199,16 @@ async def _past(
             "You may not read requests in all namespaces, so cooldowns and rate limits are "
             "calculated from this namespace only."
         )
-        return await _approved(reader.client, request.metadata.namespace, period, now, narrowed)
+        return await _approved(reader.client, request.metadata.namespace, period, now, commands)
 
 
 async def _approved(
-    client: Client, namespace: str | None, period: timedelta, now: datetime, narrowed: str
+    client: Client, namespace: str | None, period: timedelta, now: datetime, commands: str
 ) -> tuple[PastApproval, ...]:
     """Earlier approvals in a namespace or in all (None)."""
     found: dict[str, PastApproval] = {}
     for fields in history_selectors(period, now):
-        async for page in client.pages(namespace, fields, narrowed=narrowed):
+        async for page in client.pages(namespace, fields, commands):
             read = (read_or_none(each) for each in page)
             pasts = (past_approval(each, now) for each in read if each is not None)
             found |= {each.facts.uid: each for each in pasts if each is not None}

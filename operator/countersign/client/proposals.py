@@ -23,10 +23,13 @@ from countersign.api.approval_request_spec import (
 from countersign.api.approval_request_status import COMPLETED_ON
 from countersign.api.phase import MOVING, OPEN, Phase
 from countersign.client.admission_phrases import MISSING_USER_FIELDS
-from countersign.client.api import Client, Person, Tier, command_on, gather, in_phases, read_or_none
+from countersign.client.api import Client, command_on, in_phases
 from countersign.client.errors import ClientError
 from countersign.client.groups import as_approver_of
+from countersign.client.person import Person, Tier
 from countersign.client.proposing.undo_operations import caveats, undo_operations
+from countersign.client.transport.decoding import read_or_none
+from countersign.client.transport.gather import gather
 from countersign.client.transport.listing import newest
 from countersign.cluster.interface import JsonObject, PatchType
 from countersign.errors import ApiError
@@ -53,12 +56,6 @@ _TERMS = {
     "undoes",  # A policy can approve an undo without approvers.
 }
 """When, how and as whom the action is approved and run. The other fields give the reason."""
-SAFEGUARD_FIELDS = ("rollbackOnFailure", "hold")
-"""The API server accepts these only with ``spec.steps``, which older operators do not run."""
-
-
-class NoStepsError(ClientError):
-    """The cluster has the CRD of a version without ``spec.steps``."""
 
 
 async def propose(client: Client, body: JsonObject) -> JsonObject:
@@ -70,24 +67,9 @@ async def propose(client: Client, body: JsonObject) -> JsonObject:
     if problem := _description_problem(spec) or secret_problem(spec):
         raise ClientError(f"Nothing was sent: {problem}")
     body["metadata"]["namespace"] = namespace
-    if any(map(spec.get, SAFEGUARD_FIELDS)) and "steps" not in spec:
-        spec["steps"] = [{key: spec.pop(key) for key in ("action", "operation") if key in spec}]
     try:
         return await client.create(namespace, body)
     except ApiError as error:
-        if 'unknown field "spec.leftOut"' in str(error):  # The CRD is of 0.4.0 or earlier.
-            del spec["leftOut"]
-            return await propose(client, body)
-        if 'unknown field "spec.steps"' in str(error):
-            raise NoStepsError(
-                "This cluster's Countersign supports neither steps nor safeguards such as a "
-                "rollback. Ask an administrator to upgrade it, or propose one action at a time."
-            ) from error
-        if "apply.createOnly" in str(error):
-            raise ClientError(
-                "This cluster's Countersign does not support kubectl create. Ask an administrator "
-                "to upgrade it, or propose kubectl apply."
-            ) from error
         missing = [
             field
             for field, message in MISSING_USER_FIELDS.items()
@@ -135,7 +117,7 @@ async def propose_once(client: Client, body: JsonObject) -> Proposal:
                 return Proposal(item, created=False)
     other = read_or_none(same[0]) if same else None
     try:
-        return Proposal(await _propose(client, body), created=True, other=other, denied=denied)
+        return Proposal(await propose(client, body), created=True, other=other, denied=denied)
     except ApiError as error:
         if error.code != HTTPStatus.CONFLICT or "name" not in body["metadata"]:
             raise
@@ -350,9 +332,9 @@ async def undo_once(
 ) -> list[Proposal]:
     """Propose the operations that undo a request, unless the user has done so before.
 
-    They become the steps of one request. If there are too many, or the cluster does not support
-    steps, several requests are created, which are called NAME-1, NAME-2 and so on. Without
-    ``links``, they have those of the request, because a policy may require its ticket.
+    They become the steps of one request. If there are too many, several requests are created, which
+    are called NAME-1, NAME-2 and so on. Without ``links``, they have those of the request,
+    because a policy may require its ticket.
     """
     operations = undo_operations(request)
     approval = request.status.approval
@@ -361,19 +343,13 @@ async def undo_once(
     person = await as_approver_of(client, await client.who(), tier) if is_sole else None
     spec = undo_spec(request, reason, person)
     spec |= {"links": list(links)} if links else {}
-
-    async def in_requests_of(size: int) -> list[Proposal]:
-        parts = [operations[at : at + size] for at in range(0, len(operations), size)]
-        proposals = []
-        for number, part in enumerate(parts, 1):
-            own_name = f"{name}-{number}" if name and len(parts) > 1 else name
-            proposals.append(await propose_once(client, _undo_body(request, part, spec, own_name)))
-        return proposals
-
-    try:
-        return await in_requests_of(MAX_REQUEST_STEPS)
-    except NoStepsError:
-        return await in_requests_of(1)
+    starts = range(0, len(operations), MAX_REQUEST_STEPS)
+    parts = [operations[at : at + MAX_REQUEST_STEPS] for at in starts]
+    proposals = []
+    for number, part in enumerate(parts, 1):
+        own_name = f"{name}-{number}" if name and len(parts) > 1 else name
+        proposals.append(await propose_once(client, _undo_body(request, part, spec, own_name)))
+    return proposals
 
 
 def undo_spec(request: ApprovalRequest, reason: str | None, person: Person | None) -> JsonObject:
@@ -414,17 +390,3 @@ def _local_incident(request: ApprovalRequest) -> str | None:
     named, own = request.spec.incident or "", request.metadata.namespace
     is_elsewhere = QUALIFIED_NAME.fullmatch(named) and locate_incident(named, own)[0] != own
     return None if is_elsewhere else request.spec.incident
-
-
-async def _propose(client: Client, body: JsonObject) -> JsonObject:
-    """Create a request, without the fields of an undo that the CRD of an earlier version lacks."""
-    try:
-        return await propose(client, body)
-    except ApiError as error:
-        fields = ("undoes", "requesterGroups")
-        unknown = [each for each in fields if f'unknown field "spec.{each}"' in str(error)]
-        if not unknown:
-            raise
-    for each in unknown:
-        del body["spec"][each]
-    return await propose(client, body)

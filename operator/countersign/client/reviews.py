@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.review import Verdict
-from countersign.client.api import Client, Person
+from countersign.client.api import Client
 from countersign.client.approvers import against_review, allowed_tiers, missing_role, tier_of
 from countersign.client.errors import ClientError
+from countersign.client.person import Person
 from countersign.cluster.interface import JsonObject, PatchType
 from countersign.text.untrusted import one_line
 

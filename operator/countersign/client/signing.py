@@ -3,18 +3,18 @@
 from __future__ import annotations
 
 import hashlib
-from datetime import datetime
 from enum import StrEnum
 from http import HTTPStatus
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import Phase
-from countersign.client.api import Client, Person, command_on
+from countersign.client.api import Client, command_on
 from countersign.client.approvers import against_own_approval, how_to_correct, signature_of
 from countersign.client.errors import ClientError, NotFoundError
+from countersign.client.person import Person
 from countersign.cluster.interface import JsonObject, PatchType
 from countersign.errors import ApiError
-from countersign.schema.resources import API_VERSION, DEFAULT_POLICY, KIND
+from countersign.schema.resources import API_VERSION, KIND
 from countersign.text.untrusted import one_line
 
 ALONE = (
@@ -104,18 +104,10 @@ def digest_to_sign(
     return plan.digest
 
 
-async def lacks_comment(
-    client: Client, request: ApprovalRequest, decision: Decision, comment: str | None, now: datetime
-) -> bool:
+def lacks_comment(request: ApprovalRequest, decision: Decision, comment: str | None) -> bool:
     """Whether the signature would not count, because a policy requires a comment."""
-    if decision is not Decision.APPROVE or (comment or "").strip():
-        return False
-    status = request.status
-    if all(policy.name == DEFAULT_POLICY for policy in status.policies):
-        return any(missing.comment for missing in status.missing_signatures)
-    from countersign.client.policies import comment_required  # It loads slowly.
-
-    return await comment_required(client, request, now)
+    is_bare = decision is Decision.APPROVE and not (comment or "").strip()
+    return is_bare and request.needs_comment
 
 
 async def sign(

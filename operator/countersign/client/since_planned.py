@@ -9,9 +9,11 @@ from dataclasses import dataclass, replace
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import Phase
-from countersign.client.api import Client, gather, read_or_none
+from countersign.client.api import Client
 from countersign.client.proposals import denied_like
 from countersign.client.transport import listing
+from countersign.client.transport.decoding import read_or_none
+from countersign.client.transport.gather import gather
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.kinds import built_in

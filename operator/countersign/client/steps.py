@@ -178,9 +178,6 @@ def _step(command: Command, machine: Machine, earlier: Sequence[ProposedStep]) -
     if isinstance(meaning, Rejection | Foreign | ReadOnly):
         raise ParseError(meaning.note if isinstance(meaning, ReadOnly) else meaning.message)
     separated = f"{text} &&" if command.is_chained else f"{text};"
-    is_first = not any(isinstance(step.meaning, Operation) for step in earlier)
-    if isinstance(meaning, Wait) and (is_first or meaning.exists):
-        written = separated  # An operator of 0.4.0 rejects this, but might skip the plain check.
     return ProposedStep({"action": written}, meaning, separated=separated)
 
 
@@ -241,7 +238,7 @@ def steps_body(
     name: str | None = None,
     namespace: str | None = None,
 ) -> JsonObject:
-    """The body of a new request. A single step is written as older versions expect it.
+    """The body of a new request. A single step becomes its ``action`` or ``operation``.
 
     The request is named after its first step. Unless the user has chosen a ``namespace``, it has
     one only if all changes name the same. Raises ``ClientError``.

@@ -7,10 +7,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from countersign.client.api import Client, gather
+from countersign.client.api import Client
 from countersign.client.proposals import namespace_of, operations_of
 from countersign.client.proposing.manifests import ManifestFile, combined, short_name
 from countersign.client.targets.live_objects import read
+from countersign.client.transport.gather import gather
 from countersign.cluster.interface import JsonObject
 from countersign.operations.bases.dry_run_changes import changes_between
 from countersign.operations.bases.manifest import read_manifest, target_of

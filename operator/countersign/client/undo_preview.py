@@ -13,10 +13,12 @@ from typing import Literal
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.client import policies
-from countersign.client.api import Client, Person, gather
+from countersign.client.api import Client
+from countersign.client.person import Person
 from countersign.client.proposals import undo_spec
 from countersign.client.proposing.undo_operations import caveats
 from countersign.client.targets import live_objects, old_values
+from countersign.client.transport.gather import gather
 from countersign.evidence.drift import Drift, drift
 from countersign.evidence.net_change import watched_steps
 from countersign.i18n.language import Language

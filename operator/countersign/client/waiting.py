@@ -15,9 +15,10 @@ from countersign.api.conditions import Condition, ConditionType
 from countersign.api.outcome import ChangeState, Health
 from countersign.api.phase import Phase
 from countersign.api.tasks import pending
-from countersign.client.api import Client, command_on, read
+from countersign.client.api import Client, command_on
 from countersign.client.errors import NotFoundError, WaitTimeoutError
 from countersign.client.goal import Goal
+from countersign.client.transport.decoding import read
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError, is_transient
 from countersign.evidence.outcome import outcome_of

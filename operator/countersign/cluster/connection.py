@@ -12,7 +12,6 @@ import re
 import time
 from abc import ABC, abstractmethod
 from collections.abc import (
-    AsyncGenerator,
     AsyncIterator,
     Awaitable,
     Callable,
@@ -33,7 +32,6 @@ from countersign.errors import ApiError, ExpiredListError, is_transient
 from countersign.schema.resources import REQUEST_EXTRA
 from countersign.timing.clock import ServerClock
 
-_NOT_SELECTABLE = "field label not supported"
 _MAX_CONCURRENT = 48
 """Limit of concurrent requests, because each TLS connection takes about 300 KB. Watches and
 commands are not counted: they stay open, and their callers limit them."""
@@ -267,6 +265,12 @@ class Connection(ABC):
         return headers
 
 
+def selecting(url: str, *fields: str) -> Call:
+    """Return the call that lists the objects which match all of these field selectors."""
+    selector = ",".join(filter(None, fields))
+    return Call("GET", url, query=(("fieldSelector", selector),) if selector else ())
+
+
 async def pages(connection: Connection, call: Call, size: int = 500) -> AsyncIterator[JsonObject]:
     """Yield each page of a list, with up to ``size`` items. Raises ``ApiError``."""
     query = first = (("limit", str(size)), *call.query)
@@ -281,26 +285,6 @@ async def pages(connection: Connection, call: Call, size: int = 500) -> AsyncIte
         if not (token := part(page, "metadata").get("continue")):
             return
         query = (*first, ("continue", str(token)))
-
-
-async def narrowed_pages(
-    connection: Connection, call: Call, fields: str
-) -> AsyncGenerator[JsonObject, None]:
-    """Like ``pages``, with a further field selector if the installed CRD supports that.
-
-    The CRD of an older release does not, so the caller has to expect the other objects too.
-    """
-    query = dict(call.query)
-    both = ",".join(filter(None, (query.get("fieldSelector"), fields)))
-    narrowed = replace(call, query=tuple((query | {"fieldSelector": both}).items()))
-    try:
-        async for page in pages(connection, narrowed if fields else call):
-            yield page
-    except ApiError as error:
-        if not fields or error.code != HTTPStatus.BAD_REQUEST or _NOT_SELECTABLE not in str(error):
-            raise
-        async for page in pages(connection, call):
-            yield page
 
 
 async def count(connection: Connection, path: ObjectPath) -> int | None:

@@ -163,7 +163,7 @@ class RequestSummary(Answer):
 
 
 class ListedRequest(RequestSummary):
-    """A row of ``list_requests``, whose answer has to remain a list for older clients."""
+    """A row of ``list_requests``, whose answer is a list without further fields."""
 
     omitted: str = Field(default="", description="In the last row: that older ones are omitted.")
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 import time
 from collections.abc import Awaitable, Callable, Sequence
 from datetime import UTC, datetime
@@ -11,21 +10,21 @@ from typing import Annotated, Any, Literal
 
 from mcp.server.mcpserver import Context
 from mcp_types import InputRequiredResult
-from pydantic import Field, field_validator
+from pydantic import Field
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import Link
 from countersign.api.phase import ENDED, OPEN
 from countersign.api.tasks import REVERT_CHECK
 from countersign.client import playbooks, policies, proposals, steps, waiting
-from countersign.client.api import Client, read, read_or_none
+from countersign.client.api import Client
 from countersign.client.errors import ClientError, WaitTimeoutError
 from countersign.client.goal import Goal
 from countersign.client.playbooks import Repair
 from countersign.client.proposing import contexts, left_out
 from countersign.client.records.text_search import mentions
 from countersign.client.targets import origins
-from countersign.client.transport.decoding import is_listed_command
+from countersign.client.transport.decoding import is_listed_command, read, read_or_none
 from countersign.cluster.interface import JsonObject
 from countersign.mcp import answers
 from countersign.mcp.answers import Explained, ListedRequest, RequestAnswer
@@ -120,26 +119,8 @@ async def _after(
         return await client.request(request.key)
 
 
-class LabeledLink(Link):
-    """A page that helps to judge the request."""
-
-    name: str = Field(
-        description="Letters, digits, hyphens and spaces, for example Grafana memory.",
-        max_length=63,
-    )
-
-    @field_validator("name")
-    @classmethod
-    def _with_hyphens(cls, name: str) -> str:
-        """Replace spaces, because older plugins cannot read a request that has them there."""
-        stored = "-".join(name.split())
-        if not re.fullmatch("[A-Za-z0-9-]+", stored):
-            raise ValueError("use only ASCII letters, digits, hyphens and spaces")
-        return stored
-
-
 Links = Annotated[
-    tuple[LabeledLink, ...],
+    tuple[Link, ...],
     Field(description="Links for approvers. list_operations shows the required ones."),
 ]
 

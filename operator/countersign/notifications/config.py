@@ -199,7 +199,7 @@ class NotificationConfig(_ConfigModel):
         return {name: bot for name, bot in self.bots.items() if bot.approvals}
 
     def warnings(self) -> Iterator[str]:
-        """Settings that have no effect. Earlier releases accept them, so they are not errors."""
+        """Settings that have no effect, which is no reason to keep the operator from starting."""
         for index, route in enumerate(self.routes):
             bots = [self.bots[name] for name in route.channels if name in self.bots]
             for mention in route.mention:

@@ -328,17 +328,20 @@ class ParsedPolicy:
 
 
 def parse_policy(body: Mapping[str, Any]) -> ParsedPolicy:
-    """Parse an ApprovalPolicy. Errors are described in ``problem`` instead of raised."""
+    """Parse an ApprovalPolicy. Errors are described in ``problem`` instead of raised.
+
+    An unknown field is an error too, because it can be a safeguard of a newer release.
+    """
     name = str((body.get("metadata") or {}).get("name") or "unnamed")
     spec = body.get("spec")
     spec = spec if isinstance(spec, dict) else {}
     digest = digest_of(spec)
     try:
-        match = PolicyMatch.model_validate(spec.get("match") or {})
+        match = PolicyMatch.model_validate(spec.get("match") or {}, extra="forbid")
     except ValidationError as error:
         return ParsedPolicy(name, digest, None, PolicyRequire(), _described("match", error))
     try:
-        require = PolicyRequire.model_validate(spec.get("require"))
+        require = PolicyRequire.model_validate(spec.get("require"), extra="forbid")
     except ValidationError as error:
         return ParsedPolicy(name, digest, match, PolicyRequire(), _described("require", error))
     return ParsedPolicy(name, digest, match, require)

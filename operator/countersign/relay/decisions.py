@@ -15,12 +15,13 @@ import structlog
 from countersign.api.chat_link import ChatLink, hash_of
 from countersign.api.phase import Phase
 from countersign.api.signature import Signature
-from countersign.client.api import Client, read_or_none
+from countersign.client.api import Client
 from countersign.client.chat_links import claim_link, read_links
 from countersign.client.errors import ClientError
 from countersign.client.person import Person
 from countersign.client.policies import assessment_of
 from countersign.client.signing import Decision, field_manager, signature_body
+from countersign.client.transport.decoding import read_or_none
 from countersign.cluster.access import is_allowed
 from countersign.cluster.interface import PatchType
 from countersign.errors import ApiError, CountersignError

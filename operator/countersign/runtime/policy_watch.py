@@ -13,7 +13,7 @@ from pydantic import ValidationError
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import LISTED_COMMAND, WITHOUT_COMMANDS
-from countersign.cluster.connection import Call, Connection, narrowed_pages
+from countersign.cluster.connection import Connection, pages, selecting
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import listed
 from countersign.cluster.reflector import Reflector
@@ -144,22 +144,21 @@ class PolicyWatch:
             if await self._read_back(length, f"{LISTED_COMMAND}=true"):
                 self._policy_cache.command_history_loaded(length)
 
-    async def _read_back(self, length: timedelta, narrowed: str) -> bool:
+    async def _read_back(self, length: timedelta, commands: str) -> bool:
         """Add the requests that were active within ``length``. Returns whether all were read."""
         try:
             for fields in history_selectors(length, self._clock.now()):
                 for namespace in self._request_namespaces:
-                    await self._read_requests(namespace, fields, narrowed)
+                    await self._read_requests(namespace, fields, commands)
         except ApiError as error:
             log.warning("earlier requests could not be read", error=str(error))
             await asyncio.sleep(_RETRY_SECONDS)
             return False
         return True
 
-    async def _read_requests(self, namespace: str | None, fields: str, narrowed: str) -> None:
+    async def _read_requests(self, namespace: str | None, *fields: str) -> None:
         path = ObjectPath(API_VERSION, PLURAL, namespace)
-        call = Call("GET", path.url, query=(("fieldSelector", fields),))
-        async for page in narrowed_pages(self._connection, call, narrowed):
+        async for page in pages(self._connection, selecting(path.url, *fields)):
             for item in listed(page, "items"):
                 with suppress(ValidationError):  # The operator cannot have approved it.
                     self._policy_cache.add_request(ApprovalRequest.model_validate(item))

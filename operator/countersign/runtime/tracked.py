@@ -49,7 +49,7 @@ class TrackedRequest:
         self.unwritten, saved = result.unwritten, result.saved
         if result.unwritten is not None:
             self.latest = None  # Read it again; a version that came meanwhile is out of date.
-        # The version stays the same if the installed CRD has dropped the field that was written.
+        # The version stays the same if the write has changed nothing.
         if saved is None or saved.metadata.resource_version == request.metadata.resource_version:
             return False
         if saved.metadata.version >= self.version:

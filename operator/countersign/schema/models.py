@@ -36,7 +36,7 @@ def is_our_key(key: str) -> bool:
 class Model(BaseModel):
     """An immutable part of a custom resource. Its field names are camelCase in JSON.
 
-    Unknown fields are ignored, so that an older operator works with a newer CRD.
+    Unknown fields are ignored, because the models have only the metadata that they need.
     """
 
     model_config = ConfigDict(

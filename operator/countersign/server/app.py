@@ -6,7 +6,6 @@ import json
 import re
 from collections.abc import Awaitable, Collection, Mapping
 from contextlib import aclosing
-from datetime import UTC, datetime
 from http import HTTPStatus
 from pathlib import Path
 from typing import Protocol
@@ -18,10 +17,10 @@ from aiohttp.typedefs import Handler, Middleware
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.review import Verdict
 from countersign.client import proposals, reviews, signing, waiting
-from countersign.client.api import read
 from countersign.client.errors import ClientError, NotFoundError, from_api_error
 from countersign.client.signing import Decision
 from countersign.client.targets.holds import end_hold
+from countersign.client.transport.decoding import read
 from countersign.errors import ApiError, is_transient
 from countersign.server import history, inbox, incidents, pages, request_page, rules, words
 from countersign.server.history import Filter
@@ -311,7 +310,7 @@ async def _sign(
         raise ClientError("Break-glass requires a reason, so nothing was submitted.")
     digest = signing.digest_to_sign(request, user.person, form.get("plan", ""), decision)
     await signing.check_own_approval(user.client, _as_shown(request, form), user.person)
-    if await signing.lacks_comment(user.client, request, decision, comment, datetime.now(UTC)):
+    if signing.lacks_comment(request, decision, comment):
         raise ClientError(
             "A policy requires a comment, so nothing was submitted. Explain why you approve."
         )

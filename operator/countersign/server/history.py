@@ -13,13 +13,13 @@ from urllib.parse import urlencode
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import ENDED, MOVING, Phase
 from countersign.api.status import ApprovalMode
-from countersign.client.api import gather, read_or_none
 from countersign.client.errors import ClientError
 from countersign.client.namespaces import NONE_READABLE, read_permitted
 from countersign.client.records import audit, recent
 from countersign.client.records.archive_report import read_report
 from countersign.client.records.text_search import mentions
-from countersign.client.transport.decoding import is_listed_command
+from countersign.client.transport.decoding import is_listed_command, read_or_none
+from countersign.client.transport.gather import gather
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.server import pages

@@ -10,14 +10,15 @@ from datetime import UTC, date
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.incident import OPEN_INCIDENTS, Incident
 from countersign.api.playbook import Playbook
-from countersign.client.api import gather, read, read_or_none
 from countersign.client.namespaces import read_permitted
 from countersign.client.playbooks import Repair, fits, incident_of, repair_body
 from countersign.client.proposals import propose_once
 from countersign.client.records import recent
 from countersign.client.transport import listing
-from countersign.client.transport.decoding import is_open_incident, readable
-from countersign.cluster.connection import Call, narrowed_pages
+from countersign.client.transport.decoding import read, read_or_none, readable
+from countersign.client.transport.gather import gather
+from countersign.cluster import connection
+from countersign.cluster.connection import Call, selecting
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import listed, part
 from countersign.incidents.firing_label import FIRING
@@ -98,12 +99,13 @@ async def _open(user: User) -> _Open:
     """The open incidents that the user may list."""
 
     async def read_in(namespace: str | None) -> _Open:
-        call = Call("GET", ObjectPath(API_VERSION, INCIDENT_PLURAL, namespace).url)
+        call = selecting(ObjectPath(API_VERSION, INCIDENT_PLURAL, namespace).url, OPEN_INCIDENTS)
         first = await _first_open(user, call)
         if not first.is_cut:
             return first
         # The API server sorts by name, so the incident that is going on now may be among the rest.
-        firing = await _first_open(user, replace(call, query=(("labelSelector", FIRING),)))
+        query = (*call.query, ("labelSelector", FIRING))
+        firing = await _first_open(user, replace(call, query=query))
         unique = {_key(each): each for each in (*first.items, *firing.items)}
         return _Open([*unique.values()], is_cut=True)
 
@@ -115,9 +117,9 @@ async def _open(user: User) -> _Open:
 
 async def _first_open(user: User, call: Call) -> _Open:
     items: list[JsonObject] = []
-    async with aclosing(narrowed_pages(user.client.connection, call, OPEN_INCIDENTS)) as answers:
+    async with aclosing(connection.pages(user.client.connection, call)) as answers:
         async for answer in answers:
-            items += filter(is_open_incident, listed(answer, "items"))
+            items += listed(answer, "items")
             if len(items) >= _MOST_READ and part(answer, "metadata").get("continue"):
                 return _Open(items, is_cut=True)
     return _Open(items, is_cut=False)

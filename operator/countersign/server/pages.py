@@ -11,11 +11,14 @@ from jinja2 import Environment, PackageLoader, StrictUndefined
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import SUSPENDED
-from countersign.client.api import Client, Person, gather, read_or_none
+from countersign.client.api import Client
 from countersign.client.approvers import PROPOSE
 from countersign.client.inbox import inbox_of
 from countersign.client.namespaces import GRANT_INDEX, PermissionCache, Permitted, read_permitted
 from countersign.client.permitted import PermittedReader
+from countersign.client.person import Person
+from countersign.client.transport.decoding import read_or_none
+from countersign.client.transport.gather import gather
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.policy.approval_policy import ParsedPolicy
 from countersign.schema.notices import sentence

@@ -9,12 +9,15 @@ from datetime import UTC, datetime
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import ENDED, MOVING, Phase
 from countersign.client import playbooks, policies
-from countersign.client.api import Client, Person, gather, read_or_none
+from countersign.client.api import Client
 from countersign.client.approvers import OwnSignature, own_signature, signature_of
+from countersign.client.person import Person
 from countersign.client.playbooks import Links
 from countersign.client.records import recent
 from countersign.client.signing import outdated
 from countersign.client.targets import old_values, origins
+from countersign.client.transport.decoding import read_or_none
+from countersign.client.transport.gather import gather
 from countersign.client.undo_preview import UndoPreview, preview_undo
 from countersign.client.waiting import is_unseen
 from countersign.cluster.interface import JsonObject

@@ -7,7 +7,8 @@ from dataclasses import dataclass
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import Phase
-from countersign.client.api import Client, gather
+from countersign.client.api import Client
+from countersign.client.transport.gather import gather
 from countersign.client.transport.listing import pages
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import ObjectPath

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 
-from countersign.client.api import gather
 from countersign.client.permitted import PermittedReader
+from countersign.client.transport.gather import gather
 from countersign.policy.approval_policy import ParsedPolicy, PolicyRequire
 from countersign.policy.match import PolicyMatch
 from countersign.policy.requirements.break_glass import BreakGlassConditions

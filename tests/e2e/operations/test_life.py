@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from countersign.client.api import read
+from countersign.client.transport.decoding import read
 from countersign.client.undo_preview import expected_plan
 from countersign.i18n.language import ENGLISH
 from countersign.operations.model.plan import Plan

@@ -11,9 +11,10 @@ import pytest
 import yaml
 
 from countersign.cli.plugin.exits import Exit
-from countersign.client.api import Client, read
+from countersign.client.api import Client
 from countersign.client.errors import ClientError
 from countersign.client.signing import Decision, has_moved, sign, withdrawal
+from countersign.client.transport.decoding import read
 from countersign.cluster.connection import Connection
 from countersign.cluster.interface import PatchType
 from countersign.cluster.transport.credentials import load_context

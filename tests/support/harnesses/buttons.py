@@ -7,7 +7,7 @@ from typing import Any
 from aiohttp import web
 from aiohttp.test_utils import TestClient, TestServer
 
-from countersign.client.api import Person
+from countersign.client.person import Person
 from countersign.cluster.connection import Call
 from countersign.server.app import create_app
 from countersign.server.pages import User

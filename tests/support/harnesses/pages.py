@@ -7,7 +7,8 @@ import re
 from http import HTTPStatus
 from typing import Any
 
-from countersign.client.api import Client, Person
+from countersign.client.api import Client
+from countersign.client.person import Person
 from countersign.client.transport.listing import METADATA_OF_ONE
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject

@@ -9,8 +9,10 @@ from typing import Any
 
 import pytest
 
-from countersign.client.api import Client, Tier, connect, gather
+from countersign.client.api import Client, connect
 from countersign.client.errors import ClientError, NotFoundError
+from countersign.client.person import Tier
+from countersign.client.transport.gather import gather
 from countersign.client.transport.listing import no_such_request
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import PatchType

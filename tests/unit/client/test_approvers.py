@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import Any
 
-from countersign.client.api import Person, Tier
 from countersign.client.approvers import (
     is_target_deleted,
     missing_role,
     objection,
     own_signature,
 )
+from countersign.client.person import Person, Tier
 from countersign.client.since_planned import Targets, look_at_targets, targets_and_notice
 from countersign.client.transport.listing import METADATA_OF_ONE
 from countersign.cluster.connection import Call

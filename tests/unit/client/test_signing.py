@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 
 from countersign.client import signing
-from countersign.client.api import Person
 from countersign.client.errors import ClientError, NotFoundError
+from countersign.client.person import Person
 from countersign.client.signing import Decision
 from countersign.errors import ApiError
 from tests.support.fakes.connection import Server

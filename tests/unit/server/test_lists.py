@@ -12,8 +12,9 @@ from typing import Any
 
 import pytest
 
-from countersign.client.api import Client, Person, connect
+from countersign.client.api import Client, connect
 from countersign.client.errors import ClientError
+from countersign.client.person import Person
 from countersign.client.records import audit
 from countersign.schema.models import format_time
 from countersign.server.history import Filter, history, spreadsheet

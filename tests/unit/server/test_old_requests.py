@@ -9,7 +9,8 @@ from typing import Any
 
 import pytest
 
-from countersign.client.api import Client, Person
+from countersign.client.api import Client
+from countersign.client.person import Person
 from countersign.cluster.connection import Call
 from countersign.errors import ApiError
 from countersign.schema.models import format_time

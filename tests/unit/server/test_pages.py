@@ -10,7 +10,8 @@ from typing import Any
 
 import pytest
 
-from countersign.client.api import Client, Person, connect
+from countersign.client.api import Client, connect
+from countersign.client.person import Person
 from countersign.schema.models import format_time
 from countersign.server import request_page
 from countersign.server.history import Filter, history

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from countersign.client.api import read
+from countersign.client.transport.decoding import read
 from countersign.server.rollout import Rollout, rollout
 from tests.support.fakes.connection import Server
 from tests.support.objects.builders import item

@@ -6,7 +6,8 @@ from typing import Any
 
 import pytest
 
-from countersign.client.api import Client, Person
+from countersign.client.api import Client
+from countersign.client.person import Person
 from countersign.schema.resources import DEFAULT_NAMESPACE, INDEX_KEY, INDEX_NAME
 from countersign.server import request_page
 from countersign.server.inbox import inbox

@@ -5,9 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from countersign.client.api import Client, Tier, gather
+from countersign.client.api import Client
 from countersign.client.approvers import APPROVER_ROLE
 from countersign.client.permitted import PermittedReader
+from countersign.client.person import Tier
+from countersign.client.transport.gather import gather
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import listed, part
 from countersign.operations.model.risk import Risk

@@ -8,8 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from countersign.client.api import Client, gather
+from countersign.client.api import Client
 from countersign.client.permitted import PermittedReader
+from countersign.client.transport.gather import gather
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import listed, matches, part

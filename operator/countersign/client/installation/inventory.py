@@ -12,7 +12,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import COMPLETED_ON
 from countersign.api.phase import OPEN, Phase
 from countersign.api.tasks import KNOWLEDGE, TaskState
-from countersign.client.api import Client, gather, in_phases, read_or_none
+from countersign.client.api import Client, in_phases
 from countersign.client.installation.bindings import ApproverBindings, read_approvers
 from countersign.client.installation.enforcement import (
     MODES,
@@ -31,6 +31,8 @@ from countersign.client.installation.thresholds import (
 from countersign.client.installation.workloads import InstalledDeployment, read_workloads
 from countersign.client.permitted import PermittedReader
 from countersign.client.times import age
+from countersign.client.transport.decoding import read_or_none
+from countersign.client.transport.gather import gather
 from countersign.client.transport.listing import METADATA_OF_ONE
 from countersign.client.waiting import PATIENCE, is_unseen
 from countersign.cluster.interface import JsonObject, ObjectPath

@@ -10,10 +10,10 @@ from typing import Literal, NamedTuple
 from pydantic import Field
 from pydantic.json_schema import SkipJsonSchema
 
-from countersign.client.api import gather
 from countersign.client.namespaces import read_index
 from countersign.client.permitted import PermittedReader
 from countersign.client.records.archive_report import ArchiveReport, Success, read_report
+from countersign.client.transport.gather import gather
 from countersign.cluster.connection import count
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import listed, part

@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from http import HTTPStatus
 
-from countersign.client.api import gather
 from countersign.client.permitted import PermittedReader
+from countersign.client.transport.gather import gather
 from countersign.cluster.access import is_allowed
 from countersign.errors import ApiError
 from countersign.operations.model.risk import Risk

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from countersign.client.api import gather
 from countersign.client.permitted import PermittedReader
+from countersign.client.transport.gather import gather
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import listed, matches, number, part
 from countersign.cluster.pods import Pod, Problem

@@ -15,8 +15,10 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import MOVING, Phase
 from countersign.api.status import MissingSignatures
-from countersign.client.api import Client, gather, read_or_none
+from countersign.client.api import Client
 from countersign.client.permitted import PermittedReader
+from countersign.client.transport.decoding import read_or_none
+from countersign.client.transport.gather import gather
 from countersign.cluster.interface import ObjectPath
 from countersign.cluster.objects import selector_query, strings
 from countersign.errors import ApiError

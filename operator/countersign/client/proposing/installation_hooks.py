@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from countersign.client.api import Client, gather
+from countersign.client.api import Client
 from countersign.client.errors import ClientError
 from countersign.client.proposing.manifests import ManifestFile, short_name
 from countersign.client.targets import live_objects
+from countersign.client.transport.gather import gather
 from countersign.cluster.interface import JsonObject
 from countersign.operations.bases.manifest import target_of
 from countersign.operations.model.plan import Plan

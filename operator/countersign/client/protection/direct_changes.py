@@ -8,9 +8,10 @@ from dataclasses import dataclass
 from datetime import datetime
 from http import HTTPStatus
 
-from countersign.client.api import Client, gather
+from countersign.client.api import Client
 from countersign.client.errors import ClientError, NotFoundError
 from countersign.client.permitted import PermittedReader
+from countersign.client.transport.gather import gather
 from countersign.client.transport.listing import METADATA_ONLY, pages
 from countersign.cluster.connection import Call
 from countersign.cluster.discovery import served

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from enum import StrEnum
 
 from countersign.client.api import Client
@@ -15,7 +15,7 @@ from countersign.client.installation.enforcement import missing_enforcement
 from countersign.client.permitted import PermittedReader
 from countersign.client.protection.granted import Subject
 from countersign.client.protection.write_access import WriteAccess, find_write_access
-from countersign.client.protection.writers import Exemption, Writer, is_older_policy
+from countersign.client.protection.writers import Writer
 from countersign.client.transport.gather import gather
 from countersign.cluster.access import is_allowed
 from countersign.cluster.connection import Call
@@ -51,8 +51,6 @@ class ProtectionPlan:
     """None if protection ends and no writer is added: then nothing else is read."""
     is_verified: bool
     """Whether the admission policies were seen. If not, the label may have no effect."""
-    needs_upgrade: tuple[Subject, ...] | None = None
-    """If the installed policy is of version 0.2.0: the subjects that only a newer one exempts."""
 
     @property
     def mode_before(self) -> str | None:
@@ -91,18 +89,7 @@ async def plan_protection(
     writers = tuple(each for each in dict.fromkeys((*before, *added)) if each.text not in remove)
     is_verified = mode is not None and await _check_enforcement(client, mode)
     access = await find_write_access(client, namespace, writers) if mode or added else None
-    plan = ProtectionPlan(namespace, live, mode, writers, access, is_verified)
-    if access and is_older_policy(part(await PermittedReader(client).get(_POLICY), "spec")):
-        return _with_older_policy(plan, access)
-    return plan
-
-
-def _with_older_policy(plan: ProtectionPlan, access: WriteAccess) -> ProtectionPlan:
-    newer = (Exemption.PROVIDER, Exemption.WRITER)
-    passing = {each: why for each, why in access.passing.items() if why not in newer}
-    rejected = tuple(each for each in access.passing if each not in passing)
-    access = replace(access, passing=passing, others=(*rejected, *access.others))
-    return replace(plan, access=access, needs_upgrade=rejected)
+    return ProtectionPlan(namespace, live, mode, writers, access, is_verified)
 
 
 async def apply_protection(client: Client, plan: ProtectionPlan) -> None:

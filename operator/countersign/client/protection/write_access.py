@@ -6,10 +6,11 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from functools import partial
 
-from countersign.client.api import Client, gather
+from countersign.client.api import Client
 from countersign.client.permitted import PermittedReader
 from countersign.client.protection.granted import ACCOUNT, GROUP, USER, Grants, Subject, allows
 from countersign.client.protection.writers import Exemption, Writer, exemption, writer_for
+from countersign.client.transport.gather import gather
 from countersign.cluster.discovery import served
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.kinds import BUILT_IN

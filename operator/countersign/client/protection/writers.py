@@ -12,7 +12,7 @@ from enum import Enum
 
 from countersign.client.errors import ClientError
 from countersign.client.protection.granted import ACCOUNT, GROUP, USER, Subject
-from countersign.cluster.interface import JsonObject, ServiceAccount
+from countersign.cluster.interface import ServiceAccount
 
 _PROVIDER_USERS = (
     "aksService",
@@ -96,14 +96,6 @@ def exemption(subject: Subject, writers: Iterable[Writer]) -> Exemption | None:
     if any(not each.needs_pod for each in covering):
         return Exemption.WRITER
     return Exemption.POD_WRITER if covering else None
-
-
-def is_older_policy(spec: JsonObject) -> bool:
-    """Whether the admission policy predates provider exemptions and writers without a pod.
-
-    Its spec has no version, so this looks for a name that only newer expressions contain.
-    """
-    return bool(spec) and _PROVIDER_USERS[0] not in str(spec)
 
 
 def writer_for(account: Subject) -> Writer:

@@ -155,14 +155,11 @@ def _parsed(config_map: JsonObject) -> ArchiveReport:
 class Reporter:
     """Writes the report. Its methods raise ``ApiError`` and ``StoreError``.
 
-    If the report cannot be written, they raise ``ClientError`` if it ``is_required``, and otherwise
-    set ``problem``.
+    They raise ``ClientError`` if the report cannot be written, so that nothing is deleted unseen.
     """
 
     connection: Connection
     namespace: str
-    is_required: bool
-    problem: str = ""
 
     async def removing(
         self, requests: Sequence[JsonObject], archive: Archive | None, newest: str | None
@@ -183,19 +180,17 @@ class Reporter:
         except ApiError as error:
             if error.code not in (HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND):
                 raise
-            self._failed(
-                f"{str(error).rstrip('.')}. Grant the Role in manifests/samples/archive.yaml"
-            )
-        except ValidationError:
-            self._failed("this version does not understand it. Use the operator's version")
+            why = f"{str(error).rstrip('.')}. Grant the Role in manifests/samples/archive.yaml"
+            raise self._not_written(why) from error
+        except ValidationError as error:
+            why = "this version does not understand it. Use the operator's version"
+            raise self._not_written(why) from error
 
-    def _failed(self, why: str) -> None:
-        self.problem = (
+    def _not_written(self, why: str) -> ClientError:
+        return ClientError(
             f"The ConfigMap {self.namespace}/{ARCHIVE_NAME}, from which exports know that they "
             f"lack requests, cannot be written: {why}."
         )
-        if self.is_required:
-            raise ClientError(self.problem)
 
     async def _write(self, change: Callable[[ArchiveReport], Awaitable[ArchiveReport]]) -> bool:
         """Change the report. Returns False if it has changed meanwhile."""

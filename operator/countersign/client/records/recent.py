@@ -11,8 +11,8 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from countersign.api.approval_request_status import COMPLETED_ON, WITHOUT_COMMANDS
-from countersign.client.api import Client, gather
-from countersign.client.transport.decoding import is_listed_command
+from countersign.client.api import Client
+from countersign.client.transport.gather import gather
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import listed, part
@@ -48,9 +48,8 @@ async def changes_since(
     kept: list[JsonObject] = []
     for day in ("", *(each for each in _days(client) if each >= first_day)):
         fields = f"{COMPLETED_ON}={day}"
-        async for page in client.pages(namespace, fields, narrowed=WITHOUT_COMMANDS):
-            changes = (each for each in page if not is_listed_command(each))
-            kept = _newest([*kept, *filter(wanted, changes)], number)
+        async for page in client.pages(namespace, fields, WITHOUT_COMMANDS):
+            kept = _newest([*kept, *filter(wanted, page)], number)
     return kept
 
 

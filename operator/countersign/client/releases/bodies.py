@@ -43,7 +43,6 @@ def only_files(body: JsonObject) -> JsonObject | None:
     files = [step for step in _take_steps(copy) if _applies_files(step)]
     for step in files:
         step["operation"]["apply"]["forceConflicts"] = True
-    # As many objects fit as before, because only the plan of ``steps`` needs one for itself.
     copy["spec"] |= {"steps": files} if "steps" in body["spec"] else next(iter(files), {})
     return copy if files else None
 

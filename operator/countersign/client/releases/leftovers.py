@@ -10,10 +10,11 @@ from dataclasses import dataclass
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.outcome import ChangeState
-from countersign.client.api import Client, gather
+from countersign.client.api import Client
 from countersign.client.releases.runs import Run, subjects_of
 from countersign.client.targets import live_objects
 from countersign.client.transport import listing
+from countersign.client.transport.gather import gather
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import strings

@@ -8,12 +8,14 @@ from http import HTTPStatus
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import WITHOUT_COMMANDS
 from countersign.api.phase import Phase
-from countersign.client.api import Client, gather, in_phases, read_or_none
+from countersign.client.api import Client, in_phases
 from countersign.client.errors import NotFoundError
 from countersign.client.records import recent
 from countersign.client.releases.bodies import DRY_RUN_PREFIX
 from countersign.client.releases.runs import RECENT, Run, objects_of, subjects_in
 from countersign.client.transport import listing
+from countersign.client.transport.decoding import read_or_none
+from countersign.client.transport.gather import gather
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import part, strings
@@ -65,10 +67,10 @@ async def older_requests(
         return is_release or item["metadata"]["uid"] in stamped
 
     namespace = dry_run.metadata.namespace
-    query = (("fieldSelector", in_phases((Phase.SUCCEEDED, Phase.FAILED))),)
+    query = (("fieldSelector", f"{in_phases((Phase.SUCCEEDED, Phase.FAILED))},{WITHOUT_COMMANDS}"),)
     url = ObjectPath(API_VERSION, PLURAL, namespace).url
     call = Call("GET", url, query=query, accept=listing.METADATA_ONLY)
-    pages = listing.pages(client.connection, call, narrowed=WITHOUT_COMMANDS)
+    pages = listing.pages(client.connection, call)
     found = (item["metadata"] for item in await listing.newest(pages, is_wanted, _MOST_OLDER))
     names = (f"{namespace}/{each['name']}" for each in found if each["uid"] not in known)
     return list(filter(None, await gather(*(_read(client, name) for name in names))))

@@ -8,8 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.client.api import Client, gather
+from countersign.client.api import Client
 from countersign.client.targets import live_objects
+from countersign.client.transport.gather import gather
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings
 from countersign.operations.model.change import HIDDEN, digest_of

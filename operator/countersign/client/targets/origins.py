@@ -11,8 +11,9 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.client.api import Client, gather
+from countersign.client.api import Client
 from countersign.client.targets import live_objects
+from countersign.client.transport.gather import gather
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.metadata import controller_of, name_of

@@ -40,13 +40,6 @@ def is_listed_command(item: JsonObject) -> bool:
     return bool(part(item, "status", "approval").get("listedCommand"))
 
 
-def is_open_incident(item: JsonObject) -> bool:
-    """Whether an incident is open, without the cost of its model."""
-    from countersign.api.incident import IncidentPhase
-
-    return part(item, "status").get("phase") in (None, IncidentPhase.OPEN)
-
-
 def readable(model: type[Found], items: Iterable[JsonObject]) -> list[Found]:
     """The models of the objects that this version can read."""
     found = []
@@ -67,6 +60,6 @@ def read_as(model: type[Found], item: JsonObject) -> Found:
     except ValidationError as error:
         raise ClientError(
             f"This version of the plugin cannot read that {model.__name__} "
-            f"({first_problem(error)}). Use the plugin version that matches the operator, or "
+            f"({first_problem(error)}). Upgrade the plugin to the operator's version, or use "
             "kubectl get -o yaml."
         ) from error

@@ -8,7 +8,8 @@ from typing import Any
 
 from countersign.client.errors import NotFoundError
 from countersign.client.transport.gather import gather
-from countersign.cluster.connection import Call, Connection, narrowed_pages
+from countersign.cluster import connection as api
+from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import listed, part
 from countersign.errors import ApiError
@@ -23,13 +24,10 @@ _SUGGESTIONS = 3
 
 
 async def pages(
-    connection: Connection, call: Call, *, managed_fields: bool = False, narrowed: str = ""
+    connection: Connection, call: Call, *, managed_fields: bool = False
 ) -> AsyncIterator[list[JsonObject]]:
-    """The objects that a call lists, without ``managedFields`` unless they are asked for.
-
-    ``narrowed`` is a field selector that has no effect with the CRD of an older release.
-    """
-    async for page in narrowed_pages(connection, call, narrowed):
+    """The objects that a call lists, without ``managedFields`` unless they are asked for."""
+    async for page in api.pages(connection, call):
         items = listed(page, "items")
         for item in items if not managed_fields else ():  # Saves a quarter of the memory.
             item["metadata"].pop("managedFields", None)

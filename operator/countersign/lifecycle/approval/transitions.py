@@ -128,7 +128,7 @@ def planned(
             role="requester",
         )
     draft.add_event("plan", "warning" if warning else "success", "Planned", summary, role="planner")
-    draft.fields |= {
+    draft.fields |= _assessed_fields(assessment) | {
         "plan": plan,
         "undo": plan.steps[0].undo if len(plan.steps) == 1 and not plan.is_sequence else None,
         "operation": plan.type,
@@ -136,14 +136,8 @@ def planned(
         "risk_level": risk,
         "required_signatures": quorum.required,
         "signed": quorum.signed,
-        "missing_signatures": assessment.missing,
-        "ignored_signatures": assessment.quorum.ignored,
-        "own_approval": assessment.emergency.own_approval,
-        "blocks": assessment.blocks,
-        "policies": assessment.references,
-        "expires_at": assessment.expires_at,
         "next_attempt_at": None,
-    } | _newer_fields(assessment)
+    }
     advice = "" if plan.changes_anything else _NO_CHANGE_NOW
     return draft.done(f"{summary.removesuffix('.')}.{advice} {waits}")
 
@@ -233,7 +227,7 @@ def waiting(
             draft.add_event("sign", "success", signed, wait.message, actor=signers, role="signer")
         else:  # The last signature was withdrawn, or does not count anymore.
             draft.add_event("sign", "warning", "No approvals", wait.message, role="policy")
-    draft.fields |= fields | _newer_fields(wait.assessment)
+    draft.fields |= fields
     return draft.done(wait.message)
 
 
@@ -271,15 +265,6 @@ def _assessed_fields(assessment: Assessment) -> dict[str, Any]:
         "policies": assessment.references,
         "approvers": None,
         "expires_at": assessment.expires_at,
-    }
-
-
-def _newer_fields(assessment: Assessment) -> dict[str, Any]:
-    """Return the assessed fields of the status that the CRD of an earlier release lacks.
-
-    They are written only when other fields change, because an older CRD drops them from each write.
-    """
-    return {
         "policy_groups": assessment.named_groups,
         "quorum_reached_at": assessment.expiry.quorum_reached_at,
         "expires_before_start": assessment.expires_before_start or None,
@@ -316,7 +301,7 @@ def approved(request: ApprovalRequest, approve: Approve, now: datetime) -> Appro
             )
     draft.set(ConditionType.APPROVED, "True", _APPROVED_REASONS[approval.mode], message)
     draft.fields |= {"approved_at": now, "approval": approval, "next_attempt_at": None}
-    draft.fields |= _assessed_fields(approve.assessment) | _newer_fields(approve.assessment)
+    draft.fields |= _assessed_fields(approve.assessment)
     draft.fields["own_approval"] = None
     if approval.mode is ApprovalMode.AUTOMATIC:
         draft.fields["signed"] = "automatic"

@@ -26,7 +26,7 @@ from countersign.schema.resources import GROUP
 from countersign.text.untrusted import clip
 
 TEST = f"{GROUP}/test"
-"""The annotation that makes a pod a test. Releases up to 0.5.0 reject it."""
+"""The annotation that makes a pod a test."""
 WITHOUT_SECRETS = """yq 'select(.kind != "Secret")'"""
 """A filter for a file or a pipe. docs/guides/helm.md has it too."""
 _IGNORED = (*SET_BY_SERVER, "deletionGracePeriodSeconds", "deletionTimestamp", "selfLink")

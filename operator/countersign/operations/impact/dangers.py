@@ -43,7 +43,7 @@ _NAME_LIMIT = 128
 class Rule:
     """One kind of dangerous change.
 
-    ``reason`` and ``variant`` identify it in stored plans; older releases know only the former.
+    ``reason`` and ``variant`` identify it in stored plans.
     ``clause`` returns the reason for the risk, ``note`` is shown next to the change, and
     ``headline`` at the top of the request. That can have the placeholders ``{field}``, and
     ``{name}`` for the target.

@@ -9,6 +9,7 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings
 from countersign.operations.model.change import HIDDEN, compact, digest_of
 from countersign.operations.model.operation import Operation
+from countersign.operations.model.parameters import MANIFEST_LIMIT
 from countersign.operations.objects.differences import (
     LAST_APPLIED,
     compare,
@@ -29,8 +30,6 @@ from countersign.schema.models import is_our_key
 
 _LONGEST_VALUE = 128
 """A longer text that the change wrote is identified by its digest."""
-_LONGEST_REVERSE = 16_384
-"""Releases up to 0.5.0 cannot read a plan with a longer patch."""
 _ONE_WAY = {
     "Node": ("podCIDR", "podCIDRs", "providerID"),
     "PersistentVolumeClaim": ("resources", "storageClassName", "volumeName"),
@@ -63,7 +62,7 @@ def reverse_of(
     merge = _as_merge_patch(edits)
     text = compact(edits if merge is None else merge)
     patch: JsonObject = {"type": "json" if merge is None else "merge", "patch": text}
-    if len(text) > _LONGEST_REVERSE or contains_secret(patch):
+    if len(text) > MANIFEST_LIMIT or contains_secret(patch):
         return None
     patch |= {"valuesFrom": {"name": copy}} if needs_copy else {}
     return Operation.model_validate({"type": "Patch", "target": operation.target, "patch": patch})
@@ -136,7 +135,7 @@ def _is_recorded(path: Path) -> bool:
 
 
 def _as_merge_patch(edits: Sequence[Edit]) -> JsonObject | None:
-    """The edits in a form that kubectl and older operators know, if they only set simple values."""
+    """The edits in a form that kubectl knows, if they only set simple values."""
     patch: JsonObject = {}
     for edit in edits:
         values = [edit[member] for member in ("was", "value") if member in edit]

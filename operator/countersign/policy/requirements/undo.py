@@ -199,7 +199,7 @@ def recorded_undo(other: ApprovalRequest) -> list[tuple[str, PlanStep]]:
 def _undos(request: ApprovalRequest) -> Iterator[list[tuple[str, PlanStep]]]:
     """Yield each list of operations that counts as the undo of a request, as keys with steps.
 
-    These are the whole undo and what is left of it, also as plugins up to 0.3.0 propose them.
+    These are the whole undo and what is left of it, also as the plan lists them for each step.
     """
     last_first, namespace = request.changed_steps[::-1], request.metadata.namespace
     plain = [(s, s.planned.undo.in_namespace(namespace)) for s in last_first if s.planned.undo]

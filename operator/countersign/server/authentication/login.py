@@ -15,8 +15,9 @@ import structlog
 from aiohttp import web
 from jwt.utils import base64url_decode, base64url_encode
 
-from countersign.client.api import Client, Person
+from countersign.client.api import Client
 from countersign.client.namespaces import PermissionCache
+from countersign.client.person import Person
 from countersign.cluster.connection import Connection
 from countersign.errors import ApiError
 from countersign.server import pages

@@ -17,6 +17,7 @@ from countersign.cli.plugin.inputs.request_options import NotPasswords, RequestF
 from countersign.cli.plugin.options import ClusterOptions, TimeoutOptions, command
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError, UnsuccessfulError, WaitTimeoutError
+from countersign.client.transport.decoding import read
 from countersign.cluster.interface import OUTPUT_LIMIT
 from countersign.errors import ApiError
 from countersign.text.quoting import command_text
@@ -111,7 +112,7 @@ async def exec_(options: ExecOptions, where: ClusterOptions, invocation: typer.C
     The request stores the last 8,192 characters of each stream, without recognized passwords and
     control characters. Anyone who can read requests can read them. For more options, use propose.
     """
-    from countersign.client import api, proposals, steps
+    from countersign.client import proposals, steps
 
     screen, seconds = Screen(), TimeoutOptions(options.timeout).seconds
     spec = RequestFields(
@@ -123,9 +124,9 @@ async def exec_(options: ExecOptions, where: ClusterOptions, invocation: typer.C
     action = options.action(invocation.meta[AFTER_DASHES])
     body = steps.steps_body(steps.read_steps([action]), spec)
     async with where.connect() as client:
-        request = api.read((await proposals.propose_once(client, body)).item)
+        request = read((await proposals.propose_once(client, body)).item)
         if request.command_output is not None:  # An earlier run, whose checks have not ended yet.
-            request = api.read(await proposals.propose(client, body))
+            request = read(await proposals.propose(client, body))
         request = await _wait_for_output(client, request, seconds, screen)
     raise typer.Exit(_print_output(request, screen))
 

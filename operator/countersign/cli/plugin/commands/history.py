@@ -351,7 +351,7 @@ def _mention_others(screen: Screen, latest: Latest[Any]) -> None:
 
 def _show_timelines(screen: Screen, items: Iterable[JsonObject]) -> None:
     from countersign.cli.plugin.output.details import event_lines
-    from countersign.client.api import read
+    from countersign.client.transport.decoding import read
 
     for number, request in enumerate(map(read, items)):
         if number:

@@ -138,7 +138,7 @@ def _check_url(web_page: str | None) -> None:
 
 async def _warning(client: Client) -> str:
     """The warning if the agent's identity may approve requests; empty if it may not."""
-    from countersign.client.api import Tier
+    from countersign.client.person import Tier
     from countersign.operations.model.risk import Risk
 
     tiers = {Tier(each, client.namespace) for each in Risk}

@@ -31,7 +31,6 @@ from countersign.cli.plugin.options import ClusterOptions, OutputOptions, comman
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.goal import Goal
 from countersign.cluster.interface import JsonObject
-from countersign.errors import ApiError
 
 if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
@@ -103,7 +102,7 @@ async def propose(
         client = await stack.enter_async_context(where.connect())
         # These imports and the parser are slow, so they run while kubectl logs in.
         from countersign.cli.plugin.inputs import repairs
-        from countersign.client import clusters, playbooks
+        from countersign.client import clusters, playbooks, proposals
 
         await repairs.reject_ssh(client, text_of(words), terms.incident)
         spec, outline = terms.spec(), outline_of(words)
@@ -121,7 +120,7 @@ async def propose(
             run = IfChanged(client, proposed.body, until, screen, output, proposed.hooks, unchanged)
             if await run.has_answered():
                 return
-        proposal = await _propose(client, proposed, screen)
+        proposal = await proposals.propose_once(client, proposed.body)
         _report_proposal(proposal, screen, output, will_wait=until.wait)
         if not repair:
             await repairs.warn_of_missing_incident(client, screen, proposal.item)
@@ -206,22 +205,3 @@ async def _prepare(client: Client, proposed: Proposed, screen: Screen) -> list[s
     if reasons := [f"{why}: {', '.join(names)}" for why, names in groups.items() if names]:
         screen.info(f"Left out {'; '.join(reasons)}.")
     return unchanged
-
-
-async def _propose(client: Client, proposed: Proposed, screen: Screen) -> Proposal:
-    """Create the request."""
-    from countersign.client import proposals
-
-    body, files = proposed.body, proposed.files
-    try:
-        return await proposals.propose_once(client, body)
-    except ApiError as error:
-        if not files or 'unknown field "spec.operation.apply.clientSide"' not in str(error):
-            raise
-    del body["spec"]["operation"]["apply"]["clientSide"]
-    screen.info(
-        _WARNING,
-        "This cluster's Countersign only supports server-side apply. Fields that kubectl has "
-        "applied are not removed, and changing them requires --force-conflicts.",
-    )
-    return await proposals.propose_once(client, body)

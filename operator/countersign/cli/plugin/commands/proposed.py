@@ -11,6 +11,7 @@ from countersign.cli.plugin.options import OutputOptions
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import UnsuccessfulError, WaitTimeoutError
 from countersign.client.goal import Goal
+from countersign.client.transport.decoding import read
 from countersign.cluster.interface import JsonObject
 from countersign.text.suggestions import in_cluster
 
@@ -27,13 +28,12 @@ _PLANNING_SECONDS = 5.0
 def show_proposed(
     screen: Screen, item: JsonObject, output: OutputOptions, *, created: bool = True
 ) -> None:
-    from countersign.client import api
 
     if output.for_programs:
         formats.write(screen, output.output, [item])
     else:
         done = "proposed" if created else "already proposes this"
-        screen.print((api.read(item).key, "bold"), f" {done}{in_cluster()}.")
+        screen.print((read(item).key, "bold"), f" {done}{in_cluster()}.")
 
 
 async def show_plan(
@@ -123,7 +123,8 @@ def _suggest_show(screen: Screen, request: ApprovalRequest) -> None:
 
 def warn_of_others(screen: Screen, proposal: Proposal) -> None:
     """Warn if another open request proposes the same action, or else if a denied one did."""
-    from countersign.client.api import command_on, read
+    from countersign.client.api import command_on
+    from countersign.client.transport.decoding import read
 
     other, denied = proposal.other, proposal.denied
     cancel = command_on(read(proposal.item), "cancel")

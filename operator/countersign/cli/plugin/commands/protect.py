@@ -29,10 +29,6 @@ _DONE = {
     "audit": "Unapproved changes in namespace {} are now marked in the API server's audit log.",
     None: "Namespace {} is no longer protected.",
 }
-_OLDER_POLICY = (
-    "The installed admission policy is older than this plugin. It rejects the control planes of "
-    "AKS, EKS and k3s, and writers named with user: or namespace:. Upgrade Countersign."
-)
 _UNVERIFIED = (
     "Namespace {} has the label for mode {} now. It is not known whether that has an effect, "
     "because you may not read admission policies and their bindings."
@@ -168,9 +164,6 @@ def _objections(plan: ProtectionPlan, safety: SafetyOptions) -> Iterator[str]:
             yield f"It is not known who can act as {writer.text}. To accept that, add --force."
     if not plan.starts_rejecting or safety.yes:
         return
-    if plan.needs_upgrade:
-        rejected = ", ".join(map(str, plan.needs_upgrade))
-        yield f"The older policy would reject {rejected}. Upgrade Countersign first, or add --yes."
     if plan.access.programs:
         yield (
             f"Programs that may write in namespace {plan.namespace} would be rejected. Name them "
@@ -201,8 +194,6 @@ def _report(plan: ProtectionPlan, *, applied: bool) -> Iterator[Line]:
     if not access.has_executor:
         setup = suggested(f"setup -n {name} --allow restart,scale")
         yield sentences(("! ", "bold red"), f"Nothing can be approved there yet: {setup}")
-    if plan.needs_upgrade is not None:
-        yield sentences(("! ", "bold red"), _OLDER_POLICY)
     enforced = applied and plan.is_verified and plan.mode == "refuse"
     yield from _passing(access, name)
     yield from _rejected(access, "are rejected" if enforced else "would be rejected")

@@ -9,6 +9,7 @@ from countersign.api.phase import Phase
 from countersign.cli.plugin import formats
 from countersign.cli.plugin.options import ClusterOptions, Name, OutputOptions, command
 from countersign.cli.plugin.output.screen import Screen
+from countersign.client.transport.decoding import read
 from countersign.client.transport.gather import gather, send
 
 if TYPE_CHECKING:
@@ -30,10 +31,10 @@ async def show(name: Name, where: ClusterOptions, output: OutputOptions) -> None
             return
         response = await send(client.get(name))
         from countersign.cli.plugin.output.details import details
-        from countersign.client import api, playbooks
+        from countersign.client import playbooks
         from countersign.client.targets import old_values, origins
 
-        request = api.read(await response)
+        request = read(await response)
         links, old, git, (objection, changed, may) = await gather(
             playbooks.read_links(client, request),
             old_values.read(client, request),
@@ -67,11 +68,11 @@ async def explain(name: Name, where: ClusterOptions, output: OutputOptions) -> N
     """
     from countersign.cli.plugin.output.details import link_fields
     from countersign.cli.plugin.output.explanation import explanation
-    from countersign.client import api, approvers, playbooks, policies
+    from countersign.client import approvers, playbooks, policies
 
     async with where.connect() as client:
         item, now = await client.get(name), datetime.now(UTC)
-        request = api.read(item)
+        request = read(item)
         links = await playbooks.read_links(client, request)
         explained = await policies.explain_request(client, request, now, links.trust(request, now))
         found = explained.explanation

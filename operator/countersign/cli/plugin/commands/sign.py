@@ -16,12 +16,14 @@ from countersign.cli.plugin.options import ClusterOptions, Name, OutputOptions, 
 from countersign.cli.plugin.output.lines import line
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError, DeclinedError
+from countersign.client.transport.decoding import read
 from countersign.client.transport.gather import gather, send
 from countersign.text.suggestions import in_cluster, suggested
 
 if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
-    from countersign.client.api import Client, Person
+    from countersign.client.api import Client
+    from countersign.client.person import Person
     from countersign.client.signing import Decision
     from countersign.client.since_planned import Targets
     from countersign.cluster.interface import JsonObject
@@ -116,7 +118,7 @@ async def _sign(
         from countersign.client import api, signing
 
         item, me = await response
-        request, decision = api.read(item), signing.Decision[decision_name]
+        request, decision = read(item), signing.Decision[decision_name]
         digest = signing.digest_to_sign(request, me, options.plan, decision)
         await signing.check_own_approval(client, request, me)
         if signing.is_signed(request, me, decision, digest, comment):
@@ -133,7 +135,7 @@ async def _sign(
             )
         elif decision is not signing.Decision.DENY:
             await _check_unseen(client, request, screen)
-        if await signing.lacks_comment(client, request, decision, comment, datetime.now(UTC)):
+        if signing.lacks_comment(request, decision, comment):
             raise ClientError(
                 f"A policy requires a comment for {request.key}: add -m TEXT. Without it, your "
                 "approval would not count."
@@ -230,7 +232,7 @@ async def _show_signed(
     """Show how the operator counted a signature. Raises ``ClientError`` if it does not count."""
     from countersign.client import api, signing, waiting
 
-    signed = api.read(item)
+    signed = read(item)
     with screen.waiting() as show:
         show(f"{signed.key} has your decision. Waiting for the operator to count it")
         request = await waiting.reaction(client, signed)
@@ -306,14 +308,14 @@ def _instead(request: ApprovalRequest, me: Person, decision: Decision) -> str:
 @command
 async def withdraw(name: Name, where: ClusterOptions, output: OutputOptions) -> None:
     """Withdraw your approval of a Pending request."""
-    from countersign.client import api, signing
+    from countersign.client import signing
 
     async with where.connect() as client:
         item = await signing.withdraw(client, name)
     if output.for_programs:
         formats.write(Screen(), output.output, [item])
     else:
-        key = api.read(item).key
+        key = read(item).key
         Screen().print("Withdrawn: ", (key, "bold"), " no longer has your approval.")
 
 
@@ -354,7 +356,7 @@ async def cancel(
     if output.for_programs:
         formats.write(screen, output.output, [item])
         return
-    request = api.read(item)
+    request = read(item)
     if request.phase not in MOVING:
         screen.print((request.key, "bold"), " is cancelled.")
         return

@@ -37,8 +37,8 @@ async def status(
     command that fixes it or shows more. Anything that you lack permission to read is listed as
     unknown. Exits with status 1 if something needs attention.
     """
-    from countersign.client.api import connection_options
     from countersign.client.installation import inspect
+    from countersign.text.suggestions import connection_options
 
     if output.output == "name":
         raise ClientError("-o name is not supported by this command. Use -o json or -o yaml.")

@@ -52,8 +52,8 @@ async def undo(
     In a terminal, the command shows what the undo changes and whether it runs immediately, and asks
     for confirmation. You are its requester, so another user must approve it, unless a policy sets
     undoAlone or autoApprove. It has the reverse of each step that is still applied, last step
-    first. If a change to several objects needs more than 10 steps, or the cluster does not support
-    steps, several requests are created. Approve them in the order shown.
+    first. If a change to several objects needs more than 10 steps, several requests are created.
+    Approve them in the order shown.
 
     Restarts, commands and deletions cannot be undone; among several steps, they are left out. For
     a restart that is stuck, the command suggests a rollback.

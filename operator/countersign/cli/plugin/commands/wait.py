@@ -25,6 +25,7 @@ from countersign.cli.plugin.output.lines import phase
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError, UnsuccessfulError, from_api_error
 from countersign.client.goal import Goal
+from countersign.client.transport.decoding import read
 from countersign.client.transport.gather import send
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
@@ -119,11 +120,9 @@ async def write_latest(
     client: Client, item: JsonObject, screen: Screen, output: OutputOptions
 ) -> None:
     """Write the latest version of a request, or ``item`` if that cannot be read now."""
-    from countersign.client import api
-
     with suppress(ApiError, ClientError, TimeoutError):
         async with asyncio.timeout(_LAST_READ_SECONDS):
-            item = await client.get(api.read(item).key)
+            item = await client.get(read(item).key)
     formats.write(screen, output.output, [item])
 
 
@@ -145,10 +144,10 @@ async def wait_for(
     """
     from countersign.api.outcome import Health
     from countersign.cli.plugin.output.progress import ProgressLog
-    from countersign.client import api, waiting
+    from countersign.client import waiting
     from countersign.evidence.outcome import outcome_of
 
-    request = api.read(item)
+    request = read(item)
     log = ProgressLog(screen, request, goal, shows_plan=shows_plan)
 
     async def report(version: ApprovalRequest) -> None:

@@ -208,7 +208,7 @@ def read_link(text: str) -> JsonObject:
 
     name, _, url = text.partition("=")
     try:
-        return Link(name="-".join(name.split()), url=url).to_json()
+        return Link(name=" ".join(name.split()), url=url).to_json()
     except ValidationError as error:
         raise ClientError(
             "--link: expected NAME=URL, such as runbook=https://wiki.example/web. The name can "

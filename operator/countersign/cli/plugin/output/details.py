@@ -28,7 +28,7 @@ from countersign.cli.plugin.output.lines import (
 )
 from countersign.cli.plugin.output.plans import net_lines, plan_lines, setback_lines, warning_count
 from countersign.cli.plugin.output.result import detail_lines, result_lines
-from countersign.client.api import command_on, connection_options
+from countersign.client.api import command_on
 from countersign.client.playbooks import Links, links_of
 from countersign.client.times import age, timestamp
 from countersign.client.waiting import is_unseen, message_of
@@ -36,7 +36,7 @@ from countersign.i18n.language import ENGLISH
 from countersign.operations.model.roles import EXECUTOR
 from countersign.parsing.render import action_text, manifest_text
 from countersign.schema.resources import SIGNATURES_MISSING
-from countersign.text.suggestions import in_cluster, suggested
+from countersign.text.suggestions import connection_options, in_cluster, suggested
 from countersign.text.untrusted import clip
 from countersign.view.approvals import approvals, has_approved, missing
 from countersign.view.blocks import block_sentences, message_repeats_blocks

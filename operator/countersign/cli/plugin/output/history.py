@@ -39,7 +39,7 @@ def history_table(
     items: Sequence[JsonObject], now: datetime, *, namespaces: bool, width: int | None = None
 ) -> list[Line]:
     """Format past requests, each with what it was to change, and why it did not succeed."""
-    from countersign.client.api import read
+    from countersign.client.transport.decoding import read
     from countersign.view.outcome import outcome_sentence
     from countersign.view.review import decision_sentence, review_sentence
     from countersign.view.title import net_summary

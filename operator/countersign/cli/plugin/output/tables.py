@@ -162,7 +162,7 @@ def _about(item: JsonObject, now: datetime, *, is_inbox: bool) -> Iterator[Line]
     operations = (part(step, "operation") for step in part(status, "plan").get("steps") or ())
     is_free_form = any(operation.keys() & {"apply", "patch"} for operation in operations)
     if is_free_form or not (text and message and is_known):
-        from countersign.client.api import read_or_none
+        from countersign.client.transport.decoding import read_or_none
         from countersign.client.waiting import message_of
 
         request = read_or_none(item)
@@ -182,7 +182,7 @@ def _about(item: JsonObject, now: datetime, *, is_inbox: bool) -> Iterator[Line]
 
 
 def _block_lines(item: JsonObject) -> list[Line]:
-    from countersign.client.api import read_or_none
+    from countersign.client.transport.decoding import read_or_none
     from countersign.view.blocks import block_sentences
 
     request = read_or_none(item)
@@ -191,7 +191,7 @@ def _block_lines(item: JsonObject) -> list[Line]:
 
 def _review_lines(item: JsonObject) -> list[Line]:
     """Return the present result, because an undo can have outdated the message, and the review."""
-    from countersign.client.api import read_or_none
+    from countersign.client.transport.decoding import read_or_none
     from countersign.view.result.build import result_of
     from countersign.view.review import decision_sentence, review_sentence
 
@@ -206,7 +206,7 @@ def _review_lines(item: JsonObject) -> list[Line]:
 def _inbox_lines(item: JsonObject, now: datetime) -> list[Line]:
     """Return lines with a request's title, dangers and warnings; none if it is unreadable."""
     from countersign.cli.plugin.output.plans import setback_lines, warning_count
-    from countersign.client.api import read_or_none
+    from countersign.client.transport.decoding import read_or_none
     from countersign.view.request import view_of
 
     if (request := read_or_none(item)) is None:
@@ -226,7 +226,7 @@ def _state_cells(item: JsonObject) -> Row:
     name = phase_of(item)
     if name == "Pending" and "notBefore" not in item["spec"]:
         return {"PHASE": (name, PHASES[name]), "HEALTH": "-", "CHANGE": "None"}
-    from countersign.client.api import read_or_none
+    from countersign.client.transport.decoding import read_or_none
 
     if (request := read_or_none(item)) is None:
         return {"PHASE": (name, PHASES.get(name, "")), "HEALTH": "Unknown", "CHANGE": "Unknown"}

@@ -11,8 +11,9 @@ from dataclasses import dataclass
 from http import HTTPStatus
 
 from countersign.cli.plugin.commands.access import accounts
-from countersign.client.api import Client, gather
+from countersign.client.api import Client
 from countersign.client.transport import listing
+from countersign.client.transport.gather import gather
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import allowed_operations, listed

@@ -295,8 +295,8 @@ def _notes(namespace: str, grants: Grants, account: JsonObject | None) -> list[s
 
 def _instead(namespace: str, grants: Grants, account: JsonObject | None) -> str:
     """How to grant something to an account that another program manages."""
-    from countersign.client.api import connection_options
     from countersign.operations.grants.grants import is_managed_by_helm
+    from countersign.text.suggestions import connection_options
 
     if is_managed_by_helm(account):
         return " ".join(_notes(namespace, grants, account))
@@ -312,7 +312,7 @@ def _approver(namespace: str, group: str, risk: str) -> JsonObject:
 
 async def _higher_risks(client: Client, group: str, risks: Sequence[str]) -> list[str]:
     """A sentence for each binding of an earlier run that a lower ``--up-to`` leaves in place."""
-    from countersign.client.api import connection_options
+    from countersign.text.suggestions import connection_options
 
     found = []
     for risk in get_args(RiskName)[len(risks) :]:

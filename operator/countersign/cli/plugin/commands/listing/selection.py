@@ -27,8 +27,9 @@ from countersign.client.transport.listing import has_open_review
 from countersign.cluster.interface import JsonObject
 
 if TYPE_CHECKING:
-    from countersign.client.api import Client, Person
+    from countersign.client.api import Client
     from countersign.client.inbox import Urgency
+    from countersign.client.person import Person
 
 
 @dataclass(frozen=True)
@@ -110,8 +111,8 @@ class ListSelection:
         """The requests of ``to_show``, each with its urgency if they are an inbox."""
         if self.me is None or not self.choice.to_sign:
             return [(None, item) for item in items]
-        from countersign.client.api import read_or_none
         from countersign.client.inbox import inbox_of, with_obstacles
+        from countersign.client.transport.decoding import read_or_none
 
         parsed = [(request, item) for item in items if (request := read_or_none(item))]
         by_key = {request.key: item for request, item in parsed}
