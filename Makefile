@@ -75,16 +75,9 @@ test-oldest: $(SYNCED) ## Run the main tests on the oldest supported Kubernetes 
 	@$(RUN)/pytest tests/e2e -m oldest -n 2 --dist loadfile; status=$$?; \
 	  $(RUN)/pytest tests/browser -m oldest && exit $$status
 
-test-compat: ## Test compatibility with earlier releases: both of the following
-	@$(MAKE) --no-print-directory --keep-going test-stored test-releases
-
-test-stored: $(SYNCED) ## Test that the stored data and the interfaces of all releases still work
+test-stored: $(SYNCED) ## Test the stored data of all releases, and an upgrade from the latest one
 	@$(RUN)/python -m devcluster build
-	@$(RUN)/pytest tests/compat --ignore tests/compat/programs
-
-test-releases: $(SYNCED) ## Test the operators and plugins of all releases with this version
-	@$(RUN)/python -m devcluster build
-	@$(RUN)/pytest tests/compat/programs
+	@$(RUN)/pytest tests/compat
 
 test-argocd: $(SYNCED) ## Test with a real Argo CD (built on first use)
 	@$(RUN)/python -m devcluster build
@@ -226,4 +219,4 @@ $(NPM): tests/browser/package.json tests/browser/package-lock.json | $(UV)
 	  --prefix $(@D) --loglevel=error --ignore-scripts --no-audit --no-fund
 	@touch $@
 
-.PHONY: help demo test test-rest test-full test-stored test-releases test-unit test-unit-slow test-chaos test-twin test-oldest test-compat test-argocd test-delivery test-alerts test-chart test-browser test-kind test-node test-image image site release-files release lint lint-workflows audit bench bench-incidents bench-scale bench-search cluster generate format lock clean
+.PHONY: help demo test test-rest test-full test-stored test-unit test-unit-slow test-chaos test-twin test-oldest test-argocd test-delivery test-alerts test-chart test-browser test-kind test-node test-image image site release-files release lint lint-workflows audit bench bench-incidents bench-scale bench-search cluster generate format lock clean

@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   name: approvalrequests.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.11.0
+    app.kubernetes.io/version: 0.12.0
 spec:
   group: countersign.dev
   scope: Namespaced
@@ -57,12 +57,6 @@ spec:
               rule: oldSelf.hasValue() || ([has(self.action), has(self.operation), has(self.steps)].exists_one(each,
                 each))
               optionalOldSelf: true
-            - message: rollbackOnFailure requires steps. Put the action or operation into spec.steps.
-              rule: oldSelf.hasValue() || (!has(self.rollbackOnFailure) || has(self.steps))
-              optionalOldSelf: true
-            - message: hold requires steps. Put the action or operation into spec.steps.
-              rule: oldSelf.hasValue() || (!has(self.hold) || has(self.steps))
-              optionalOldSelf: true
             - message: observeFor requires rollbackOnFailure.
               rule: oldSelf.hasValue() || (!has(self.observeFor) || (has(self.rollbackOnFailure) && self.rollbackOnFailure))
               optionalOldSelf: true
@@ -104,7 +98,8 @@ spec:
                 type: string
                 description: The change, as a kubectl command or a plain sentence, for example 'kubectl
                   rollout restart deployment/web'. The operator parses it into an operation and never
-                  passes it to a shell. Set exactly one of action, operation and steps.
+                  passes it to a shell. It can also have checks, like an entry of steps. Set exactly one
+                  of action, operation and steps.
                 maxLength: 4096
                 x-kubernetes-validations:
                 - message: 'A line cannot begin like the status in kubectl describe (Status:, Phase: or
@@ -1803,7 +1798,7 @@ spec:
                 type: boolean
                 description: If true, the plan includes the undo of each step that has one. A failed step
                   or check, or a workload that is worse than before or keeps restarting, runs them in
-                  reverse order without another approval. Requires steps.
+                  reverse order without another approval.
                 x-kubernetes-validations:
                 - message: spec.rollbackOnFailure cannot be changed after creation; create a new request.
                   rule: self == oldSelf
@@ -1824,8 +1819,8 @@ spec:
                 type: string
                 description: Keep the changed fields for up to this time after the approval, for example
                   4h, although Argo CD or Flux applies their previous values. Any other value from Git
-                  ends the hold. The maximum is 24h unless a policy sets maxHold. Requires steps, and
-                  Kubernetes 1.36 or later.
+                  ends the hold. The maximum is 24h unless a policy sets maxHold. Requires Kubernetes
+                  1.36 or later.
                 pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                 maxLength: 32
                 x-kubernetes-validations:
@@ -2268,6 +2263,10 @@ spec:
                 description: UID of the request. The API server rejects a status with another UID, for
                   example that of a deleted request with the same name.
                 maxLength: 64
+              observedGeneration:
+                type: integer
+                description: -1 until the operator has processed the request, so that Helm and Flux wait
+                  for it. Absent afterward.
               phase:
                 type: string
                 description: Current phase of the request, derived from its conditions.
@@ -2325,7 +2324,8 @@ spec:
               conditions:
                 type: array
                 description: The state of each stage of the request. Finished is True once the phase is
-                  final, whatever the outcome.
+                  final, whatever the outcome. Reconciling is True until then. Afterward, Ready is True
+                  if the request has ended well, and otherwise Stalled is.
                 maxItems: 16
                 items:
                   type: object
@@ -2366,6 +2366,9 @@ spec:
                       - Reverted
                       - Finished
                       - Recorded
+                      - Ready
+                      - Reconciling
+                      - Stalled
                   required:
                   - status
                   - reason
@@ -2377,7 +2380,8 @@ spec:
                 maxLength: 63
               target:
                 type: string
-                description: The target of the operation, as Kind/name.
+                description: The target of the operation, as Kind/name. If several objects change, it
+                  is one of them and the number of the others.
                 maxLength: 512
               riskLevel:
                 type: string
@@ -3927,7 +3931,7 @@ spec:
                         waits:
                           type: array
                           description: What the request waits for after this step, in order.
-                          maxItems: 9
+                          maxItems: 32
                           items:
                             type: object
                             description: A pause, or a check of objects. If it times out, the request
@@ -3936,12 +3940,14 @@ spec:
                               until:
                                 type: string
                                 description: 'What ends the wait: time (sleep), condition or deleted (kubectl
-                                  wait), or rolledOut (kubectl rollout status).'
+                                  wait), rolledOut (kubectl rollout status), or exists (kubectl get, or
+                                  kubectl wait --for=create).'
                                 enum:
                                 - time
                                 - condition
                                 - deleted
                                 - rolledOut
+                                - exists
                               seconds:
                                 type: integer
                                 description: The length of the pause, or the timeout.
@@ -3992,12 +3998,13 @@ spec:
                                   - kind
                               condition:
                                 type: string
-                                description: The condition and its status, as Ready=True. With exists
-                                  or jsonPath, it only describes those.
+                                description: The condition and its status, as Ready=True. With jsonPath,
+                                  it only describes that.
                                 maxLength: 400
                               exists:
                                 type: boolean
-                                description: True if the condition is that the objects exist.
+                                description: 'Only in plans of 0.11.0 and earlier, in place of until:
+                                  exists.'
                               jsonPath:
                                 type: string
                                 description: A field in the status of the objects, for example .status.phase.
@@ -4014,7 +4021,7 @@ spec:
                           type: array
                           description: 'For the first step: what the request checks or waits for before
                             it.'
-                          maxItems: 9
+                          maxItems: 32
                           items:
                             type: object
                             description: A pause, or a check of objects. If it times out, the request
@@ -4023,12 +4030,14 @@ spec:
                               until:
                                 type: string
                                 description: 'What ends the wait: time (sleep), condition or deleted (kubectl
-                                  wait), or rolledOut (kubectl rollout status).'
+                                  wait), rolledOut (kubectl rollout status), or exists (kubectl get, or
+                                  kubectl wait --for=create).'
                                 enum:
                                 - time
                                 - condition
                                 - deleted
                                 - rolledOut
+                                - exists
                               seconds:
                                 type: integer
                                 description: The length of the pause, or the timeout.
@@ -4079,12 +4088,13 @@ spec:
                                   - kind
                               condition:
                                 type: string
-                                description: The condition and its status, as Ready=True. With exists
-                                  or jsonPath, it only describes those.
+                                description: The condition and its status, as Ready=True. With jsonPath,
+                                  it only describes that.
                                 maxLength: 400
                               exists:
                                 type: boolean
-                                description: True if the condition is that the objects exist.
+                                description: 'Only in plans of 0.11.0 and earlier, in place of until:
+                                  exists.'
                               jsonPath:
                                 type: string
                                 description: A field in the status of the objects, for example .status.phase.
@@ -4406,8 +4416,8 @@ spec:
                   managedBy:
                     type: array
                     description: Controllers that manage a target and may overwrite the change, such as
-                      Flux. Contains unknown if autoscalers could not be listed. Absent if there are no
-                      warnings, and in older plans. Not part of the digest.
+                      Flux. Contains unknown if autoscalers could not be listed. Absent if there are none.
+                      Not part of the digest.
                     maxItems: 8
                     items:
                       type: string
@@ -4653,8 +4663,7 @@ spec:
                 format: date-time
               progress:
                 type: object
-                description: 'For a request with steps or safeguards: the state of each step, of the observation
-                  and of the rollback.'
+                description: The state of each step, of the observation and of the rollback.
                 properties:
                   writer:
                     type: string
@@ -5199,8 +5208,8 @@ spec:
                     - rollBack
                   improved:
                     type: array
-                    description: 'After a failure of a plan of format 5: the workloads that the change
-                      has helped. Absent until the operator has determined them.'
+                    description: 'After a failure with a rollback: the workloads that the change has helped.
+                      Absent until the operator has determined them.'
                     maxItems: 32
                     items:
                       type: object
@@ -5648,11 +5657,11 @@ spec:
                       - workload
                   output:
                     type: string
-                    description: The end of what commands and Jobs have printed so far.
+                    description: The end of what commands and Jobs have printed so far. It moves to status.result.
                     maxLength: 8192
                   command:
                     type: object
-                    description: The last command in a container so far.
+                    description: The last command in a container so far. It moves to status.result.
                     properties:
                       exitCode:
                         type: integer
@@ -5678,19 +5687,17 @@ spec:
                 - writer
               appliedSteps:
                 type: array
-                description: 'For an action on several objects: the indexes of the steps that are known
-                  to have changed their objects. They are not applied again.'
+                description: Only in requests that 0.11.0 or earlier has run. See status.progress.
                 maxItems: 32
                 items:
                   type: integer
               waitingSince:
                 type: string
-                description: 'For a request without status.progress: when its latest verification or observation
-                  started.'
+                description: Only in requests that 0.11.0 or earlier has run. See status.progress.
                 format: date-time
               observedUntil:
                 type: string
-                description: 'For a request without status.progress: when its observation is due to end.'
+                description: Only in requests that 0.11.0 or earlier has run. See status.progress.
                 format: date-time
               waitingForRequest:
                 type: string
@@ -6107,7 +6114,7 @@ spec:
                       - desired
                   symptom:
                     type: object
-                    description: 'For a request without status.progress: the workload that failed.'
+                    description: Only in requests that 0.11.0 or earlier has run. See status.progress.
                     properties:
                       workload:
                         type: string
@@ -6132,12 +6139,11 @@ spec:
                         description: True if it is a Job whose pods, and so its logs, are gone.
                   observation:
                     type: string
-                    description: 'For a request without status.progress: the result of its observation.'
+                    description: Only in requests that 0.11.0 or earlier has run. See status.progress.
                     maxLength: 1024
                   outages:
                     type: array
-                    description: 'For a request without status.progress: the other workloads of the namespace
-                      that have lost all their ready pods.'
+                    description: Only in requests that 0.11.0 or earlier has run. See status.progress.
                     maxItems: 32
                     items:
                       type: string
@@ -6178,7 +6184,7 @@ spec:
                         default: false
                   steps:
                     type: array
-                    description: 'For a request without status.progress: the result of each step.'
+                    description: Only in requests that 0.11.0 or earlier has run. See status.progress.
                     maxItems: 32
                     items:
                       type: object
@@ -7050,6 +7056,8 @@ spec:
                   required:
                   - step
                   - at
+            default:
+              observedGeneration: -1
             x-kubernetes-map-type: atomic
         required:
         - spec
@@ -7061,6 +7069,7 @@ spec:
     - jsonPath: .status.oldValues.state
     - jsonPath: .status.approval.listedCommand
     - jsonPath: .status.memory.state
+    - jsonPath: .status.observedGeneration
     additionalPrinterColumns:
     - name: Phase
       type: string
@@ -7129,7 +7138,7 @@ kind: CustomResourceDefinition
 metadata:
   name: approvalpolicies.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.11.0
+    app.kubernetes.io/version: 0.12.0
 spec:
   group: countersign.dev
   scope: Cluster
@@ -8133,7 +8142,7 @@ kind: CustomResourceDefinition
 metadata:
   name: incidents.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.11.0
+    app.kubernetes.io/version: 0.12.0
 spec:
   group: countersign.dev
   scope: Namespaced
@@ -8466,7 +8475,7 @@ kind: CustomResourceDefinition
 metadata:
   name: playbooks.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.11.0
+    app.kubernetes.io/version: 0.12.0
 spec:
   group: countersign.dev
   scope: Namespaced

@@ -1,6 +1,7 @@
 """Fails if a client reads the field ``status.progress``: ``make lint``.
 
-A single action never stores that field. ``request.progress`` has the record of every request.
+Up to 0.11.0, a plain plan did not store that field. ``request.progress`` has the record of every
+request.
 """
 
 from __future__ import annotations

@@ -119,7 +119,7 @@ class Trial:
         case = self.case
         proposed = run(
             *("kubectl", "countersign", "propose", case.fix, "-n", case.namespace, "--name", name),
-            *("--wait", "--timeout", f"{_REQUEST_SECONDS}s"),
+            *("--wait", "--for=planned", "--timeout", f"{_REQUEST_SECONDS}s"),
             directory=self.directory,
             environment={"KUBECONFIG": str(self.requester_kubeconfig)},
         )

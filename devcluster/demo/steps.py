@@ -15,7 +15,7 @@ SHOW_RECOVERY: Final = Run(_GET_PODS, shows=(r"(checkout-\S+ +1/1 +Running.*\s+)
 
 PROPOSE_WRONG_FIX: Final = Run(
     """\
-kubectl countersign propose --context=agent --name=old-release --wait \\
+kubectl countersign propose --context=agent --name=old-release \\
   --rollback-on-failure -d 'Checkout has been down since release 2.0.' \\
   'kubectl set image deployment/checkout app=example/checkout:1.9'""",
     shows=("shop/old-release proposed", "2.0 → 1.9", "Rolls back on failure"),

@@ -37,6 +37,6 @@ def test_what_is_proposed_as_soon_as_the_crds_are_served_is_planned() -> None:
         install(cluster, crds, served=True)
         listing = ("get", "--raw", "/apis/countersign.dev/v1alpha1/approvalrequests")
         eventually(lambda: not team.kubectl(*listing, check=False).returncode, what="the CRDs")
-        propose = ("propose", "restart deployment web", "--wait", "--timeout=1m")
+        propose = ("propose", "restart deployment web", "--wait", "--for=planned", "--timeout=1m")
         said = cluster.kubectl("countersign", *propose, "-n", team.namespace).stdout
     assert "Restart web" in said

@@ -131,7 +131,7 @@ def test_an_upgrade_in_the_middle_of_an_approval_loses_nothing_and_an_uninstall_
     helm.run("uninstall", "countersign", *NAMESPACE)
 
 
-def test_an_upgrade_keeps_the_index_open_to_all_users_until_the_values_close_it(
+def test_an_upgrade_closes_an_index_that_was_open_to_all_users(
     cluster: Cluster, helm: Helm, tmp_path: Path
 ) -> None:
     def readers() -> str:
@@ -143,19 +143,16 @@ def test_an_upgrade_keeps_the_index_open_to_all_users_until_the_values_close_it(
         defaults.write("namespaceReaders: [system:authenticated]\n")  # As in 0.4.0 and 0.5.0.
     helm.run("install", "countersign", str(older), *NAMESPACE, "--create-namespace")
     helm.run("upgrade", *RELEASE, "--reset-then-reuse-values")
-    assert readers() == "system:authenticated"
-    helm.run("upgrade", *RELEASE, values={"namespaceReaders": []})
     assert readers() == ""
     helm.run("upgrade", *RELEASE, values={"namespaceReaders": ["staff"]})
+    assert readers() == "staff"
     helm.run("upgrade", *RELEASE, "--reset-values")
     assert readers() == ""
     helm.run("uninstall", "countersign", *NAMESPACE)
 
 
 @pytest.mark.extended
-def test_the_documented_upgrade_works_after_the_documented_downgrade(
-    cluster: Cluster, helm: Helm
-) -> None:
+def test_the_documented_upgrade_works(cluster: Cluster, helm: Helm) -> None:
     def follow(heading: str, *options: str) -> str:
         """Run the first commands under a heading, and return the operator's image."""
         block = DOCUMENTED.split(f"\n## {heading}\n")[1].split("```")[1]
@@ -165,8 +162,6 @@ def test_the_documented_upgrade_works_after_the_documented_downgrade(
         return cluster.kubectl("get", "deployment/countersign-operator", *NAMESPACE, path).stdout
 
     helm.run("install", *RELEASE, "--create-namespace", "--set=image.tag=older")
-    assert follow("Upgrade", "--set=image.tag=newer").endswith(":newer")
-    assert follow("Downgrade").endswith(":older")
     assert follow("Upgrade", "--set=image.tag=newer").endswith(":newer")
     helm.run("uninstall", "countersign", *NAMESPACE)
 

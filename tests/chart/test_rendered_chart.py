@@ -71,7 +71,7 @@ def test_a_sidecar_is_one_change_without_defaults(propose):
 
 
 def test_a_hook_runs_with_the_rollout_and_needs_a_new_name(team, propose):
-    plan = words(propose("first", "--wait", tag="1.1", migration="migrate").out)
+    plan = words(propose("first", "--wait", "--for=planned", tag="1.1", migration="migrate").out)
     assert ", then " not in plan
     assert "runs at the same time as the rollout of Deployment" in plan, plan
     assert plan.count("is a hook of Helm or Argo CD") == 1

@@ -60,6 +60,8 @@ _NAMESPACES = (
     "later",
     "reports",
     "pipeline",
+    "memory",
+    "variables",
 )
 _KINDS = (
     "ServiceAccount",
@@ -121,6 +123,8 @@ def record(release: str, folder: Path, scratch: Path) -> None:
             scenario.second_attempt(users)
             scenario.controller_reports(users)
             scenario.pipeline_runs(users, scratch)
+            scenario.rolled_back_value(users)
+            scenario.long_variables(users)
             scenario.interrupted_waits(users)
             scenario.copies_of_config_maps(users)
             scenario.interrupted_checks(users)

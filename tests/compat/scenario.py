@@ -36,6 +36,7 @@ from tests.support.services.chat_services import TOKENS, FakeSlack, FakeTelegram
 
 _ALWAYS = 1_000_000
 _LONG = "A value that is too long for the changes of a plan. " * 25
+OLD_BANNER, NEW_BANNER = f"{_LONG}Before.", f"{_LONG}Afterward."
 
 
 @dataclass(frozen=True)
@@ -372,7 +373,7 @@ def pipeline_runs(users: Users, scratch: Path) -> None:
     [container] = web["spec"]["template"]["spec"]["containers"]
     container |= {"image": "example/web:2", "env": [{"name": "HOTFIX", "value": "on"}]}
     file.write_text(json.dumps(web))
-    users.run(team, "agent", *run, "--name=release")
+    users.run(team, "agent", *run, "--for=planned", "--name=release")
 
 
 async def _never_sent(_exchange: Exchange) -> Answer:
@@ -383,6 +384,55 @@ async def _never_sent(_exchange: Exchange) -> Answer:
 async def _never_answered(exchange: Exchange) -> Answer:
     await exchange.passed_on()
     return await _never_sent(exchange)
+
+
+def rolled_back_value(users: Users) -> None:
+    """A request whose value was rolled back, so that new plans are compared with it."""
+    team = users.namespace("memory", "web", "rejected")
+    users.disturb(team, "rejected", refused(403))
+    actions = f"kubectl set env deployment/web LEVEL=debug && {_scale('rejected')}"
+    users.propose(team, "rolled-back", actions, "--rollback-on-failure", approver="alice")
+    team.when("rolled-back", lambda status: status.get("completedOn"), "to be complete")
+
+
+def long_variables(users: Users) -> None:
+    """Requests in each open state, which replace the long value of a variable with another one.
+
+    Each request changes its own Deployment NAME. Those whose names start with ``plain`` have no
+    rollback.
+    """
+    waiting = ("plain-pending", "plain-half-approved", "pending", "half-approved")
+    running = ("plain-claimed", "plain-changed", "claimed", "changed", "observed", "rolling-back")
+    team = users.namespace("variables", *waiting, *running, "rejected")
+    for name in (*waiting, *running):
+        team.kubectl("set", "env", f"deployment/{name}", f"BANNER={OLD_BANNER}")
+        team.settled(name)
+    apply_policy(team, "two", signatures=2, match=_only("plain-half-approved", "half-approved"))
+
+    def run(name: str, *more: str, period: str = "1s") -> None:
+        change = f"kubectl set env deployment/{name} 'BANNER={NEW_BANNER}'"
+        rollback = ("--rollback-on-failure", f"--observe-for={period}")
+        options = () if name.startswith("plain") else rollback
+        approver = "" if name.endswith("pending") else "alice"
+        users.propose(team, name, " && ".join((change, *more)), *options, approver=approver)
+
+    for name in waiting:
+        run(name)
+    for name in ("plain-claimed", "claimed"):
+        fault = users.disturb(team, name, _never_sent)
+        run(name)
+        eventually(lambda fault=fault: fault.met, what=f"the change of {name}")
+    for name in ("plain-changed", "changed"):
+        users.disturb(team, name, _never_answered)
+        run(name)
+        team.becomes("Deployment", name, lambda live: NEW_BANNER in str(live["spec"]), "to change")
+    run("observed", period="10m")
+    team.when("observed", lambda status: status.get("progress", {}).get("observedSince"))
+    users.disturb(team, "rejected", refused(403))
+    users.disturb(team, "rolling-back", Exchange.passed_on, times=1)
+    restoring = users.disturb(team, "rolling-back", _never_sent)
+    run("rolling-back", _scale("rejected"))
+    eventually(lambda: restoring.met, what="the rollback of the variable")
 
 
 def interrupted_steps(users: Users) -> None:

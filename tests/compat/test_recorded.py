@@ -18,7 +18,7 @@ import pytest
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.admission import ACTIVATION_TIME
 from devcluster import Cluster, Options, start
-from tests.compat.scenario import install_relay
+from tests.compat.scenario import NEW_BANNER, OLD_BANNER, install_relay
 from tests.conftest import OPERATOR_ENV
 from tests.support.cluster.caller import OWN, Answer, Caller, request_object
 from tests.support.cluster.holds import argo_cd_applies, in_git, lines, outcome
@@ -26,7 +26,7 @@ from tests.support.cluster.on_call import OnCall
 from tests.support.cluster.plugin import People
 from tests.support.cluster.pod_accounts import run_as_pod, with_token
 from tests.support.cluster.roles import set_cluster_wide_roles
-from tests.support.cluster.steps import env_of, planned_steps, states
+from tests.support.cluster.steps import env_of, states
 from tests.support.cluster.team import STAMP, TERMINAL, JsonObject, Team, condition
 from tests.support.eventually import eventually
 from tests.support.for_each import for_each
@@ -38,6 +38,7 @@ from tests.support.releases.released import (
     BEFORE_FORMAT_6,
     BEFORE_FORMAT_7,
     BEFORE_FORMAT_8,
+    BEFORE_MEMORY,
     BEFORE_PIPELINES,
     BEFORE_REPORTS,
     BEFORE_STEPS,
@@ -47,8 +48,11 @@ from tests.support.releases.stored import FOLDER, RECORDED, key_of, restore, sto
 from tests.support.services import databases
 from tests.support.services.shop_page import ShopPage, shop_page
 
-EXPIRING = ("held", "held-client-side", "waits", "checks", "tests", "url-waits", "reviews", "later")
-"""The namespaces with holds, waits, running tests or open reviews."""
+EXPIRING = (
+    *("held", "held-client-side", "waits", "checks", "tests", "url-waits", "reviews", "later"),
+    "memory",
+)
+"""The namespaces with holds, waits, running tests, open reviews or remembered rollbacks."""
 
 
 @dataclass(frozen=True)
@@ -137,6 +141,14 @@ with_reports = pytest.mark.parametrize(
 with_pipelines = pytest.mark.parametrize(
     "upgrade", [release for release in RECORDED if release not in BEFORE_PIPELINES], indirect=True
 )
+with_memory = pytest.mark.parametrize(
+    "upgrade", [release for release in RECORDED if release not in BEFORE_MEMORY], indirect=True
+)
+
+
+def planned_steps(status: JsonObject) -> list[JsonObject]:
+    """The steps of a recorded sequence, without the first, which only stopped older operators."""
+    return [step for step in status["plan"]["steps"] if "format" in step]
 
 
 def when_served(cluster: Cluster, item: JsonObject) -> JsonObject:
@@ -710,6 +722,50 @@ def test_the_pending_request_of_a_run_is_executed_on_its_first_plan(upgrade: Upg
     status = team.ended("release")
     assert (status["phase"], status["plan"]["revision"]) == ("Succeeded", 1)
     assert upgrade.changes("pipeline", "web") == 1
+
+
+@with_memory
+def test_a_new_plan_is_warned_of_what_the_release_has_rolled_back(upgrade: Upgrade) -> None:
+    team = upgrade.team("memory")
+    action = "kubectl set env deployment/web LEVEL=debug"
+    team.propose("again", steps=[{"action": action}, {"action": "scale deployment rejected to 2"}])
+    assert "rolled-back" in team.planned("again")["plan"]["flapping"]
+
+
+# --- Variables with long values -------------------------------------------------------------------
+
+
+@with_memory
+@for_each(
+    ("name", "changes", "phase", "value"),
+    [
+        ("plain-pending", 1, "Succeeded", NEW_BANNER),
+        ("plain-half-approved", 1, "Succeeded", NEW_BANNER),
+        ("pending", 1, "Succeeded", NEW_BANNER),
+        ("half-approved", 1, "Succeeded", NEW_BANNER),
+        ("plain-claimed", 1, "Succeeded", NEW_BANNER),
+        ("claimed", 1, "Succeeded", NEW_BANNER),
+        ("plain-changed", 0, "Succeeded", NEW_BANNER),
+        ("changed", 0, "Succeeded", NEW_BANNER),
+        ("observed", 0, "Succeeded", NEW_BANNER),
+        ("rolling-back", 1, "Failed", OLD_BANNER),
+    ],
+)
+def test_a_long_value_is_changed_or_restored_once_with_the_approvals_of_the_release(
+    name: str, changes: int, phase: str, value: str, upgrade: Upgrade
+) -> None:
+    team, before = upgrade.team("variables"), upgrade.written[f"ApprovalRequest variables/{name}"]
+    signers = {each["signer"] for each in before["spec"].get("signatures", ())}
+    digest = before["status"]["plan"]["digest"]
+    if before["status"]["phase"] == "Pending":
+        team.sign(name, user="carol", plan=digest)
+        signers.add("carol")
+    status = team.ended(name)
+    assert (status["phase"], status["plan"]["digest"]) == (phase, digest), status["message"]
+    assert set(status["approval"]["signers"]) == signers
+    assert upgrade.changes("variables", name) == changes
+    assert env_of(team.get("Deployment", name)) == {"BANNER": value}
+    assert condition(status, "Ready")["status"] == str(phase == "Succeeded")
 
 
 # --- Holds and chat links -------------------------------------------------------------------------

@@ -90,14 +90,15 @@ def test_a_reconciliation_with_its_source_applies_the_fix_for_a_broken_revision(
     ],
     ids=["healthy", "denied", "still failing", "a planned stop"],
 )
-def test_the_guide_s_expressions_wait_for_a_request_that_works(
+def test_the_guide_s_kustomization_waits_for_a_request_that_works(
     source: Source, action: str, decision: str, answer: int, ready: str
 ) -> None:
     team = source.team
     team.deploy(replicas=1)
     [example] = re.findall(r"```yaml\n(.*?)```", GUIDE.read_text("utf-8"), re.DOTALL)
-    gate = {key: yaml.safe_load(example)["spec"][key] for key in ("wait", "healthCheckExprs")}
-    team.patch("Kustomization", "app", {"spec": gate})
+    spec = yaml.safe_load(example)["spec"]
+    assert "healthCheckExprs" not in spec
+    team.patch("Kustomization", "app", {"spec": {"wait": spec["wait"]}})
 
     def readiness(live: JsonObject) -> str:
         return str(condition(live.get("status", {}), "Ready").get("status"))
@@ -120,9 +121,16 @@ def test_the_guide_s_expressions_wait_for_a_request_that_works(
     assert readiness(ended) == ready, ended["status"]
 
 
-def test_without_the_expressions_flux_does_not_wait(source: Source) -> None:
+def test_flux_waits_for_a_request_that_the_operator_has_not_seen(source: Source) -> None:
     team = source.team
     team.deploy(replicas=1)
-    team.patch("Kustomization", "app", {"spec": {"wait": True}})
-    source.applied(source.commit(request_in_git("gate")))
-    assert team.planned("gate")["phase"] == "Pending"
+    team.patch("Kustomization", "app", {"spec": {"wait": True, "timeout": "3s"}})
+
+    def has_given_up(live: JsonObject) -> bool:
+        ready = condition(live.get("status", {}), "Ready")
+        return ready.get("reason") == "HealthCheckFailed" and "InProgress" in ready["message"]
+
+    with team.cluster.operators_stopped():
+        source.commit(request_in_git("gate"))
+        team.becomes("Kustomization", "app", has_given_up, "to time out")
+        assert team.request("gate")["status"] == {"observedGeneration": -1}

@@ -1,4 +1,4 @@
-"""From the first and the latest release to this version and back, while requests are open."""
+"""From the first and the latest release to this version, while requests are open."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ def versions(image: str, tmp_path_factory: pytest.TempPathFactory) -> dict[str, 
     return released | {NEW: Version(ROOT, image)}
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def bare() -> Iterator[Cluster]:
     """A cluster in which only the users have their roles."""
     with start(Options(install=False)) as cluster:
@@ -62,31 +62,19 @@ def lead(stack: ExitStack, cluster: Cluster, version: Version) -> Pod:
     return stack.enter_context(running(cluster, deployment, version.image, POD_ID="operator"))
 
 
-@pytest.mark.parametrize(
-    "leaders",
-    [(FIRST, NEW), (NEW, FIRST), (FIRST, NEW, FIRST), (LATEST, NEW), (NEW, LATEST)],
-    ids="-to-".join,
-)
-def test_open_requests_are_finished_by_another_version_and_nothing_runs_twice(
-    bare: Cluster, versions: dict[str, Version], leaders: tuple[str, ...]
+@pytest.mark.parametrize("release", [FIRST, LATEST])
+def test_open_requests_are_finished_by_this_version_and_nothing_runs_twice(
+    bare: Cluster, versions: dict[str, Version], release: str
 ) -> None:
-    first, *others = [versions[name] for name in leaders]
     with ExitStack() as stack:
-        first.install(bare)
-        leader = lead(stack, bare, first)
+        versions[release].install(bare)
+        old = lead(stack, bare, versions[release])
         team = with_open_requests(bare)
-        for version in others:
-            # A new operator needs the new manifests; an old one works with both.
-            upgrade = version is versions[NEW]
-            if upgrade:
-                version.install(bare)
-            following = lead(stack, bare, version)
-            assert leader.stop() == 0
-            leader = following
-            when_all_requests_are_read(team, leader)
-            if not upgrade:
-                version.install(bare)
-            assert phases(team) == {**OPEN, DONE: "Succeeded"}
+        versions[NEW].install(bare)
+        new = lead(stack, bare, versions[NEW])
+        assert old.stop() == 0
+        when_all_requests_are_read(team, new)
+        assert phases(team) == {**OPEN, DONE: "Succeeded"}
         bare.kubectl("uncordon", NODE_NAME)
         team.delete("ApprovalPolicy", name_of(team, FROZEN))
         for name in OPEN:
@@ -99,7 +87,6 @@ def test_open_requests_are_finished_by_another_version_and_nothing_runs_twice(
 def with_open_requests(cluster: Cluster) -> Team:
     """A namespace with a request in each phase of ``OPEN``, and one that is done."""
     team = Team.new(cluster)
-    cluster.kubectl("uncordon", NODE_NAME)  # An earlier test may have failed.
     for name in (*OPEN, DONE):
         team.deploy(name, replicas=1)
     for name in (*OPEN, DONE):

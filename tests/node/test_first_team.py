@@ -45,7 +45,7 @@ def test_a_first_team_is_installed_and_makes_a_change(cluster, tmp_path):
     run(install)
     run(apply_values)
     propose, approve, wait = first_change.replace("\\\n", "").splitlines()
-    assert "Waiting for approval (0 of 1)" in run(propose)
+    assert "Needs 1 approval" in run(propose)
     said = People(shop).at_terminal(*approve.split()[2:], keys="y\n", after="Approve this plan?")
     assert said.status == 0, without_colours(said.out)
     assert "Rolls back on failure" in without_colours(said.out)

@@ -8,7 +8,7 @@ PROJECT = Path(__file__).parents[2]
 WITH_A_TARGET = {
     "tests/chaos": ["test-chaos"],
     "tests/twin": ["test-twin"],
-    "tests/compat": ["test-stored", "test-releases"],
+    "tests/compat": ["test-stored"],
     "tests/argocd": ["test-argocd"],
     "tests/alertmanager": ["test-alerts"],
     "tests/chart": ["test-chart"],

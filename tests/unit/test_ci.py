@@ -19,7 +19,7 @@ from tests.support.make_targets import PROJECT, WITH_A_TARGET
 
 ALWAYS = {
     *("lint", "lint-workflows", "site", "release-files", "test", "test-unit-slow", "test-rest"),
-    *("test-stored", "test-releases", "test-chaos", "test-browser", "test-chart", "test-twin"),
+    *("test-stored", "test-chaos", "test-browser", "test-chart", "test-twin"),
 }
 _NEEDED = "pgbouncer jq chromium chromium-headless-shell podman mmdebstrap newuidmap iptables ip"
 

@@ -6,7 +6,7 @@ import functools
 import re
 from pathlib import Path
 
-from countersign.api.phase import TRANSITIONS, Phase
+from countersign.api.phase import TRANSITIONS
 from countersign.settings import Settings
 from countersign.telemetry.metrics import PrometheusMeter, RelayMeter
 
@@ -58,14 +58,6 @@ def test_every_metric_is_documented_and_no_other() -> None:
     }
     text = (DOCS / "reference/metrics.md").read_text("utf-8")
     assert set(re.findall(r"`(countersign_\w+)[`{]", text)) == families
-
-
-def test_the_flux_health_check_knows_every_terminal_phase() -> None:
-    text = (DOCS / "guides/flux.md").read_text("utf-8")
-    [done, failed] = re.findall(r"(?:current:|failed: >-)\s+status\.phase (?:==|in) (.*)", text)
-    ends = {each for each in Phase if each.terminal}
-    assert set(re.findall(r"'(\w+)'", failed)) == ends - {Phase.SUCCEEDED}
-    assert done == f"'{Phase.SUCCEEDED}'"
 
 
 def test_the_documentation_never_installs_the_package_by_its_name() -> None:

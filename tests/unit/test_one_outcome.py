@@ -31,6 +31,7 @@ from tests.support.harnesses.interfaces import (
     shown_states,
     state_of,
 )
+from tests.support.harnesses.readiness import agreed_readiness
 from tests.support.harnesses.timelines import NEW_IMAGE, Timeline, Workload, proposed, timed_verdict
 from tests.support.objects.builders import incident
 from tests.support.properties import sampled
@@ -159,6 +160,7 @@ async def check_interfaces(harness, request):
     stored = request.status.outcome
     shown = await shown_outcomes(request, harness.clock.now())
     assert shown == dict.fromkeys(shown, (stored.health, stored.change))
+    agreed_readiness(request)
     summary = summary_of(request)
     states = await shown_states(request, harness.clock.now())
     assert {

@@ -20,8 +20,7 @@ KNOW_THE_FORMAT = (
     "operations/model/plan.py",
     "lifecycle/planning/",
     "lifecycle/execution/journal.py",
-    "lifecycle/execution/journal_storage.py",
-    "lifecycle/approval/transitions.py",  # It writes status.undo for older plugins.
+    "lifecycle/approval/transitions.py",  # It writes status.undo.
 )
 
 

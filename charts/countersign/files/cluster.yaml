@@ -7,7 +7,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.11.0
+    app.kubernetes.io/version: 0.12.0
   name: approvalpolicies.countersign.dev
 spec:
   group: countersign.dev
@@ -1098,7 +1098,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.11.0
+    app.kubernetes.io/version: 0.12.0
   name: approvalrequests.countersign.dev
 spec:
   group: countersign.dev
@@ -1197,8 +1197,9 @@ spec:
               action:
                 description: The change, as a kubectl command or a plain sentence,
                   for example 'kubectl rollout restart deployment/web'. The operator
-                  parses it into an operation and never passes it to a shell. Set
-                  exactly one of action, operation and steps.
+                  parses it into an operation and never passes it to a shell. It can
+                  also have checks, like an entry of steps. Set exactly one of action,
+                  operation and steps.
                 maxLength: 4096
                 type: string
                 x-kubernetes-validations:
@@ -1345,8 +1346,8 @@ spec:
                 description: Keep the changed fields for up to this time after the
                   approval, for example 4h, although Argo CD or Flux applies their
                   previous values. Any other value from Git ends the hold. The maximum
-                  is 24h unless a policy sets maxHold. Requires steps, and Kubernetes
-                  1.36 or later.
+                  is 24h unless a policy sets maxHold. Requires Kubernetes 1.36 or
+                  later.
                 maxLength: 32
                 pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                 type: string
@@ -2525,7 +2526,7 @@ spec:
                 description: If true, the plan includes the undo of each step that
                   has one. A failed step or check, or a workload that is worse than
                   before or keeps restarting, runs them in reverse order without another
-                  approval. Requires steps.
+                  approval.
                 type: boolean
                 x-kubernetes-validations:
                 - message: spec.rollbackOnFailure cannot be changed after creation;
@@ -3580,13 +3581,6 @@ spec:
               optionalOldSelf: true
               rule: oldSelf.hasValue() || ([has(self.action), has(self.operation),
                 has(self.steps)].exists_one(each, each))
-            - message: rollbackOnFailure requires steps. Put the action or operation
-                into spec.steps.
-              optionalOldSelf: true
-              rule: oldSelf.hasValue() || (!has(self.rollbackOnFailure) || has(self.steps))
-            - message: hold requires steps. Put the action or operation into spec.steps.
-              optionalOldSelf: true
-              rule: oldSelf.hasValue() || (!has(self.hold) || has(self.steps))
             - message: observeFor requires rollbackOnFailure.
               optionalOldSelf: true
               rule: oldSelf.hasValue() || (!has(self.observeFor) || (has(self.rollbackOnFailure)
@@ -3633,12 +3627,13 @@ spec:
                 || has(self.blastRadius) != has(oldSelf.blastRadius) || has(self.expiresAfter)
                 != has(oldSelf.expiresAfter) || has(self.notBefore) != has(oldSelf.notBefore))'
           status:
+            default:
+              observedGeneration: -1
             description: The state of a request, written by the operator.
             properties:
               appliedSteps:
-                description: 'For an action on several objects: the indexes of the
-                  steps that are known to have changed their objects. They are not
-                  applied again.'
+                description: Only in requests that 0.11.0 or earlier has run. See
+                  status.progress.
                 items:
                   type: integer
                 maxItems: 32
@@ -3812,7 +3807,9 @@ spec:
                 type: string
               conditions:
                 description: The state of each stage of the request. Finished is True
-                  once the phase is final, whatever the outcome.
+                  once the phase is final, whatever the outcome. Reconciling is True
+                  until then. Afterward, Ready is True if the request has ended well,
+                  and otherwise Stalled is.
                 items:
                   description: One condition of a request.
                   properties:
@@ -3851,6 +3848,9 @@ spec:
                       - Reverted
                       - Finished
                       - Recorded
+                      - Ready
+                      - Reconciling
+                      - Stalled
                       type: string
                   required:
                   - status
@@ -4202,9 +4202,13 @@ spec:
                 description: When the operator retries after a transient error.
                 format: date-time
                 type: string
+              observedGeneration:
+                description: -1 until the operator has processed the request, so that
+                  Helm and Flux wait for it. Absent afterward.
+                type: integer
               observedUntil:
-                description: 'For a request without status.progress: when its observation
-                  is due to end.'
+                description: Only in requests that 0.11.0 or earlier has run. See
+                  status.progress.
                 format: date-time
                 type: string
               oldValues:
@@ -4482,8 +4486,7 @@ spec:
                   managedBy:
                     description: Controllers that manage a target and may overwrite
                       the change, such as Flux. Contains unknown if autoscalers could
-                      not be listed. Absent if there are no warnings, and in older
-                      plans. Not part of the digest.
+                      not be listed. Absent if there are none. Not part of the digest.
                     items:
                       maxLength: 1024
                       type: string
@@ -6143,12 +6146,12 @@ spec:
                             properties:
                               condition:
                                 description: The condition and its status, as Ready=True.
-                                  With exists or jsonPath, it only describes those.
+                                  With jsonPath, it only describes that.
                                 maxLength: 400
                                 type: string
                               exists:
-                                description: True if the condition is that the objects
-                                  exist.
+                                description: 'Only in plans of 0.11.0 and earlier,
+                                  in place of until: exists.'
                                 type: boolean
                               jsonPath:
                                 description: A field in the status of the objects,
@@ -6210,13 +6213,15 @@ spec:
                                 type: integer
                               until:
                                 description: 'What ends the wait: time (sleep), condition
-                                  or deleted (kubectl wait), or rolledOut (kubectl
-                                  rollout status).'
+                                  or deleted (kubectl wait), rolledOut (kubectl rollout
+                                  status), or exists (kubectl get, or kubectl wait
+                                  --for=create).'
                                 enum:
                                 - time
                                 - condition
                                 - deleted
                                 - rolledOut
+                                - exists
                                 type: string
                               value:
                                 description: With jsonPath. Absent if any value passes.
@@ -6226,7 +6231,7 @@ spec:
                             - until
                             - seconds
                             type: object
-                          maxItems: 9
+                          maxItems: 32
                           type: array
                         waitsBefore:
                           description: 'For the first step: what the request checks
@@ -6237,12 +6242,12 @@ spec:
                             properties:
                               condition:
                                 description: The condition and its status, as Ready=True.
-                                  With exists or jsonPath, it only describes those.
+                                  With jsonPath, it only describes that.
                                 maxLength: 400
                                 type: string
                               exists:
-                                description: True if the condition is that the objects
-                                  exist.
+                                description: 'Only in plans of 0.11.0 and earlier,
+                                  in place of until: exists.'
                                 type: boolean
                               jsonPath:
                                 description: A field in the status of the objects,
@@ -6304,13 +6309,15 @@ spec:
                                 type: integer
                               until:
                                 description: 'What ends the wait: time (sleep), condition
-                                  or deleted (kubectl wait), or rolledOut (kubectl
-                                  rollout status).'
+                                  or deleted (kubectl wait), rolledOut (kubectl rollout
+                                  status), or exists (kubectl get, or kubectl wait
+                                  --for=create).'
                                 enum:
                                 - time
                                 - condition
                                 - deleted
                                 - rolledOut
+                                - exists
                                 type: string
                               value:
                                 description: With jsonPath. Absent if any value passes.
@@ -6320,7 +6327,7 @@ spec:
                             - until
                             - seconds
                             type: object
-                          maxItems: 9
+                          maxItems: 32
                           type: array
                         workload:
                           description: 'For the deletion of a pod: the workload that
@@ -6419,8 +6426,8 @@ spec:
                 maxItems: 256
                 type: array
               progress:
-                description: 'For a request with steps or safeguards: the state of
-                  each step, of the observation and of the rollback.'
+                description: The state of each step, of the observation and of the
+                  rollback.
                 properties:
                   checks:
                     description: The measurements of each metric check, as in plan.safeguards.checks.
@@ -6501,7 +6508,8 @@ spec:
                     maxItems: 64
                     type: array
                   command:
-                    description: The last command in a container so far.
+                    description: The last command in a container so far. It moves
+                      to status.result.
                     properties:
                       altered:
                         default: false
@@ -6636,8 +6644,8 @@ spec:
                     - rollBack
                     type: object
                   improved:
-                    description: 'After a failure of a plan of format 5: the workloads
-                      that the change has helped. Absent until the operator has determined
+                    description: 'After a failure with a rollback: the workloads that
+                      the change has helped. Absent until the operator has determined
                       them.'
                     items:
                       description: A workload that a failed request has improved,
@@ -6747,7 +6755,7 @@ spec:
                     type: array
                   output:
                     description: The end of what commands and Jobs have printed so
-                      far.
+                      far. It moves to status.result.
                     maxLength: 8192
                     type: string
                   podSpecs:
@@ -7654,13 +7662,13 @@ spec:
                     - state
                     type: object
                   observation:
-                    description: 'For a request without status.progress: the result
-                      of its observation.'
+                    description: Only in requests that 0.11.0 or earlier has run.
+                      See status.progress.
                     maxLength: 1024
                     type: string
                   outages:
-                    description: 'For a request without status.progress: the other
-                      workloads of the namespace that have lost all their ready pods.'
+                    description: Only in requests that 0.11.0 or earlier has run.
+                      See status.progress.
                     items:
                       maxLength: 253
                       type: string
@@ -7684,8 +7692,8 @@ spec:
                     maxProperties: 64
                     type: object
                   steps:
-                    description: 'For a request without status.progress: the result
-                      of each step.'
+                    description: Only in requests that 0.11.0 or earlier has run.
+                      See status.progress.
                     items:
                       description: The result of a step.
                       properties:
@@ -7723,8 +7731,8 @@ spec:
                     maxItems: 32
                     type: array
                   symptom:
-                    description: 'For a request without status.progress: the workload
-                      that failed.'
+                    description: Only in requests that 0.11.0 or earlier has run.
+                      See status.progress.
                     properties:
                       exitCode:
                         description: 'If the workload is a Job: the exit code of its
@@ -7868,7 +7876,8 @@ spec:
                 maxLength: 16
                 type: string
               target:
-                description: The target of the operation, as Kind/name.
+                description: The target of the operation, as Kind/name. If several
+                  objects change, it is one of them and the number of the others.
                 maxLength: 512
                 type: string
               timeline:
@@ -8437,8 +8446,8 @@ spec:
                 maxLength: 320
                 type: string
               waitingSince:
-                description: 'For a request without status.progress: when its latest
-                  verification or observation started.'
+                description: Only in requests that 0.11.0 or earlier has run. See
+                  status.progress.
                 format: date-time
                 type: string
               workloads:
@@ -8705,6 +8714,7 @@ spec:
     - jsonPath: .status.oldValues.state
     - jsonPath: .status.approval.listedCommand
     - jsonPath: .status.memory.state
+    - jsonPath: .status.observedGeneration
     served: true
     storage: true
     subresources:
@@ -8718,7 +8728,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.11.0
+    app.kubernetes.io/version: 0.12.0
   name: incidents.countersign.dev
 spec:
   group: countersign.dev
@@ -9074,7 +9084,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.11.0
+    app.kubernetes.io/version: 0.12.0
   name: playbooks.countersign.dev
 spec:
   group: countersign.dev
@@ -11339,17 +11349,6 @@ rules:
   - userextras/countersign.dev/request
   verbs:
   - impersonate
-- apiGroups:
-  - apiextensions.k8s.io
-  resourceNames:
-  - approvalrequests.countersign.dev
-  - approvalpolicies.countersign.dev
-  - incidents.countersign.dev
-  - playbooks.countersign.dev
-  resources:
-  - customresourcedefinitions
-  verbs:
-  - get
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -12957,8 +12956,12 @@ spec:
       + '' cannot be changed.'''
   - expression: '!dyn(variables).finished || dyn(variables).finalConditions[0] ==
       dyn(variables).finalConditions[1]'
-    message: This request has finished, so only the conditions Reverted and Recorded
-      can be changed.
+    message: This request has finished, so only the conditions Reverted, Recorded,
+      Ready and Stalled can be changed.
+  - expression: '!dyn(variables).finished || dyn(variables).before.phase == ''Succeeded''
+      || !dyn(variables).readiness[1][0] && (dyn(variables).readiness[1][1] || !dyn(variables).readiness[0][1])'
+    message: This request has not succeeded, so it cannot become Ready, and it stays
+      Stalled.
   variables:
   - expression: request.resource.resource == 'approvalrequests' && has(oldObject.status)
       && has(oldObject.status.phase) && oldObject.status.phase in ['Succeeded', 'Failed',
@@ -12975,8 +12978,13 @@ spec:
       || dyn(variables).after[f] != dyn(variables).before[f] : f in dyn(variables).after)'
     name: changed
   - expression: '[dyn(variables).before, dyn(variables).after].map(s, has(s.conditions)
-      ? s.conditions.filter(c, !(c.type in [''Reverted'', ''Recorded''])) : [])'
+      ? s.conditions.filter(c, !(c.type in [''Reverted'', ''Recorded'', ''Ready'',
+      ''Stalled''])) : [])'
     name: finalConditions
+  - expression: '[dyn(variables).before, dyn(variables).after].map(s, [''Ready'',
+      ''Stalled''].map(t, has(s.conditions) && s.conditions.exists(c, c.type == t
+      && c.status == ''True'')))'
+    name: readiness
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

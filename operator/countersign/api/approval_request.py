@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
-from typing import Any
+from typing import Annotated, Any
 
-from pydantic import ConfigDict, Field
+from pydantic import AfterValidator, ConfigDict
 
 from countersign.api.approval_request_spec import ApprovalRequestSpec, Verify, cancelled
 from countersign.api.approval_request_status import ApprovalRequestStatus, Block
@@ -22,6 +22,7 @@ from countersign.api.review import Review, ReviewState
 from countersign.api.signature import Signature
 from countersign.api.step_states import Step, progress_of, steps_of, suspension_of
 from countersign.api.tasks import HOLD, REVERT_CHECK, pending
+from countersign.api.upgrade import upgraded
 from countersign.cluster.interface import ServiceAccount
 from countersign.errors import OUTCOME_UNKNOWN
 from countersign.operations.impact.stops import only_stops_workloads
@@ -68,12 +69,22 @@ class ApprovalRequest(Model):
 
     metadata: Metadata
     spec: ApprovalRequestSpec
-    status: ApprovalRequestStatus = Field(default=ApprovalRequestStatus())
+    status: Annotated[ApprovalRequestStatus, AfterValidator(upgraded)] = ApprovalRequestStatus()
 
     @property
     def key(self) -> str:
         """The request's ``namespace/name``."""
         return f"{self.metadata.namespace}/{self.metadata.name}"
+
+    @property
+    def targets(self) -> str | None:
+        """The names of all targets, as in ``Deployment/web, db``. ``status.target`` has one."""
+        if (plan := self.status.plan) is None:
+            return self.status.target
+        first, *others = dict.fromkeys(step.operation.one for step in plan.steps)
+        is_one_kind = all(target.kind == first.kind for target in others)
+        names = (target.name or "" if is_one_kind else target.short for target in others)
+        return ", ".join((first.short, *names))
 
     @property
     def blocks(self) -> tuple[Block, ...]:
@@ -334,7 +345,7 @@ class ApprovalRequest(Model):
 
     @property
     def is_single_action(self) -> bool:
-        """Whether the request has no plan, or a plain one that does not store its progress.
+        """Whether the request has no plan, or a plain one.
 
         Such a request has neither ``spec.steps`` nor safeguards, but can change several objects.
         """

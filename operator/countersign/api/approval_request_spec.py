@@ -38,7 +38,8 @@ MUTABLE_SPEC_FIELDS = (
     "holdEndedBy",
     "review",
 )
-LINK_NAME = "^[A-Za-z0-9-]+( [A-Za-z0-9-]+)*$"
+LINK_NAME = "^[A-Za-z0-9-]+$"
+"""One word, so that a label cannot read like a statement, such as "Approved by alice"."""
 _URL = r"^https?://[-.:\[\]A-Za-z0-9]+([/?#][!#-;=?-\[\]^_a-~]*)?$"
 """A host without a login before it, and then only characters that are visible and no markup."""
 
@@ -47,8 +48,7 @@ class Link(Model):
     """A link that helps approvers review the request."""
 
     name: str = Field(
-        description="Label of the link: ASCII letters, digits, hyphens and spaces, for example "
-        "runbook.",
+        description="Label of the link: one word, for example dashboard or runbook.",
         max_length=63,
         pattern=LINK_NAME,
     )
@@ -199,10 +199,6 @@ class LeftOutLines(LeanModel):
     )
 
 
-_NEED_STEPS = ("rollbackOnFailure", "hold")
-"""An older operator would ignore these fields and run ``action`` or ``operation`` without them."""
-
-
 def _add_rules(json_schema: dict[str, Any]) -> None:
     """Add the CRD's validation rules for the spec: immutable fields and valid combinations.
 
@@ -231,13 +227,6 @@ def _add_rules(json_schema: dict[str, Any]) -> None:
         "[has(self.action), has(self.operation), has(self.steps)].exists_one(each, each)",
         "Set exactly one of action, operation and steps.",
     )
-    need_steps = (
-        rule(
-            f"!has(self.{name}) || has(self.steps)",
-            f"{name} requires steps. Put the action or operation into spec.steps.",
-        )
-        for name in _NEED_STEPS
-    )
     observed = rule(
         "!has(self.observeFor) || (has(self.rollbackOnFailure) && self.rollbackOnFailure)",
         "observeFor requires rollbackOnFailure.",
@@ -247,7 +236,7 @@ def _add_rules(json_schema: dict[str, Any]) -> None:
         "A hold that was ended cannot be resumed; create a new request.",
     )
     reviewed = rule("!has(oldSelf.review) || has(self.review)", "A review cannot be removed.")
-    rules = [one_action, *need_steps, observed, one_way, reviewed, no_other_fields]
+    rules = [one_action, observed, one_way, reviewed, no_other_fields]
     json_schema.update(schema(validations=rules))
 
 
@@ -266,7 +255,8 @@ class ApprovalRequestSpec(Model):
         default=None,
         description="The change, as a kubectl command or a plain sentence, for example 'kubectl "
         "rollout restart deployment/web'. The operator parses it into an operation and never "
-        "passes it to a shell. Set exactly one of action, operation and steps.",
+        "passes it to a shell. It can also have checks, like an entry of steps. Set exactly one of "
+        "action, operation and steps.",
         max_length=4096,
         json_schema_extra=SEVERAL_LINES,
     )
@@ -294,7 +284,7 @@ class ApprovalRequestSpec(Model):
         default=None,
         description="If true, the plan includes the undo of each step that has one. A failed step "
         "or check, or a workload that is worse than before or keeps restarting, runs them in "
-        "reverse order without another approval. Requires steps.",
+        "reverse order without another approval.",
     )
     observe_for: Duration | None = Field(
         default=None,
@@ -307,7 +297,7 @@ class ApprovalRequestSpec(Model):
         default=None,
         description="Keep the changed fields for up to this time after the approval, for example "
         "4h, although Argo CD or Flux applies their previous values. Any other value from Git "
-        "ends the hold. The maximum is 24h unless a policy sets maxHold. Requires steps, and "
+        "ends the hold. The maximum is 24h unless a policy sets maxHold. Requires "
         "Kubernetes 1.36 or later.",
         json_schema_extra=schema(
             validations=[

@@ -40,6 +40,9 @@ from countersign.schema.models import LeanModel, Model, Time, rule, schema
 MAX_BLOCKS = 16
 OLD_VALUES_STATE = "status.oldValues.state"
 MEMORY_STATE = "status.memory.state"
+OBSERVED_GENERATION = "status.observedGeneration"
+UNOBSERVED = -1
+"""The CRD's default for that field. No object has this generation, so tools wait."""
 MAX_DENIALS = 16
 COMPLETED_ON = "status.completedOn"
 """The field selector ``status.completedOn=`` selects the requests that are not complete."""
@@ -126,6 +129,11 @@ class ApprovalRequestStatus(Model):
         "example that of a deleted request with the same name.",
         max_length=64,
     )
+    observed_generation: int | None = Field(
+        default=None,
+        description="-1 until the operator has processed the request, so that Helm and Flux wait "
+        "for it. Absent afterward.",
+    )
     phase: Phase | None = Field(
         default=None,
         description="Current phase of the request, derived from its conditions.",
@@ -142,14 +150,18 @@ class ApprovalRequestStatus(Model):
     conditions: tuple[Condition, ...] = Field(
         default=(),
         description="The state of each stage of the request. Finished is True once the phase is "
-        "final, whatever the outcome.",
+        "final, whatever the outcome. Reconciling is True until then. Afterward, Ready is True if "
+        "the request has ended well, and otherwise Stalled is.",
         max_length=16,
     )
     operation: str | None = Field(
         default=None, description="Type of the operation, for example Scale.", max_length=63
     )
     target: str | None = Field(
-        default=None, description="The target of the operation, as Kind/name.", max_length=512
+        default=None,
+        description="The target of the operation, as Kind/name. If several objects change, it is "
+        "one of them and the number of the others.",
+        max_length=512,
     )
     risk_level: Risk | None = Field(
         default=None,
@@ -235,23 +247,20 @@ class ApprovalRequestStatus(Model):
     )
     progress: ExecutionProgress | None = Field(
         default=None,
-        description="For a request with steps or safeguards: the state of each step, of the "
-        "observation and of the rollback.",
+        description="The state of each step, of the observation and of the rollback.",
     )
     applied_steps: tuple[int, ...] = Field(
         default=(),
-        description="For an action on several objects: the indexes of the steps that are known to "
-        "have changed their objects. They are not applied again.",
+        description="Only in requests that 0.11.0 or earlier has run. See status.progress.",
         max_length=MAX_STEPS,
     )
     waiting_since: Time | None = Field(
         default=None,
-        description="For a request without status.progress: when its latest verification or "
-        "observation started.",
+        description="Only in requests that 0.11.0 or earlier has run. See status.progress.",
     )
     observed_until: Time | None = Field(
         default=None,
-        description="For a request without status.progress: when its observation is due to end.",
+        description="Only in requests that 0.11.0 or earlier has run. See status.progress.",
     )
     waiting_for_request: str | None = Field(
         default=None,

@@ -20,7 +20,8 @@ class ConditionType(StrEnum):
     """The types of conditions, in the order in which they become True.
 
     ``Finished`` is True as soon as the phase is final, also if a request is denied or fails.
-    ``Reverted`` is set only if the request's change was reverted.
+    ``Reverted`` is set only if the request's change was reverted. The last three sum up the others
+    for tools such as Helm and Flux; ``readiness.py`` sets them.
     """
 
     PLANNED = "Planned"
@@ -30,6 +31,9 @@ class ConditionType(StrEnum):
     REVERTED = "Reverted"
     FINISHED = "Finished"
     RECORDED = "Recorded"
+    READY = "Ready"
+    RECONCILING = "Reconciling"
+    STALLED = "Stalled"
 
 
 class TypelessCondition(Model):

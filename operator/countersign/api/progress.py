@@ -1,4 +1,4 @@
-"""The record of an execution. Requests with steps or safeguards have it in ``status.progress``."""
+"""``status.progress``: the record of an execution."""
 
 from __future__ import annotations
 
@@ -262,7 +262,7 @@ class ExecutionProgress(Model):
     failure: Failure | None = Field(default=None, description="The first failure.")
     improved: tuple[Improvement, ...] | None = Field(
         default=None,
-        description="After a failure of a plan of format 5: the workloads that the change has "
+        description="After a failure with a rollback: the workloads that the change has "
         "helped. Absent until the operator has determined them.",
         max_length=MAX_NAMES,
     )
@@ -289,11 +289,13 @@ class ExecutionProgress(Model):
     )
     output: str | None = Field(
         default=None,
-        description="The end of what commands and Jobs have printed so far.",
+        description="The end of what commands and Jobs have printed so far. It moves to "
+        "status.result.",
         max_length=OUTPUT_LIMIT,
     )
     command: CommandOutput | None = Field(
-        default=None, description="The last command in a container so far."
+        default=None,
+        description="The last command in a container so far. It moves to status.result.",
     )
 
     def of_step(self, index: int) -> StepProgress | None:

@@ -300,17 +300,17 @@ class Result(Model):
         max_length=MAX_NAMES,
     )
     symptom: Symptom | None = Field(
-        default=None, description="For a request without status.progress: the workload that failed."
+        default=None,
+        description="Only in requests that 0.11.0 or earlier has run. See status.progress.",
     )
     observation: str | None = Field(
         default=None,
-        description="For a request without status.progress: the result of its observation.",
+        description="Only in requests that 0.11.0 or earlier has run. See status.progress.",
         max_length=VALUE_LIMIT,
     )
     outages: Names | None = Field(
         default=None,
-        description="For a request without status.progress: the other workloads of the namespace "
-        "that have lost all their ready pods.",
+        description="Only in requests that 0.11.0 or earlier has run. See status.progress.",
     )
     changed: bool = Field(description="Whether the cluster was changed.")
     overwritten: bool | None = Field(
@@ -327,7 +327,7 @@ class Result(Model):
     )
     steps: tuple[StepResult, ...] = Field(
         default=(),
-        description="For a request without status.progress: the result of each step.",
+        description="Only in requests that 0.11.0 or earlier has run. See status.progress.",
         max_length=MAX_STEPS,
     )
     pod_specs: PodSpecs = Field(default={})

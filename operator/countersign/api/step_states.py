@@ -1,26 +1,18 @@
-"""The steps of a request with their states, wherever its status records them.
-
-A request with steps or safeguards has ``status.progress``. For a single action, the same record is
-derived from its conditions while it runs, and from ``status.result`` afterward.
-"""
+"""The steps of a request with their states."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from datetime import datetime
 from functools import wraps
 from typing import Literal, TypeVar
 
 from countersign.api.approval_request_status import ApprovalRequestStatus
-from countersign.api.causes import Failure
-from countersign.api.conditions import OBSERVING, SUSPENDED, Condition, ConditionType
+from countersign.api.conditions import SUSPENDED, ConditionType
 from countersign.api.outcome import OverwrittenStep
-from countersign.api.phase import Phase
 from countersign.api.progress import ExecutionProgress, StepProgress
-from countersign.api.status import Result, StepResult
-from countersign.errors import OUTCOME_UNKNOWN
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.api.upgrade import derived_progress
+from countersign.operations.model.plan import PlanStep
 
 T = TypeVar("T")
 
@@ -37,13 +29,6 @@ StepState = Literal[
     "RollbackFailed",
     "Undone",
 ]
-_OUTCOMES: dict[str, Literal["Succeeded", "Failed", "NotRun"]] = {
-    "Started": "NotRun",
-    "Applied": "Succeeded",
-    "Succeeded": "Succeeded",
-    "Failed": "Failed",
-}
-"""The outcome in ``status.result.steps``, by the state in the record."""
 
 
 @dataclass(frozen=True)
@@ -172,133 +157,7 @@ def suspension_of(status: ApprovalRequestStatus) -> str | None:
     return executed.message if executed is not None and executed.reason == SUSPENDED else None
 
 
-# --- The record of a single action ----------------------------------------------------------------
-
-
 @_once_per_status
 def progress_of(status: ApprovalRequestStatus) -> ExecutionProgress | None:
-    """Return the record of a request's execution; None until that has started.
-
-    A single action stores no such record, so it is derived from the result or the conditions.
-    """
-    plan, executed = status.plan, status.condition(ConditionType.EXECUTED)
-    if status.progress is not None or plan is None or plan.is_sequence:
-        return status.progress
-    if status.result is not None:
-        return _from_result(status, plan, status.result)
-    return None if executed is None else _from_conditions(status, plan, executed)
-
-
-def _from_conditions(
-    status: ApprovalRequestStatus, plan: Plan, executed: Condition
-) -> ExecutionProgress:
-    """Derive the execution record of a running single action from its conditions.
-
-    The record has the steps up to the last one that is known to be applied, and any step in
-    progress. Whether they were verified is not stored.
-    """
-    applied, since = status.applied_steps, executed.last_transition_time
-    if len(plan.steps) == 1 and executed.status == "True" and plan.repeatable:
-        applied = (0,) if plan.changes_anything else ()
-    steps = [
-        StepProgress(step=index, state="Applied", started_at=since, changed=index in applied)
-        for index in range(max(applied, default=-1) + 1)
-    ]
-    verified, observed_since = status.condition(ConditionType.VERIFIED), None
-    if verified is not None and verified.reason == OBSERVING:
-        observed_since = status.waiting_since
-    elif steps:
-        steps[-1] = steps[-1].model_copy(update={"verifying_since": status.waiting_since})
-    is_waiting = executed.reason in (SUSPENDED, "Retrying")
-    if not plan.repeatable or (is_waiting and len(steps) < len(plan.steps)):
-        changed = False if executed.reason == SUSPENDED else None
-        steps.append(
-            StepProgress(step=len(steps), state="Started", started_at=since, changed=changed)
-        )
-    return ExecutionProgress(
-        writer="",
-        steps=tuple(steps),
-        observed_since=observed_since,
-        observed_until=observed_since and status.observed_until,
-    )
-
-
-def _from_result(status: ApprovalRequestStatus, plan: Plan, result: Result) -> ExecutionProgress:
-    """Derive the execution record of a finished single action from ``status.result``."""
-    stages = (status.condition(kind) for kind in (ConditionType.EXECUTED, ConditionType.VERIFIED))
-    conditions = [stage for stage in stages if stage is not None]
-    reason = next((stage.reason for stage in conditions if stage.status == "False"), "")
-    verified = any(stage.type is ConditionType.VERIFIED for stage in conditions) and not reason
-    whole = StepResult(
-        target="",
-        outcome="Failed" if status.phase is Phase.FAILED else "Succeeded",
-        changed=result.changed,
-        overwritten=result.overwritten,
-        unknown=not result.changed and reason in (OUTCOME_UNKNOWN, "InternalError"),
-    )
-    results = result.steps[: len(plan.steps)] or [whole] * len(plan.steps)
-    since = status.approved_at or plan.planned_at
-    steps = (
-        _progress_entry(index, step, since, verified=verified) for index, step in enumerate(results)
-    )
-    failure = None
-    if status.phase is Phase.FAILED:
-        failed = next((at for at, step in enumerate(results) if step.outcome == "Failed"), None)
-        evidence = result.note.cause if result.note and result.change else ""
-        failure = Failure(
-            reason=reason,
-            cause=result.cause,
-            message=evidence or result.message,
-            symptom=result.symptom,
-            step=failed,
-            roll_back=False,
-        )
-    return ExecutionProgress(
-        writer="",
-        steps=tuple(filter(None, steps)),
-        failure=failure,
-        observation=result.observation,
-        outages=result.outages,
-    )
-
-
-def _progress_entry(
-    index: int, step: StepResult, since: datetime, *, verified: bool
-) -> StepProgress | None:
-    """Convert a step's stored result to its execution record; None if the step never ran."""
-    if step.outcome == "NotRun" and not (step.changed or step.unknown):
-        return None
-    return StepProgress(
-        step=index,
-        state="Applied" if step.outcome == "NotRun" else step.outcome,
-        started_at=since,
-        changed=None if step.unknown else step.changed,
-        verified=verified or None,
-        overwritten=step.overwritten,
-        message=step.message or None,
-    )
-
-
-def step_results(plan: Plan, progress: ExecutionProgress) -> tuple[StepResult, ...]:
-    """Convert the execution record of a single action to ``status.result.steps``.
-
-    ``progress_of`` converts it back.
-    """
-    return tuple(
-        _step_result(step, progress.of_step(index)) for index, step in enumerate(plan.steps)
-    )
-
-
-def _step_result(step: PlanStep, entry: StepProgress | None) -> StepResult:
-    """Convert a step's execution record to its stored result. Without one, it is NotRun."""
-    target = step.operation.one.short
-    if entry is None:
-        return StepResult(target=target, outcome="NotRun")
-    return StepResult(
-        target=target,
-        outcome=_OUTCOMES[entry.state],
-        message=entry.message or "",
-        changed=bool(entry.changed),
-        unknown=entry.changed is None or None,
-        overwritten=entry.overwritten,
-    )
+    """Return the record of a request's execution; None until that has started."""
+    return status.progress or derived_progress(status)

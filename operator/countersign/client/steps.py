@@ -178,6 +178,8 @@ def _step(command: Command, machine: Machine, earlier: Sequence[ProposedStep]) -
     if isinstance(meaning, Rejection | Foreign | ReadOnly):
         raise ParseError(meaning.note if isinstance(meaning, ReadOnly) else meaning.message)
     separated = f"{text} &&" if command.is_chained else f"{text};"
+    if command.is_chained and isinstance(meaning, Wait) and meaning.until == "exists":
+        written = separated  # Without &&, a kubectl get is left out if it is forbidden.
     return ProposedStep({"action": written}, meaning, separated=separated)
 
 

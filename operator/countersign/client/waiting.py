@@ -14,6 +14,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import Condition, ConditionType
 from countersign.api.outcome import ChangeState, Health
 from countersign.api.phase import Phase
+from countersign.api.readiness import Readiness, readiness_of
 from countersign.api.tasks import pending
 from countersign.client.api import Client, command_on
 from countersign.client.errors import NotFoundError, WaitTimeoutError
@@ -193,7 +194,7 @@ def has_reached(request: ApprovalRequest, goal: Goal) -> bool:
         case Goal.EXECUTED:
             return done or _is_true(request, ConditionType.EXECUTED)
         case Goal.END:
-            return done
+            return done and readiness_of(request.phase, outcome_of(request)) is Readiness.ENDED_WELL
         case Goal.HEALTHY:
             outcome = outcome_of(request)
             is_in_place = outcome.change in (ChangeState.APPLIED, ChangeState.NONE)

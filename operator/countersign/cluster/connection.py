@@ -12,6 +12,7 @@ import re
 import time
 from abc import ABC, abstractmethod
 from collections.abc import (
+    AsyncGenerator,
     AsyncIterator,
     Awaitable,
     Callable,
@@ -271,7 +272,9 @@ def selecting(url: str, *fields: str) -> Call:
     return Call("GET", url, query=(("fieldSelector", selector),) if selector else ())
 
 
-async def pages(connection: Connection, call: Call, size: int = 500) -> AsyncIterator[JsonObject]:
+async def pages(
+    connection: Connection, call: Call, size: int = 500
+) -> AsyncGenerator[JsonObject, None]:
     """Yield each page of a list, with up to ``size`` items. Raises ``ApiError``."""
     query = first = (("limit", str(size)), *call.query)
     while True:

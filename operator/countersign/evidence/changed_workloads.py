@@ -239,7 +239,7 @@ def has_outgrown(plan: Plan, names: Iterable[str]) -> bool:
 
 def is_followed_drain(step: PlanStep) -> bool:
     """Whether a step drains a node, and its plan is new enough to list the evicted workloads."""
-    return step.operation.empties_node and bool(step.changes) and step.affects is not None
+    return step.operation.empties_node and bool(step.changes) and not step.affects_is_inferred
 
 
 def due_after(plan: Plan, index: int, entry: Affected) -> int:
@@ -283,9 +283,3 @@ def scales_down(step: PlanStep) -> bool:
     """Whether a step lowers the replicas of a workload."""
     replicas = step.replicas if workload_of(step) is not None else None
     return replicas is not None and replicas.after < (replicas.before or 0)
-
-
-def observes_consumers(plan: Plan) -> bool:
-    """Whether workloads are observed because they use an object that a step changes."""
-    is_used = any(entry.how == "Configuration" for _, entry in judged_workloads(plan))
-    return is_used and bool(plan.safeguards.rollback)

@@ -128,7 +128,7 @@ class IndirectEffects:
             if entry.how == "Deletion" and at <= index
             if first <= due_after(plan, at, entry) <= index
             # An older plan does not show which of its later steps a replacement needs.
-            if self.step.affects is not None or (at == index and entry.name in later)
+            if not self.step.affects_is_inferred or (at == index and entry.name in later)
         ]
 
     async def _needs_replacements(self) -> bool:

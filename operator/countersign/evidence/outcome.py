@@ -1,7 +1,7 @@
 """``outcome_of`` says whether production works, and whether the change is in place.
 
-The operator stores its value for kubectl. Every other interface calls it, so that the requests of
-older operators have an outcome too.
+The operator stores its value for kubectl. Every other interface calls it, so that stored requests
+without that field have an outcome too.
 """
 
 from __future__ import annotations
@@ -11,7 +11,9 @@ from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
+from countersign.api.conditions import ConditionType
 from countersign.api.outcome import ChangeState, Health, RequestOutcome
+from countersign.api.readiness import needs_readiness, with_readiness
 from countersign.api.status_updates import status_changes
 from countersign.cluster.interface import JsonObject
 from countersign.evidence import leftovers
@@ -86,18 +88,28 @@ def change_details_of(request: ApprovalRequest) -> ChangeDetails:
 
 
 def status_patch(
-    request: ApprovalRequest, status: ApprovalRequestStatus, now: datetime | None = None
+    request: ApprovalRequest, status: ApprovalRequestStatus, now: datetime
 ) -> JsonObject:
-    """Return the merge patch that writes a request's next status with its outcome and memory."""
-    memory = status.memory or request.status.memory  # A draft can be older than the last write.
-    derived = {"outcome": request.status.outcome, "memory": memory}
+    """Return the merge patch that writes a request's next status, and what follows from it.
+
+    That is its outcome, its memory, and the conditions of its readiness.
+    """
+    before, written = request.status, request.with_status(status)
+    outcome, conditions = outcome_of(written, now), status.conditions
+    if before.phase is None or before.condition(ConditionType.READY) or needs_readiness(before):
+        conditions = with_readiness(status, outcome, now)
+    derived = {
+        "outcome": before.outcome,
+        "memory": status.memory or before.memory,  # A draft can be older than the last write.
+        "conditions": conditions,
+        "observed_generation": None,
+    }
     patch = status_changes(request, status.model_copy(update=derived))
     if not patch:
         return patch
-    # A single action is written without a precondition, so the stored status can be newer than
-    # ``request``. The nulls remove what such a write has added.
-    written = request.with_status(status)
-    patch["outcome"] = outcome_of(written, now).model_dump(mode="json", by_alias=True)
+    # A plain plan ends without a precondition, so the stored status can be newer than ``request``.
+    # The nulls remove what such a write has added.
+    patch["outcome"] = outcome.model_dump(mode="json", by_alias=True)
     if (memory := memory_of(written)) is not None:
         patch["memory"] = memory.to_json()
     if not status.overwritten_steps:

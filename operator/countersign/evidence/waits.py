@@ -43,7 +43,7 @@ async def _why_waiting_for(api: Api, wait: Wait, target: Target, steps: StartedS
     """Return why one target of a wait is not in the awaited state; None if it is."""
     has_match = False
     async for live in matching(api, target):
-        if wait.exists:  # As for kubectl, an object exists until its finalizers are gone.
+        if wait.until == "exists":  # As for kubectl, it does until its finalizers are gone.
             return None
         if _is_ignored(wait, target, live):
             continue
@@ -54,7 +54,7 @@ async def _why_waiting_for(api: Api, wait: Wait, target: Target, steps: StartedS
             reason = _why_not_reached(wait, target, live)
         if reason:
             return reason
-    if wait.exists:
+    if wait.until == "exists":
         return f"{awaited(target)} does not exist"
     return None if has_match or wait.until == "deleted" else f"nothing matches {awaited(target)}"
 

@@ -14,7 +14,9 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import (
     COMPLETED_ON,
     MEMORY_STATE,
+    OBSERVED_GENERATION,
     OLD_VALUES_STATE,
+    UNOBSERVED,
     ApprovalRequestStatus,
 )
 from countersign.api.incident import Incident, IncidentStatus
@@ -111,16 +113,21 @@ class IncidentRepository:
         selector = ("fieldSelector", f"{MEMORY_STATE}=Active")
         return await self._list(ApprovalRequest, namespace, selector)
 
+    async def unobserved_requests(self, namespace: str | None) -> list[ApprovalRequest]:
+        """Return the requests that still have the CRD's default status field."""
+        selector = ("fieldSelector", f"{OBSERVED_GENERATION}={UNOBSERVED}")
+        return await self._list(ApprovalRequest, namespace, selector)
+
     async def open_requests(self, namespace: str) -> list[ApprovalRequest]:
         """Return the requests of a namespace that have not ended."""
         requests = await self.incomplete_requests(namespace)
         return [request for request in requests if not request.phase.terminal]
 
     async def mark_undone(
-        self, request: ApprovalRequest, status: ApprovalRequestStatus
+        self, request: ApprovalRequest, status: ApprovalRequestStatus, now: datetime
     ) -> ApprovalRequest:
         """Write the status of a finished request that was undone, or whose success is withdrawn."""
-        return await self._write(request, "status", status_patch(request, status))
+        return await self._write(request, "status", status_patch(request, status, now))
 
     async def create_playbook(self, namespace: str, name: str, spec: PlaybookSpec) -> Playbook:
         body = {

@@ -122,7 +122,7 @@ class IncidentService:
             score = incident.spec.effectiveness_score
             message = f"A user rated the repair of incident {about.name} {score} of 5."
             changed = withdrawn(request, "LowScore", message, self._clock.now())
-            await self._incident_repository.mark_undone(request, changed)
+            await self._incident_repository.mark_undone(request, changed, self._clock.now())
         return without_repair(incident.spec, status, repair.uid)
 
     async def _request(self, incident: Incident, repair: Disposition) -> ApprovalRequest | None:

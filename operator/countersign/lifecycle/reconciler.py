@@ -21,6 +21,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.conditions import phase_of
 from countersign.api.phase import MOVING, Phase
+from countersign.api.readiness import needs_readiness
 from countersign.api.url_progress import ROUND_SIZE
 from countersign.cluster.interface import Cluster
 from countersign.errors import ApiError, is_transient
@@ -32,7 +33,7 @@ from countersign.lifecycle.approval.transitions import Transition, event_draft
 from countersign.lifecycle.execution import status as execution_status
 from countersign.lifecycle.execution.context import CheckSources
 from countersign.lifecycle.execution.engine import Engine, interruption
-from countersign.lifecycle.execution.journal_storage import awaits_first_record
+from countersign.lifecycle.execution.journal import awaits_first_record
 from countersign.lifecycle.followups.outbox import Outbox
 from countersign.lifecycle.followups.tasks import with_tasks
 from countersign.lifecycle.planning.other_holds import OtherHolds
@@ -162,6 +163,9 @@ class Reconciler:
         """Compute the next status of a request, write it, and post the Events that go with it."""
         self._outbox.messages.send(request)
         request = await self._ready_for_kubectl(request)
+        # A copy is left as it is, because the write would replace the UID that gives it away.
+        if needs_readiness(request.status) and not request.is_copy:
+            request = await self._status_writer.save_if_unchanged(request, request.status)
         try:
             transition = await self._next_transition(request, stop)
         except ApiError:

@@ -1172,17 +1172,6 @@ rules:
   - userextras/countersign.dev/request
   verbs:
   - impersonate
-- apiGroups:
-  - apiextensions.k8s.io
-  resourceNames:
-  - approvalrequests.countersign.dev
-  - approvalpolicies.countersign.dev
-  - incidents.countersign.dev
-  - playbooks.countersign.dev
-  resources:
-  - customresourcedefinitions
-  verbs:
-  - get
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -3261,8 +3250,12 @@ spec:
       + '' cannot be changed.'''
   - expression: '!dyn(variables).finished || dyn(variables).finalConditions[0] ==
       dyn(variables).finalConditions[1]'
-    message: This request has finished, so only the conditions Reverted and Recorded
-      can be changed.
+    message: This request has finished, so only the conditions Reverted, Recorded,
+      Ready and Stalled can be changed.
+  - expression: '!dyn(variables).finished || dyn(variables).before.phase == ''Succeeded''
+      || !dyn(variables).readiness[1][0] && (dyn(variables).readiness[1][1] || !dyn(variables).readiness[0][1])'
+    message: This request has not succeeded, so it cannot become Ready, and it stays
+      Stalled.
   variables:
   - expression: request.resource.resource == 'approvalrequests' && has(oldObject.status)
       && has(oldObject.status.phase) && oldObject.status.phase in ['Succeeded', 'Failed',
@@ -3279,8 +3272,13 @@ spec:
       || dyn(variables).after[f] != dyn(variables).before[f] : f in dyn(variables).after)'
     name: changed
   - expression: '[dyn(variables).before, dyn(variables).after].map(s, has(s.conditions)
-      ? s.conditions.filter(c, !(c.type in [''Reverted'', ''Recorded''])) : [])'
+      ? s.conditions.filter(c, !(c.type in [''Reverted'', ''Recorded'', ''Ready'',
+      ''Stalled''])) : [])'
     name: finalConditions
+  - expression: '[dyn(variables).before, dyn(variables).after].map(s, [''Ready'',
+      ''Stalled''].map(t, has(s.conditions) && s.conditions.exists(c, c.type == t
+      && c.status == ''True'')))'
+    name: readiness
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

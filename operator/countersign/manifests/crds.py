@@ -17,7 +17,9 @@ from countersign.api.approval_request_status import (
     COMPLETED_ON,
     LISTED_COMMAND,
     MEMORY_STATE,
+    OBSERVED_GENERATION,
     OLD_VALUES_STATE,
+    UNOBSERVED,
 )
 from countersign.api.incident import INCIDENT_PHASE, Incident
 from countersign.api.playbook import Playbook
@@ -129,6 +131,7 @@ def all_crds() -> list[JsonObject]:
                 f".{OLD_VALUES_STATE}",
                 f".{LISTED_COMMAND}",
                 f".{MEMORY_STATE}",
+                f".{OBSERVED_GENERATION}",
             ],
         ),
         _crd(ApprovalPolicy, POLICY_PLURAL, _POLICY_COLUMNS, short_names=["apol"], scope="Cluster"),
@@ -201,6 +204,9 @@ def object_schema(model: type[Model], *, immutable: bool = False) -> JsonObject:
         properties["spec"] = _replace_rules(properties["spec"], _at_creation, ["properties"])
     status = properties["status"]
     status.pop("default", None)
+    if "observedGeneration" in status["properties"]:
+        # Without any status, Helm and Flux would take a new object for a ready one.
+        status["default"] = {"observedGeneration": UNOBSERVED}
     # The status only repeats values of the spec, which has the same rules.
     status["properties"] = {
         name: _referring_to_the_spec(_replace_rules(field, lambda _: None, _SUBSCHEMAS))

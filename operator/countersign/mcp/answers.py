@@ -299,7 +299,7 @@ def in_git(request: ApprovalRequest, origins: tuple[Origin, ...]) -> tuple[InGit
 
 def _summary(request: ApprovalRequest) -> dict[str, Any]:
     status = request.status
-    understood = " ".join(filter(None, (status.operation, status.target)))
+    understood = " ".join(filter(None, (status.operation, request.targets)))
     message = message_of(request)
     if message == status.message and (blocks := block_sentences(request)):
         lacks_approvals = ("Waiting for approval.",) if status.missing_signatures else ()

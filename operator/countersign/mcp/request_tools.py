@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import time
 from collections.abc import Awaitable, Callable, Sequence
 from datetime import UTC, datetime
@@ -10,7 +11,7 @@ from typing import Annotated, Any, Literal
 
 from mcp.server.mcpserver import Context
 from mcp_types import InputRequiredResult
-from pydantic import Field
+from pydantic import Field, field_validator
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import Link
@@ -119,8 +120,26 @@ async def _after(
         return await client.request(request.key)
 
 
+class LabeledLink(Link):
+    """A page that helps to judge the request."""
+
+    name: str = Field(
+        description="Letters, digits, hyphens and spaces, for example Grafana memory.",
+        max_length=63,
+    )
+
+    @field_validator("name")
+    @classmethod
+    def _with_hyphens(cls, name: str) -> str:
+        """Replace spaces, because a stored name is one word."""
+        stored = "-".join(name.split())
+        if not re.fullmatch("[A-Za-z0-9-]+", stored):
+            raise ValueError("use only ASCII letters, digits, hyphens and spaces")
+        return stored
+
+
 Links = Annotated[
-    tuple[Link, ...],
+    tuple[LabeledLink, ...],
     Field(description="Links for approvers. list_operations shows the required ones."),
 ]
 

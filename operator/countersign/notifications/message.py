@@ -260,7 +260,7 @@ def _notification(
         namespace=namespaces[0],
         namespaces=namespaces,
         operation_type=status.operation or "unknown",
-        target=one_line(status.target or "unknown"),
+        target=one_line(request.targets or "unknown"),
         signers=_signers(request),
         required_signatures=required,
         affected_pods=max(estimate.affected_pods, measured.pods),

@@ -46,7 +46,6 @@ from countersign.operations.objects.gitops import GITOPS_MANAGERS, HELM, deploys
 from countersign.operations.objects.managed_fields import (
     entries_of,
     is_autoscaled,
-    is_kubectl,
     omits_any,
     taken_fields,
     without_possible_defaults,
@@ -117,12 +116,6 @@ class Apply(DryRunOperation):
         if manager := next(managers, None):
             return f"it takes ownership of fields from {clip(manager, _MANAGER_LIMIT)}"
         return None
-
-    def conflicted_before_0_8(self, draft: Draft) -> bool:
-        if self.parameters.force_conflicts or not (draft.live and draft.after):
-            return False
-        managers = {manager for manager, _ in taken_fields(draft.live, draft.after)}
-        return any(not (self._is_client_side and is_kubectl(manager)) for manager in managers)
 
     @property
     def only_creates(self) -> bool:

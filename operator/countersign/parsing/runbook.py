@@ -225,7 +225,7 @@ def sleep(words: Sequence[str]) -> Wait:
 def kubectl_get(arguments: Arguments) -> Wait:
     """Parse a ``kubectl get`` of named objects, which fails unless all of them exist."""
     reject_other_flags(arguments, _GET_FLAGS)
-    return Wait.until_created(_targets(arguments), seconds=0)
+    return Wait(until="exists", seconds=0, targets=_targets(arguments))
 
 
 def kubectl_wait(arguments: Arguments) -> Wait:
@@ -237,7 +237,7 @@ def kubectl_wait(arguments: Arguments) -> Wait:
     )
     seconds = _KUBECTL_WAIT_SECONDS if timeout is None else timeout
     if wanted.lower() == "create":
-        return Wait.until_created(targets, seconds)
+        return Wait(until="exists", seconds=seconds, targets=targets)
     if wanted.lower() == "delete":
         return Wait(until="deleted", seconds=seconds, targets=targets)
     if wanted.startswith("jsonpath="):

@@ -61,7 +61,7 @@ class RequestFacts:
     steps: frozenset[str] = frozenset()
     undoes: str | None = None
     parts: tuple[RequestFacts, ...] = ()
-    """For a plan of format 3, the facts about each step, with that step's risk."""
+    """For a sequence, the facts about each step, with that step's risk."""
     implied: tuple[RequestFacts, ...] = ()
     """What can run in addition to the steps: their rollbacks, and deletions of stuck pods."""
     reached: frozenset[str] = frozenset()
@@ -268,8 +268,7 @@ def past_approval(
             urls=frozenset(check.page for check in plan.safeguards.url_checks),
             changed_until=steps_ended or (None if running else known.last_active),
         )
-    stored = None if request.is_single_action else request.progress  # A single action never waits.
-    wait = stored.later_requests if stored else None
+    wait = request.progress.later_requests if request.progress else None
     is_guarding = running and not (request.has_planned_downtime or request.awaited_request)
     return replace(
         known,

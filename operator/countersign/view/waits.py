@@ -32,10 +32,10 @@ _REASONS = {
 
 
 def _what(wait: Wait) -> Phrase:
-    if wait.exists and not wait.seconds:
+    if wait.until == "exists" and not wait.seconds:
         exists = Phrase("checks that {objects} exists.", "checks that {objects} exist.")
         return exists.of(count=len(wait.targets), objects=wait.described)
-    end = _WAITS.get(wait.goal, _WAITS[wait.until]).of(
+    end = _WAITS[wait.until].of(
         objects=wait.described,
         condition=wait.condition or "",
         duration=format_duration(timedelta(seconds=wait.seconds)),

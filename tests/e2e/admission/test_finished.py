@@ -81,6 +81,7 @@ ONLY_WHILE_OPEN = {
     "waitingForRequest",
     "ownApproval",
     "policyGroups",
+    "observedGeneration",
 }
 WITH_OWN_RULES = {"uid", "phase", "conditions"}
 
@@ -139,10 +140,29 @@ def test_the_conditions_of_the_outcome_are_final(finished: Request) -> None:
         [*others, condition("Finished", lastTransitionTime=LATER)],
         [condition("Finished", lastTransitionTime=LATER), *CONDITIONS],
         [*CONDITIONS, condition("Verified")],
+        [*CONDITIONS, condition("Reconciling")],
     ):
-        assert "only the conditions Reverted and Recorded" in invalid(
+        assert "only the conditions Reverted, Recorded, Ready" in invalid(
             finished.set_status(conditions=conditions)
         )
+
+
+READY = [*CONDITIONS, condition("Ready")]
+STALLED = [*CONDITIONS, condition("Ready", status="False"), condition("Stalled")]
+
+
+def test_the_readiness_of_a_success_can_follow_its_health(finished: Request) -> None:
+    for conditions in (READY, STALLED, READY):
+        accepted(finished.set_status(conditions=conditions))
+
+
+@pytest.mark.parametrize("phase", ["Failed", "Denied", "Expired", "Cancelled"])
+def test_no_other_end_can_be_made_to_pass(proposed: Request, phase: str) -> None:
+    accepted(proposed.set_status(phase=phase, conditions=CONDITIONS))
+    assert "cannot become Ready" in invalid(proposed.set_status(conditions=READY))
+    accepted(proposed.set_status(conditions=STALLED))
+    for conditions in (READY, CONDITIONS, [*READY, condition("Stalled")]):
+        assert "stays Stalled" in invalid(proposed.set_status(conditions=conditions))
 
 
 def test_what_is_learned_later_can_be_written(finished: Request) -> None:

@@ -102,7 +102,7 @@ class TestProposing:
         body = request_object("fix", action=ACTION)
         body["status"] = {"phase": "Approved", "riskLevel": "low", "plan": plan_of(DIGEST)}
         accepted(Caller(cluster, "agent").create(body, namespace))
-        assert "status" not in Request(cluster, namespace, "fix").get()
+        assert Request(cluster, namespace, "fix").get()["status"] == {"observedGeneration": -1}
 
     def test_eve_can_read_and_not_propose(self, cluster: Cluster, namespace: str) -> None:
         cluster.kubectl("get", "approvals", "--namespace", namespace, user="eve")

@@ -91,17 +91,6 @@ def test_a_file_has_the_risk_of_the_patch_with_the_same_effect(team, tool):
     assert condition(team.ended(f"{name}-server-side"), "Executed")["status"] == "True"
 
 
-def test_a_later_step_that_takes_the_fields_of_a_tool_needs_format_8(team):
-    web, api = (workload("Deployment", name, replicas=0) for name in ("web", "api"))
-    team.patch("Deployment", "api", api, form="apply", manager="argocd-controller")
-    api["spec"]["template"]["spec"]["containers"][0]["image"] = "example/web:2"
-    formats = {}
-    for name, objects in {"first": (api, web), "later": (web, api)}.items():
-        team.propose(name, operation=apply(*objects))
-        formats[name] = team.planned(name)["plan"]["steps"][-1]["format"]
-    assert formats == {"first": 2, "later": 8}
-
-
 def test_a_file_warns_that_the_fields_of_a_server_side_tool_stay(team):
     def with_env(*env):
         return deployment("web", {"env": list(env)}, {})

@@ -27,7 +27,9 @@ def is_restarted(team: Team, name: str) -> bool:
 
 
 def outcomes(status: JsonObject) -> list[tuple[str, str]]:
-    return [(each["target"], each["outcome"]) for each in status["result"]["steps"]]
+    targets = (step["target"] for step in status["plan"]["steps"])
+    states = {each["step"]: each["state"] for each in status["progress"]["steps"]}
+    return [(f"{t['kind']}/{t['name']}", states.get(at, "NotRun")) for at, t in enumerate(targets)]
 
 
 def test_several_objects_are_changed_in_the_order_of_the_request(

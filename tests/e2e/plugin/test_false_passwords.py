@@ -29,7 +29,6 @@ def test_the_error_shows_the_option_and_no_policy_approves_the_statement(people:
 
     people.run("agent", "propose", action, "--name=fix", "--not-password=STOP_TOKEN")
     status = team.when("fix", lambda status: status.get("missingSignatures"))
-    assert [step["format"] for step in planned_steps(status)] == [7]
     shown = " ".join(people.run("carol", "show", "fix").out.split())
     assert "states that there is no password in STOP_TOKEN" in shown
     assert "end-of-text" in shown

@@ -63,7 +63,7 @@ def test_they_break_the_glass_without_reading_the_policy(people: People, is_own)
     rules = {"groups": ["named"], **(own if is_own else {})}
     apply_policy(team, signatures=2, breakGlass=rules, rollbackOnFailure=True, observeFor="1s")
     if is_own:
-        assert zoe(people, "propose", SCALE, "--name=it", "--wait").status == 0
+        assert zoe(people, "propose", SCALE, "--name=it", "--wait", "--for=planned").status == 0
     else:
         proposed(team)
     said = zoe(people, "approve", "it", "--yes", "--break-glass", "-m", "No one answers.")

@@ -67,7 +67,7 @@ def test_kubectl_countersign_proposes_approves_waits_and_undoes(people: People) 
     """The real executable, found by kubectl, with its output in a pipe."""
     place = people.team.namespace
     why = ("-d", "Sale at 20:00.", "--link", "graph=https://grafana.example/d/web?orgId=1")
-    proposed = people.kubectl("agent", "propose", SCALE, *why, "--wait")
+    proposed = people.kubectl("agent", "propose", SCALE, *why, "--wait", "--for=planned")
     assert proposed.status == Exit.DONE, proposed
     name = name_of(proposed)
     assert name.startswith("scale-web-")
@@ -409,7 +409,7 @@ def test_setup_prepares_a_namespace_and_can_be_repeated(cluster: object, operato
         assert done.status == Exit.DONE, done
         assert "rolebinding.rbac.authorization.k8s.io/countersign-can-restart-and-scale" in done.out
     eventually(team.has_rights, what="the account's rights to be in force")
-    assert people.run("agent", "propose", RESTART, "--wait").status == Exit.DONE
+    assert people.run("agent", "propose", RESTART, "--wait", "--for=planned").status == Exit.DONE
 
     other_image = "kubectl set image deployment/web main=example/web:2"  # RBAC sees a patch too.
     refused = people.run("agent", "propose", other_image, "--wait")
@@ -422,7 +422,7 @@ def test_setup_prepares_a_namespace_and_can_be_repeated(cluster: object, operato
     assert "once this is applied: RestartRollout, SetImage, Scale." in printed.err
     team.kubectl("apply", "-f", "-", input=printed.out)
     for action in (RESTART, other_image):
-        assert people.run("agent", "propose", action, "--wait").status == Exit.DONE
+        assert people.run("agent", "propose", action, "--wait", "--for=planned").status == Exit.DONE
 
 
 def test_setup_leaves_a_namespace_that_was_prepared_by_hand(people: People) -> None:
@@ -571,7 +571,10 @@ def test_the_plugin_fills_in_what_an_api_server_without_defaults_leaves_out(peop
     team.kubectl("delete", "mutatingadmissionpolicybinding", "countersign-defaults")
     try:
         eventually(lambda: "requestedBy is empty" in _proposed_by_hand(team), what="it to be off")
-        assert people.run("agent", "propose", RESTART, "--name", "r", "--wait").status == Exit.DONE
+        assert (
+            people.run("agent", "propose", RESTART, "--name", "r", "--wait", "--for=planned").status
+            == Exit.DONE
+        )
         assert people.run("alice", "approve", "r", "-y").status == Exit.DONE
         team.ended("r")
         request = team.request("r")

@@ -79,7 +79,9 @@ def test_objects_in_a_file_are_proposed_instead_of_applied(
     team = Team.new(cluster, "all")
     people = People(team)
     text = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\ndata: {colour: blue}\n"
-    proposed = people.kubectl("agent", "propose", "-f", "-", "--name", "file", "--wait", input=text)
+    proposed = people.kubectl(
+        "agent", "propose", "-f", "-", "--name", "file", "--wait", "--for=planned", input=text
+    )
     assert proposed.status == Exit.DONE, proposed
     assert f"Create ConfigMap {team.namespace}/settings" in proposed.out
 

@@ -63,7 +63,7 @@ def test_the_emergency_stop_holds_the_next_step_until_it_is_lifted(team: Team, s
     assert status["message"] == (
         f"Applied: step 1. Waiting before step 2. Suspended by policy {policy}: Incident 42."
     )
-    assert (replicas(team, "web", "db"), "progress" in status) == ([2, 1], "steps" in spec)
+    assert (replicas(team, "web", "db"), "progress" in status) == ([2, 1], True)
     team.assert_event("fix", "Suspended")
     delete_policies(team)
     assert (team.ended("fix")["phase"], replicas(team, "web", "db")) == ("Succeeded", [2, 2])

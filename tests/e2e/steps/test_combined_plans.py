@@ -56,7 +56,6 @@ def test_a_later_step_changes_an_object_that_an_earlier_one_creates(team):
     status = succeeds(team, steps=[apply(workload("Deployment")), *later])
     assert env_of(team.get("Deployment", "web")) == {"A": "1"}
     assert "Step 2 is not validated" in status["plan"]["warnings"][0]
-    assert {step["format"] for step in planned_steps(status)} == {4}
 
 
 def test_an_object_is_deleted_and_created_again_with_an_immutable_field(team):
@@ -115,7 +114,7 @@ def test_the_pods_that_use_a_config_map_are_observed(team):
     team.add(config_map(), web)
     patch = """patch configmap/settings -p '{"data": {"new": "1"}}'"""
     team.propose("repair", **kubectl(patch, rollbackOnFailure=True))
-    assert planned_steps(team.planned("repair"))[0]["format"] == 5
+    team.planned("repair")
     team.approve("repair")
     team.when("repair", lambda status: status.get("progress", {}).get("observedSince"))
     state = {"waiting": {"reason": "CrashLoopBackOff"}}

@@ -55,7 +55,6 @@ def test_an_autoscaler_does_not_end_the_hold_on_an_image(team):
 
     plan = held(team, "fix", SET_IMAGE, scale(2))["plan"]
     assert "cannot keep spec.replicas" in plan["warnings"][1]
-    assert plan["steps"][-1]["format"] == 5
     scaled = {"spec": {"replicas": 3}}
     team.patch("Deployment", "web", scaled, sub="scale", manager="kube-controller-manager")
     assert values(sync(team)) == (1, V2)

@@ -77,7 +77,12 @@ def test_only_an_approved_request_starts_a_hold_and_only_its_users_end_it(team: 
     assert lines(ask(team, "admin", "Deployment", "forged", own).accepted()) == []
 
     people = People(team)
-    assert people.run("agent", "propose", scale(3), "--name=r", "--hold=1h", "--wait").status == 0
+    assert (
+        people.run(
+            "agent", "propose", scale(3), "--name=r", "--hold=1h", "--wait", "--for=planned"
+        ).status
+        == 0
+    )
     team.approve("r")
     team.when("r", lambda status: "hold" in status)
     live = team.get("Deployment", "web")

@@ -44,15 +44,15 @@ def test_a_deletion_fails_at_its_own_timeout(shop):
     held["metadata"]["finalizers"] = ["example.com/backup"]
     shop.create(held)
     status = shop.executed("fix", action="kubectl delete configmap held --timeout=2s")
-    assert [(s["format"], s["timeoutSeconds"]) for s in planned_steps(status)] == [(6, 2)]
+    assert [step["timeoutSeconds"] for step in planned_steps(status)] == [2]
     assert "did not complete within 2 s (--timeout)" in status["message"]
 
 
 @pytest.mark.parametrize("flags", ["", "--timeout=0", "--timeout=9s --wait=false"])
-def test_a_deletion_that_kubectl_would_not_time_out_keeps_its_format(shop, flags):
+def test_a_deletion_that_kubectl_would_not_time_out_has_no_timeout_of_its_own(shop, flags):
     shop.create(config_map("old"))
     shop.propose("fix", action=f"kubectl delete configmap old {flags}")
-    assert [step["format"] for step in shop.planned("fix")["plan"]["steps"]] == [2]
+    assert [step.get("timeoutSeconds") for step in planned_steps(shop.planned("fix"))] == [None]
 
 
 @pytest.mark.extended

@@ -9,7 +9,7 @@ from flask import request
 
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.recommended_team import GUIDES
-from tests.support.cluster.steps import planned_steps, steps
+from tests.support.cluster.steps import steps
 from tests.support.cluster.url_checks import FIX, is_changed, once_warned
 from tests.support.objects.workloads import workload
 from tests.support.services.applications import PUBLIC_HOST, django_shop, limited_shop, serving
@@ -44,7 +44,6 @@ def test_django_needs_two_headers_and_a_bad_release_is_then_rolled_back(shop):
         once_warned(shop, 2)
         shop.propose("bad", **steps(FIX))
         planned = shop.planned("bad")
-        assert [step["format"] for step in planned_steps(planned)] == [8]
         bare, host = planned["plan"]["warnings"]
         assert ("URL bare" in bare, "(HTTP status 400)" in bare) == (True, True)
         assert ("URL host" in host, "(HTTP status 301)" in host) == (True, True)

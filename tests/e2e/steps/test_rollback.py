@@ -289,10 +289,7 @@ def test_the_requester_cannot_avoid_a_required_rollback_by_canceling(team, user,
     team.add(workload("Deployment"))
     apply_policy(team, **ROLLBACK)
     status = observed(team, action=QUEUE, rollbackOnFailure=None, observeFor=None)
-    assert (
-        status["plan"]["safeguards"]["rollbackRequired"],
-        planned_steps(status)[0]["format"],
-    ) == (True, 5)
+    assert status["plan"]["safeguards"]["rollbackRequired"]
     assert People(team).run(user, "cancel", "fix").status == 0
     team.ended("fix")
     delete_policies(team)

@@ -69,11 +69,7 @@ def test_a_repair_that_passes_its_test_stays_and_only_the_repair_can_be_undone(s
     options = ("--name", "fix", "--rollback-on-failure", "--observe-for", "1s")
     assert people.run("agent", "propose", text, *options).status == 0
     planned = planned_steps(shop.planned("fix"))
-    assert [(step["format"], "undo" in step) for step in planned] == [
-        (6, False),
-        (6, True),
-        (6, False),
-    ]
+    assert ["undo" in step for step in planned] == [False, True, False]
     shown = people.run("alice", "show", "fix").out
     assert shown.count("runs once:") == 2
     assert "runs once, is stopped after 5m, and is not rolled back." in " ".join(shown.split())
@@ -84,7 +80,7 @@ def test_a_repair_that_passes_its_test_stays_and_only_the_repair_can_be_undone(s
     assert is_fixed(shop)
     assert not pod_of_test(shop)
     assert people.run("agent", "undo", "fix", "--name", "back").status == 0
-    [undo] = [step for step in shop.planned("back")["plan"]["steps"] if "format" in step]
+    [undo] = planned_steps(shop.planned("back"))
     assert undo["target"]["name"] == "web"
 
 
@@ -130,7 +126,7 @@ def test_a_failed_test_stops_the_later_steps_even_without_verification(shop):
 @pytest.mark.parametrize(("action", "phase"), [(PASSES, "Succeeded"), (FAILS, "Failed")])
 def test_a_test_can_be_the_only_action(shop, action, phase):
     status = shop.executed("fix", action=action)
-    assert (status["phase"], planned_steps(status)[0]["format"]) == (phase, 6)
+    assert status["phase"] == phase
     assert "undo" not in status
     assert not pod_of_test(shop)
 

@@ -6,7 +6,7 @@ import pytest
 
 from countersign.api.approval_request_status import LISTED_COMMAND, WITHOUT_COMMANDS
 from countersign.api.incident import OPEN_INCIDENTS
-from countersign.cluster.connection import Call, narrowed_pages
+from countersign.cluster.connection import pages, selecting
 from countersign.cluster.interface import ObjectPath
 from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL, PLURAL
 from tests.support.cluster.caller import request_object
@@ -14,16 +14,16 @@ from tests.support.harnesses.contract import OpenNamespace
 
 
 @pytest.mark.oldest
-async def test_objects_without_the_field_stay_and_an_unknown_selector_has_no_effect(
+async def test_objects_without_the_field_stay(
     open_namespace: OpenNamespace,
 ) -> None:
     async with open_namespace(operator=True) as opened:
         admin, namespace = opened.admin, opened.namespace
 
         async def names(plural: str, fields: str) -> set[str]:
-            call = Call("GET", ObjectPath(API_VERSION, plural, namespace).url)
-            pages = [page async for page in narrowed_pages(opened.connection, call, fields)]
-            return {item["metadata"]["name"] for page in pages for item in page["items"]}
+            call = selecting(ObjectPath(API_VERSION, plural, namespace).url, fields)
+            found = [page async for page in pages(opened.connection, call)]
+            return {item["metadata"]["name"] for page in found for item in page["items"]}
 
         for name in ("change", "command"):
             admin.create(request_object(name, action="x"), namespace).accepted()
@@ -39,4 +39,3 @@ async def test_objects_without_the_field_stay_and_an_unknown_selector_has_no_eff
         assert await names(PLURAL, WITHOUT_COMMANDS) == {"change"}
         assert await names(PLURAL, f"{LISTED_COMMAND}=true") == {"command"}
         assert await names(INCIDENT_PLURAL, OPEN_INCIDENTS) == {"new", "open"}
-        assert await names(PLURAL, "status.colour=blue") == {"change", "command"}

@@ -24,7 +24,7 @@ def evidence(status: JsonObject) -> str:
 
 def step_report(status: JsonObject) -> str:
     """What the operator saw of the only step of a request."""
-    [step] = status.get("progress", status["result"])["steps"]
+    [step] = status["progress"]["steps"]
     return str(step["message"])
 
 

@@ -53,10 +53,7 @@ def partial_repair(team: Team) -> JsonObject:
 
 
 def planned_steps(status: JsonObject) -> list[JsonObject]:
-    """The steps of a stored plan of format 3, without the guard."""
-    guard, *own = status["plan"]["steps"]
-    assert "format" not in guard
-    return own
+    return list(status["plan"]["steps"])
 
 
 def changes(status: JsonObject) -> list[list[tuple[str | None, str | None]]]:

@@ -17,17 +17,20 @@ from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.execution import status as execution_status
 from countersign.lifecycle.execution.status import Ending
 from countersign.lifecycle.followups.tasks import with_tasks
+from countersign.operations.impact.affected_workloads import changes_workload
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import OPERATIONS, Draft, Operation
 from countersign.operations.model.plan import ObjectReference, Plan, PlanStep, plan_digest
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.target import Target
+from countersign.operations.model.workloads import Affected
 from countersign.operations.scale import ScaleParameters
 from countersign.policy.approval_policy import ParsedPolicy, parse_policy
 from countersign.policy.assessment import PolicyContext, assess
 from countersign.policy.decision import Approve
 from countersign.policy.facts import PastApproval, RequestFacts, TargetRef
 from countersign.policy.match import NamespaceLabels
+from countersign.schema.notices import Notice
 from tests.support.virtual_time import START
 
 JsonObject = dict[str, Any]
@@ -85,8 +88,19 @@ def plan(of: Operation | None = None, *, revision: int = 1, **of_step: Any) -> P
     return plan_of(step(of, **of_step), revision=revision)
 
 
+def _with_affects(of: PlanStep) -> PlanStep:
+    own = (Affected(name=of.described, how="Spec"),) if changes_workload(of) else ()
+    return of.model_copy(update={"affects": own}) if of.affects is None else of
+
+
+def with_warnings(of: Plan, *texts: str) -> Plan:
+    notices = tuple(Notice.of("SideEffect", text) for text in texts)
+    return of.model_copy(update={"warnings": texts, "notices": notices or None})
+
+
 def plan_of(*steps: PlanStep, revision: int = 1) -> Plan:
-    """A plan of these steps."""
+    """A plan of these steps, each of which affects the workload that it changes."""
+    steps = tuple(map(_with_affects, steps))
     return Plan(
         digest=plan_digest(steps, revision),
         revision=revision,

@@ -15,7 +15,7 @@ from countersign.notifications.message import Notification, message_about, messa
 from countersign.notifications.protection import Message
 from countersign.notifications.request_updates import news_since
 from countersign.operations.model.change import Change
-from tests.support.objects.builders import RESTART_WEB, plan, planned, request
+from tests.support.objects.builders import RESTART_WEB, plan, planned, request, with_warnings
 from tests.support.virtual_time import START
 
 HOSTILE = (
@@ -76,7 +76,7 @@ def hostile(text: str = HOSTILE, **fields: Any) -> Notification:
         Change(field=f"{text[:200]}.runAsUser", before=text[:900], after="0"),
         *(Change(field=f"data.key{at}", after=f"```\n{text[:900]}") for at in range(9)),
     )
-    risky = plan(changes=changes, summary=text).model_copy(update={"warnings": (text[:1024],) * 8})
+    risky = with_warnings(plan(changes=changes, summary=text), *(text[:1024],) * 8)
     made = message_after(of, planned(of, risky), text)
     assert made is not None
     return made.model_copy(update={"error": text * 5, "message": text * 5, **fields})

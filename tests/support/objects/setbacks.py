@@ -7,7 +7,7 @@ from countersign.api.status import UndoneStep
 from countersign.evidence.setbacks import memory_of
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import OPERATIONS
-from countersign.operations.model.plan import STEPS_FORMAT, PlanStep
+from countersign.operations.model.plan import SEQUENCE_FORMAT, PlanStep
 from countersign.operations.model.target import Target
 from tests.support.objects.builders import after, plan_of, request, step
 
@@ -52,7 +52,7 @@ def ran(
     **spec,
 ) -> ApprovalRequest:
     """A request whose steps have run ``at`` seconds after the start, with its memory."""
-    planned = plan_of(*(own.model_copy(update={"format": STEPS_FORMAT}) for own in steps))
+    planned = plan_of(*(own.model_copy(update={"format": SEQUENCE_FORMAT}) for own in steps))
     planned = planned.model_copy(update={"tries_again": spec.pop("tries_again", None)})
     entries = [
         {"step": index, "state": "Succeeded", "changed": True, "started_at": after(at)}

@@ -1,7 +1,7 @@
 """What Countersign offers to programs, as plain data, and what of it a later version has broken.
 
-``tests/compat/promises`` has a folder for each release. To record the version in pyproject.toml,
-run ``.venv/bin/python -m tests.support.releases.promises``.
+``tests/compat/promises`` has the interfaces of the latest release. To replace them with those of
+this checkout, run ``.venv/bin/python -m tests.support.releases.promises``.
 """
 
 from __future__ import annotations
@@ -10,10 +10,8 @@ import asyncio
 import inspect
 import json
 import re
-import tomllib
 from collections.abc import Callable, Collection, Iterable, Iterator
 from enum import EnumType
-from importlib import import_module
 from pathlib import Path
 from typing import Any, Literal, get_args, get_origin
 
@@ -38,10 +36,6 @@ from tests.support.objects.manifests import MANIFESTS, documents
 JsonObject = dict[str, Any]
 ROOT = Path(__file__).parents[3]
 FOLDER = ROOT / "tests" / "compat" / "promises"
-RELEASES = sorted(
-    (each.name for each in FOLDER.iterdir() if each.is_dir()),
-    key=lambda version: [int(number) for number in version.split(".")],
-)
 _FIELD = re.compile(r"has\(self\.(\w+)\)")
 INTERFACES: dict[str, Callable[[], JsonObject]] = {}
 
@@ -52,15 +46,10 @@ def _interface(read: Callable[[], JsonObject]) -> Callable[[], JsonObject]:
 
 
 def broken_promises(name: str) -> list[str]:
-    """What an interface lacks of any release, unless that release's exceptions.yaml explains it."""
-    now = offered(name)
-    return [
-        f"since {release}: {each}"
-        for release in RELEASES
-        if (promised := _written(release, name))
-        for each in missing(promised, now)
-        if not any(part in each for part in _written(release, "exceptions"))
-    ]
+    """What an interface lacks of the latest release, unless exceptions.yaml explains it."""
+    exceptions = _written("exceptions")
+    lacking = missing(_written(name), offered(name))
+    return [each for each in lacking if not any(part in each for part in exceptions)]
 
 
 def offered(name: str) -> JsonObject:
@@ -68,15 +57,8 @@ def offered(name: str) -> JsonObject:
     return dict(json.loads(json.dumps(INTERFACES[name]())))
 
 
-def _written(release: str, name: str) -> JsonObject:
-    """An interface of a release; empty if that release has no record of it."""
-    file = FOLDER / release / f"{name}.yaml"
-    return (yaml.load(file.read_text("utf-8"), yaml.CSafeLoader) or {}) if file.exists() else {}
-
-
-def _ever_written(name: str) -> JsonObject:
-    """The entries that any release has for an interface."""
-    return {key: each for release in RELEASES for key, each in _written(release, name).items()}
+def _written(name: str) -> JsonObject:
+    return yaml.load((FOLDER / f"{name}.yaml").read_text("utf-8"), yaml.CSafeLoader) or {}
 
 
 def missing(old: Any, new: Any, where: str = "") -> Iterator[str]:
@@ -233,7 +215,7 @@ def chart() -> JsonObject:
 @_interface
 def actions() -> JsonObject:
     """The operations that texts mean."""
-    found = {text: parse(text) for text in _ever_written("actions")}
+    found = {text: parse(text) for text in _written("actions")}
     return {text: each.to_json() for text, each in found.items() if isinstance(each, Operation)}
 
 
@@ -272,16 +254,8 @@ def metrics() -> JsonObject:
 
 @_interface
 def python() -> JsonObject:
-    """The public names, and what the first release had in the modules of ``countersign.client``."""
-    known = _ever_written("python") | {client.__name__: client.__all__}
-    return {
-        module: {
-            name: _named(getattr(import_module(module), name))
-            for name in names
-            if hasattr(import_module(module), name)
-        }
-        for module, names in known.items()
-    }
+    """The public names."""
+    return {client.__name__: {name: _named(getattr(client, name)) for name in client.__all__}}
 
 
 def _named(thing: Any) -> JsonObject:
@@ -329,7 +303,7 @@ def schema(node: JsonObject, use: Use, definitions: JsonObject | None = None) ->
     if reference := node.get("$ref"):
         node = {**definitions[reference.rpartition("/")[2]], **node}
     choices, required = node.get("enum", []), node.get("required")
-    # An older operator rejects only requests for new operations.
+    # Only requests for a new operation have it.
     may_grow = use == "input" or set(choices) == OPERATIONS.keys()
     options = [schema(each, use, definitions) for each in node.get("anyOf", ())]
     inner = {name: node.get(name) for name in ("items", "additionalProperties")}
@@ -410,6 +384,10 @@ def _object(item: JsonObject) -> JsonObject:
 # --- Writing --------------------------------------------------------------------------------------
 
 _SHARED_LENGTH = 60
+_NO_EXCEPTIONS = """\
+# What this version breaks on purpose, as the test says it or a part of that, and why. Each break
+# that a program can notice needs an upgrade step in CHANGELOG.md.
+"""
 
 
 def _shared(value: Any, known: dict[str, Any]) -> Any:
@@ -421,9 +399,7 @@ def _shared(value: Any, known: dict[str, Any]) -> Any:
 
 
 if __name__ == "__main__":
-    _project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
-    _release = FOLDER / _project["version"]
-    _release.mkdir(exist_ok=True)
+    (FOLDER / "exceptions.yaml").write_text(_NO_EXCEPTIONS, "utf-8")
     for _name in INTERFACES:
         _text = yaml.safe_dump(
             _shared(offered(_name), {}),
@@ -432,4 +408,4 @@ if __name__ == "__main__":
             width=120,
             default_flow_style=None,
         )
-        (_release / f"{_name}.yaml").write_text(_text, "utf-8")
+        (FOLDER / f"{_name}.yaml").write_text(_text, "utf-8")

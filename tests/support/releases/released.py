@@ -32,6 +32,7 @@ RELEASES = {
     "0.8.0": "b6c0a774d7bd72dbba593d1dfc74647b29bfbf59",
     "0.9.0": "f64b74f52a068e8936f14aabd5a6dd083b5e85b8",
     "0.10.0": "a424e7d9baf442b27c3c1c12ce10834d03c07cef",
+    "0.11.0": "8cac6400e46266671439bcfcd4602096ef610f24",
 }
 """The commit of each release, oldest first."""
 FIRST, *_, LATEST = RELEASES
@@ -51,6 +52,8 @@ BEFORE_REPORTS = (*BEFORE_FORMAT_8, "0.8.0")
 """The releases without reports of controllers, and without waits for later requests."""
 BEFORE_PIPELINES = (*BEFORE_REPORTS, "0.9.0")
 """The releases without ``propose --if-changed``, and without the health of a dry run."""
+BEFORE_MEMORY = (*BEFORE_PIPELINES, "0.10.0")
+"""The releases without ``status.memory``, and without the annotations of a pipeline's runs."""
 ROOT = Path(__file__).parents[3]
 
 

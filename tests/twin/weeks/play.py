@@ -390,24 +390,19 @@ def _awaits_approvers(item: JsonObject) -> bool:
     return status.get("phase") == "Pending" and is_planned and is_decided
 
 
-def _steps(status: JsonObject) -> list[JsonObject]:
-    """Return the steps of a plan, without the one that only stops older operators."""
-    steps = status["plan"]["steps"]
-    return [step for step in steps if not step["target"]["name"].startswith("requires-countersign")]
-
-
 def _changed_objects(status: JsonObject) -> set[tuple[str, str]]:
-    return {(s["target"]["kind"], s["target"]["name"]) for s in _steps(status) if s.get("changes")}
+    return {
+        (s["target"]["kind"], s["target"]["name"])
+        for s in status["plan"]["steps"]
+        if s.get("changes")
+    }
 
 
 def _objects_in_place(status: JsonObject) -> set[tuple[str, str]]:
     """Return the objects that a request has written, and that its rollback has not restored."""
-    progress, steps = status.get("progress"), _steps(status)
-    if progress is None:
-        written = {at for at, step in enumerate(status["result"]["steps"]) if step.get("changed")}
-    else:
-        written = {entry["step"] for entry in progress.get("steps", ()) if entry.get("changed")}
-        written -= {entry["step"] for entry in progress.get("rollback", ()) if entry.get("changed")}
+    progress, steps = status["progress"], status["plan"]["steps"]
+    written = {entry["step"] for entry in progress.get("steps", ()) if entry.get("changed")}
+    written -= {entry["step"] for entry in progress.get("rollback", ()) if entry.get("changed")}
     applies = (steps[at] for at in written if steps[at]["operation"]["type"] == "Apply")
     return {(step["target"]["kind"], step["target"]["name"]) for step in applies}
 

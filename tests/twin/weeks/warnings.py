@@ -67,7 +67,6 @@ class Record:
             for step in self.status["plan"]["steps"]
             for change in step.get("changes", ())
             if step["target"]["kind"] in ("Deployment", "ConfigMap")
-            if not step["target"]["name"].startswith("requires-countersign")
             if not any(word in change["field"] for word in _ROUTINE)
         }
 

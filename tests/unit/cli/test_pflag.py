@@ -73,7 +73,7 @@ def test_arguments_after_dashes_are_not_options() -> None:
         "-n=shop",
         "-A=true",
     ]
-    assert read("propose", "-f", "-") == {"file": ["-"], "timeout": "5m", "goal": "planned"}
+    assert read("propose", "-f", "-") == {"file": ["-"], "timeout": "5m", "goal": "end"}
     assert "browser" not in read("ui", "--browser=false")
     assert "browser" not in read("ui", "--no-browser")
     assert read("ui", "--no-browser=false")["browser"]

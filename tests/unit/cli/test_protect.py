@@ -194,20 +194,6 @@ def test_without_the_admission_policy_protection_can_only_be_ended(
     assert invoke(["protect", "shop", "--off"]) == Exit.DONE
 
 
-def test_subjects_that_an_older_policy_rejects_are_not_listed_as_passing(
-    cluster: ProtectedCluster, api: StoringApi, capsys: Output
-) -> None:
-    policies = f"{ADMISSION}/validatingadmissionpolicies"
-    older = {"validations": [{"expression": "request.userInfo.username in variables.writers"}]}
-    cluster.lists[policies] = [{**each, "spec": older} for each in cluster.lists[policies]]
-    cluster.grant(EDIT, "User:eks:scheduler")
-    assert invoke(["protect", "shop", "--writer", "user:ci"]) == Exit.REFUSED
-    out, err = capsys.readouterr()
-    assert "would be rejected:\n  user ci\n  user eks:scheduler\n" in out
-    assert "Upgrade Countersign first" in err
-    assert api.patches == []
-
-
 def test_an_effect_that_cannot_be_checked_is_not_claimed(
     cluster: ProtectedCluster, capsys: Output
 ) -> None:

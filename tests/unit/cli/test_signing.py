@@ -11,7 +11,7 @@ import pytest
 from countersign.cli.plugin.app import invoke
 from countersign.cli.plugin.exits import Exit
 from countersign.client import waiting
-from tests.support.fakes.api_over_http import GROUP, StoringApi
+from tests.support.fakes.api_over_http import StoringApi
 from tests.support.for_each import for_each
 from tests.support.harnesses.terminals import Terminal
 from tests.support.objects.builders import DIGEST, OTHER, item, signed_by
@@ -130,9 +130,8 @@ def test_an_identical_signature_is_not_sent_again(
 def test_a_signature_without_a_required_comment_is_not_sent(
     api: StoringApi, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    policy = {"metadata": {"name": "talk"}, "spec": {"require": {"comment": True}}}
-    api.objects[f"{GROUP}/approvalpolicies/talk"] = policy
-    api.put("approvalrequests", item(status={"policies": [{"name": "talk", "digest": "0"}]}))
+    missing = [{"count": 1, "what": "any approver", "comment": True}]
+    api.put("approvalrequests", item(status={"missingSignatures": missing}))
     for silent in ([], ["-m", " "]):
         assert invoke(["approve", "scale-web", "-y", *silent]) == Exit.REFUSED
         assert "requires a comment for shop/scale-web: add -m TEXT." in capsys.readouterr().err

@@ -21,7 +21,7 @@ from countersign.text.suggestions import set_cluster_name
 from tests.support.fakes.api_over_http import StoringApi, served
 from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
-from tests.support.objects.builders import incident, item
+from tests.support.objects.builders import item
 
 # --- Permissions ----------------------------------------------------------------------------------
 
@@ -130,13 +130,6 @@ async def test_only_server_side_apply_takes_over_fields_of_others() -> None:
         {"fieldManager": "alice", "force": "true"},
         {"fieldManager": "alice"},
     )
-
-
-async def test_incidents_are_open_until_they_are_resolved() -> None:
-    phases = {"new": {}, "open": {"phase": "Open"}, "over": {"phase": "Resolved"}}
-    items = [incident(name=name, status=status).to_json() for name, status in phases.items()]
-    found = await Server({"items": [*items, {"metadata": {}}]}).client.open_incidents("shop")
-    assert [each.metadata.name for each in found] == ["open", "new"]
 
 
 async def test_names_are_read_from_metadata_of_all_pages() -> None:

@@ -132,7 +132,6 @@ def test_what_the_api_server_puts_before_a_message_is_left_out(text: str, said: 
     ("text", "lacks"),
     [
         (RBAC.format(verb="list"), True),
-        ("… denied request: To break the glass takes the verb break-glass on …", True),
         (f"… denied request: This request is high risk. {RBAC.format(verb='approve')}.", True),
         (POLICY, False),
     ],

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.client.policies import RequestExplanation, comment_required, explain_request
+from countersign.client.policies import RequestExplanation, explain_request
 from countersign.errors import ApiError
 from countersign.lifecycle.approval.policy_cache import PolicyCache
 from countersign.policy.assessment import assess
@@ -143,27 +143,6 @@ async def test_missing_permissions_to_read_are_reported() -> None:
 async def test_connection_errors_are_raised() -> None:
     with pytest.raises(ApiError, match="connection refused"):
         await explained(ApiError("connection refused"))
-
-
-def _under(name: str) -> ApprovalRequest:
-    made = item()
-    made["status"]["policies"] = [{"name": name, "digest": "sha256:" + "0" * 64}]
-    return ApprovalRequest.model_validate(made)
-
-
-@for_each("required", [True, False])
-async def test_a_comment_is_required_if_a_policy_requires_one(required: bool) -> None:
-    server = Server(listed(policy(comment=required, signatures=1)))
-    assert await comment_required(server.client, _under("p"), NOW) is required
-
-
-async def test_no_comment_is_required_if_a_policy_may_not_apply() -> None:
-    server = Server(listed(unlike("shop", comment=True)), FORBIDDEN)
-    assert not await comment_required(server.client, _under("other"), NOW)
-
-
-async def test_the_built_in_policy_requires_no_comment() -> None:
-    assert not await comment_required(Server().client, _under("default"), NOW)
 
 
 async def test_users_who_may_not_read_policies_see_the_recorded_blocks() -> None:

@@ -325,13 +325,6 @@ async def test_several_operations_are_undone_as_steps(count: int, requests: list
     assert sent(server) == requests
 
 
-async def test_without_steps_in_the_crd_each_operation_is_undone_by_a_request() -> None:
-    old = ApiError('strict decoding error: unknown field "spec.steps"', code=400)
-    server = Server(NONE, NONE, old, *[NONE, NONE, item()] * 2)
-    assert len(await proposals.undo(server.client, scaled(2), None, "back")) == 2
-    assert sent(server) == [("back", 2), ("back-1", 0), ("back-2", 0)]
-
-
 def sequence(*steps: dict[str, Any], changed: list[bool | None], rolled_back: list[int]) -> Any:
     """A failed request with a plan of format 3."""
 
@@ -378,21 +371,6 @@ def test_steps_that_cannot_be_undone_are_explained(
     steps = (plan_step("a", undo=scaled_back("a")), plan_step("b"))
     with pytest.raises(ClientError, match=says):
         proposals.undo_operations(sequence(*steps, changed=changed, rolled_back=rolled_back))
-
-
-@for_each(("text", "sent"), [('unknown field "spec.undoes"', 2), ("no", 1)])
-async def test_an_undo_is_also_proposed_to_the_first_version_which_does_not_record_it(
-    text: str, sent: int
-) -> None:
-    past = pending(phase="Succeeded", status=finished(undo=scaled_back()))
-    server = Server({"items": []}, {"items": []}, *[ApiError(text, code=400)] * 2)
-    with pytest.raises(ApiError, match=text):
-        await proposals.undo(server.client, past, None)
-    assert [call.method for call in server.calls[2:]] == ["POST"] * sent
-    spec = server.calls[-1].body["spec"]
-    assert ("undoes" in spec) == (sent == 1)
-    assert spec["description"] == "Undoes shop/scale-web."
-    assert server.calls[-1].body["metadata"]["generateName"] == "undo-scale-web-"
 
 
 def test_only_steps_that_changed_something_are_undone() -> None:

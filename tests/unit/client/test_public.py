@@ -11,7 +11,6 @@ from pathlib import Path
 import pytest
 
 from countersign import client
-from countersign.client import api
 
 ROOT = Path(__file__).parents[3]
 SIGNING = {
@@ -37,10 +36,6 @@ def test_every_public_name_can_be_imported() -> None:
         assert getattr(client, name).__module__.startswith("countersign.client")
     with pytest.raises(AttributeError, match="no attribute 'other'"):
         client.other  # noqa: B018
-
-
-def test_the_error_for_an_unreachable_server_is_still_in_the_deprecated_module() -> None:
-    assert api.UnreachableError is client.UnreachableError
 
 
 def test_the_package_imports_no_module_before_it_is_used() -> None:

@@ -62,7 +62,7 @@ class Cluster:
         self.server, self.path = FakeApiServer(), path
         self.ages, self.discards, self.name = Ages(QUARTER, QUARTER), False, ""
         self.storage: Any = ReportStorage()
-        self.reporter = Reporter(self.storage, "countersign-system", is_required=True)
+        self.reporter = Reporter(self.storage, "countersign-system")
         for each in items:
             self.server.put(each)
 
@@ -206,15 +206,11 @@ async def test_requests_are_reported_before_they_are_deleted(cluster: Cluster) -
     assert await cluster.missing_from(None) == [str(cluster.path)]
 
 
-async def test_without_the_report_only_a_job_with_the_old_options_deletes(cluster: Cluster) -> None:
+async def test_without_the_report_nothing_is_deleted(cluster: Cluster) -> None:
     cluster.storage.faults = [ApiError("forbidden", code=403)] * 2
     with pytest.raises(ClientError, match="countersign-archive"):
         await cluster.archive()
     assert cluster.left == ["a", "b", "new"]
-    cluster.reporter = Reporter(cluster.storage, "countersign-system", is_required=False)
-    await cluster.archive()
-    assert cluster.left == ["new"]
-    assert "cannot be written" in cluster.reporter.problem
 
 
 async def test_a_report_that_another_run_has_changed_is_written_again(cluster: Cluster) -> None:

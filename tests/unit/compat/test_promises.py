@@ -1,4 +1,4 @@
-"""Programs find all that any release has offered them: docs/reference/compatibility.md."""
+"""Programs find all that the latest release has offered them: docs/reference/compatibility.md."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ pytestmark = pytest.mark.slow
 
 # Importing the MCP SDK takes a second: tests/compat looks at the tools.
 @for_each("interface", sorted(INTERFACES.keys() - {"tools"}))
-def test_an_interface_has_all_that_every_release_has(interface: str) -> None:
+def test_an_interface_has_all_that_the_latest_release_has(interface: str) -> None:
     broken = broken_promises(interface)
     assert not broken, "\n".join(broken)
 

@@ -204,7 +204,7 @@ async def test_approvals_and_policies_cover_the_deletion_of_a_stuck_pod():
     harness = await stuck(action="kubectl rollout undo statefulset/web", **single).repaired()
     plan = harness.request.status.plan
     [step] = plan.steps
-    assert (harness.phase, step.format, step.replaces_stuck_pods) == ("Succeeded", 5, ("web-2",))
+    assert (harness.phase, step.format, step.replaces_stuck_pods) == ("Succeeded", 8, ("web-2",))
     assert "Deletes pod web-2" in view_of(harness.request).consequences
     assert ("DeletePod",) in [view.operations for view in facts_of(harness.request, plan).views]
     other = step.model_copy(update={"replaces_stuck_pods": ("web-0",)})

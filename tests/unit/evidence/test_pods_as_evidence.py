@@ -110,11 +110,7 @@ async def test_a_repair_in_two_parts_is_verified_after_the_second():
     assert any("verified together" in warning for warning in view_of(harness.request).warnings)
     assert await executed(harness) == "True/Done"
     plan = harness.request.status.plan
-    assert [(step.format, step.verified_after) for step in plan.steps] == [
-        (4, 2),
-        (4, None),
-        (4, None),
-    ]
+    assert [step.verified_after for step in plan.steps] == [2, None, None]
     assert "verified together after step 3" in plan.warnings[0]
     assert not view_of(harness.request).warnings, "the workload is available now"
 
@@ -197,7 +193,7 @@ async def test_a_required_rollback_implies_verification():
     harness.policies.circumstances = under(policy(rollbackOnFailure=True, observeFor="0s"))
     pods.fault_of = lambda _, container: "unready" if container["image"] == "web:2" else None
     assert await executed(harness) == "False/Timeout"
-    assert (pods.container["image"], harness.request.status.plan.steps[0].format) == ("web:1", 5)
+    assert pods.container["image"] == "web:1"
 
 
 @pytest.mark.parametrize(("limit", "warns"), [("5m", True), ("10m", False)])

@@ -107,7 +107,7 @@ async def test_progress_that_cannot_be_written_does_not_affect_the_verification(
     harness.later(60, back_again)
     with capture_logs() as logs:
         await harness.reconcile()
-    assert "failed to write the progress" in [line["event"] for line in logs]
+    assert "progress could not be written" in [line["event"] for line in logs]
     assert (harness.phase, harness.condition("Verified")) == (Phase.SUCCEEDED, "True/Done")
 
 

@@ -168,7 +168,8 @@ def test_every_validation_rule_has_a_message(kind: str) -> None:
 def test_the_status_is_a_subresource_of_its_own(kind: str) -> None:
     assert version_of(kind)["subresources"] == {"status": {}}
     assert nodes_of(kind)[""]["required"] == ["spec"]
-    assert "default" not in nodes_of(kind)[".status"]
+    unobserved = {"observedGeneration": -1} if kind == "ApprovalRequest" else None
+    assert nodes_of(kind)[".status"].get("default") == unobserved
 
 
 @EVERY_KIND

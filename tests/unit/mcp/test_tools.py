@@ -28,7 +28,7 @@ async def test_an_agent_proposes_a_hold() -> None:
     async with connected(*NOTHING_LIKE_IT, item()) as (agent, server):
         await agent.call("propose_action", action=action, reason="Load.", hold_minutes=240)
     spec = server.calls[2].body["spec"]
-    assert spec == {"steps": [{"action": action}], "description": "Load.", "hold": "240m"}
+    assert spec == {"action": action, "description": "Load.", "hold": "240m"}
 
 
 async def test_an_agent_tries_a_plan_as_a_dry_run() -> None:

@@ -27,6 +27,7 @@ from tests.support.objects.builders import (
     planned,
     request,
     with_status,
+    with_warnings,
 )
 from tests.support.objects.messages import CHATS, message_after
 from tests.support.virtual_time import START
@@ -41,9 +42,9 @@ NO_PODS = Change(field="spec.replicas", before="3", after="0")
 ROOT = Change(field="spec.securityContext.runAsUser", before="1000", after="0")
 
 
-def risky(*changes: Change, **fields: Any) -> Plan:
-    fields = {"warnings": (HPA,), "blast_radius": RADIUS} | fields
-    return plan(changes=changes or (NO_PODS,)).model_copy(update=fields)
+def risky(*changes: Change, warnings: tuple[str, ...] = (HPA,), **fields: Any) -> Plan:
+    warned = with_warnings(plan(changes=changes or (NO_PODS,)), *warnings)
+    return warned.model_copy(update={"blast_radius": RADIUS} | fields)
 
 
 def about(before: ApprovalRequest, after: ApprovalRequest) -> Notification:

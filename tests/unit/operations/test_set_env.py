@@ -246,5 +246,5 @@ def test_an_old_value_longer_than_the_operation_takes_comes_back_by_a_patch() ->
     back = undo_of(setting({"A": "1"}), templated(container("web", A="y" * 4097)))
     assert back is not None
     assert back.type == "Patch"
-    huge = templated(container("web", A="y" * 20_000))
+    huge = templated(container("web", A="y" * 70_000))
     assert undo_of(setting({"A": "1"}), huge) is None

@@ -50,11 +50,11 @@ def test_each_line_becomes_what_its_author_meant_or_is_listed_with_that_reason(s
 @for_each(
     ("text", "steps"),
     [
-        (f"{STATUS} && {A}", [f"{STATUS} &&", A]),
-        (f"{GET}\n{A}\n{GET}", [f"{GET};", A]),
+        (f"{STATUS} && {A}", [STATUS, A]),
+        (f"{GET}\n{A}\n{GET}", [GET, A]),
         (f"{A}; {GET} >/dev/null 2>&1 || exit 1; {B}", [A, f"{GET} &&", B]),
         (f"{GET} | head\n{A}", [A]),
-        (f"set -euo pipefail\n{GET} | head\n{A}", [f"{GET};", A]),
+        (f"set -euo pipefail\n{GET} | head\n{A}", [GET, A]),
         (f"{GET} || true\n{GET} --ignore-not-found\n{A}", [A]),
         (f"kubectl get pods --sort-by .metadata.name -L app && echo go && {A}", [A]),
         (f"kubectl logs job/x -f\nkubectl logs web-0 -p\n{A}\nkubectl get pods | grep a", [A]),

@@ -7,12 +7,9 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any
 
-import pytest
-
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import Phase
 from countersign.cluster.connection import Call
-from countersign.errors import ApiError
 from countersign.lifecycle.approval.policy_cache import PolicyCache
 from tests.support.fakes.api_server.clients import body_of
 from tests.support.fakes.api_server.selectors import fields_match
@@ -39,15 +36,12 @@ class History(PolicyServer):
         copies = (body | {"metadata": body["metadata"] | {"uid": str(n)}} for n in range(COMMANDS))
         self.requests = [body_of(approved()), *copies]
         self.fetched = 0
-        self.has_old_crd = False
         self.answers = asyncio.Event()
 
     async def request(self, call: Call) -> JsonObject:
         if not call.path.endswith("/approvalrequests"):
             return await super().request(call)
         fields = dict(call.query)["fieldSelector"]
-        if self.has_old_crd and "listedCommand" in fields:
-            raise ApiError("field label not supported: status.approval.listedCommand", code=400)
         found = [
             r for r in self.requests if fields_match(fields, "approvalrequests", r, custom=True)
         ]
@@ -75,11 +69,9 @@ async def test_a_long_rate_limit_for_all_operations_reads_no_listed_commands() -
         assert (cache.synced, server.fetched, len(cache.snapshot().past)) == (True, 1, 1)
 
 
-@pytest.mark.parametrize("has_old_crd", [False, True])
 @in_virtual_time
-async def test_a_limit_for_commands_has_all_earlier_ones(has_old_crd: bool) -> None:
+async def test_a_limit_for_commands_has_all_earlier_ones() -> None:
     server = History((await proposed()).request, FOR_COMMANDS)
-    server.has_old_crd = has_old_crd
     server.answers.set()
     async with watching(server) as cache:
         assert len(cache.snapshot().past) == 1 + COMMANDS

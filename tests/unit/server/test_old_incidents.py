@@ -11,13 +11,11 @@ import pytest
 from countersign.client.api import Client
 from countersign.client.person import Person
 from countersign.cluster.connection import Call
-from countersign.errors import ApiError
 from countersign.incidents.firing_label import FIRING
 from countersign.schema.models import format_time
 from countersign.server.incidents import incidents
 from countersign.server.pages import User
 from tests.support.fakes.api_server.selectors import fields_match, labels_match
-from tests.support.for_each import for_each
 from tests.support.objects.builders import incident, item
 
 JsonObject = dict[str, Any]
@@ -27,10 +25,9 @@ LISTED = {"approval": {"mode": "Automatic", "listedCommand": True}}
 class CountingApi:
     """Lists incidents and requests by selectors and limit, and counts those that it returns."""
 
-    def __init__(self, *, has_old_crds: bool = False) -> None:
+    def __init__(self) -> None:
         self.stored: dict[str, list[JsonObject]] = {"incidents": [], "approvalrequests": []}
         self.fetched = 0
-        self._has_old_crds = has_old_crds
 
     def incidents(
         self, prefix: str, count: int, phase: str | None, days: float = 0, **labels: str
@@ -63,8 +60,6 @@ class CountingApi:
             return {"status": {"allowed": True}}
         if plural not in self.stored:
             return {"items": []}
-        if self._has_old_crds and ("listedCommand" in fields or (fields and plural == "incidents")):
-            raise ApiError(f"field label not supported: {fields}", code=400)
         selected = [
             each
             for each in sorted(self.stored[plural], key=lambda each: each["metadata"]["name"])
@@ -107,11 +102,8 @@ async def test_closed_incidents_old_requests_and_listed_commands_are_not_fetched
     assert fetched[600] == fetched[0]
 
 
-@for_each("has_old_crds", [False, True])
-async def test_incidents_without_a_phase_and_links_in_a_description_appear(
-    has_old_crds: bool,
-) -> None:
-    api = CountingApi(has_old_crds=has_old_crds)
+async def test_incidents_without_a_phase_and_links_in_a_description_appear() -> None:
+    api = CountingApi()
     api.incidents("inc-closed", 600, "Closed")
     api.incidents("inc-7", 1, None)
     api.requests("repair", 1, 0, {"description": "For INC-7-0."})

@@ -42,7 +42,12 @@ spec:
   - name: finalConditions
     expression: >-
       [dyn(variables).before, dyn(variables).after].map(s,
-      has(s.conditions) ? s.conditions.filter(c, !(c.type in ['Reverted', 'Recorded'])) : [])
+      has(s.conditions) ? s.conditions.filter(c, !(c.type in ['Reverted', 'Recorded', 'Ready', 'Stalled'])) : [])
+  # Whether a status has a true condition Ready, and a true condition Stalled.
+  - name: readiness
+    expression: >-
+      [dyn(variables).before, dyn(variables).after].map(s, ['Ready', 'Stalled'].map(t,
+      has(s.conditions) && s.conditions.exists(c, c.type == t && c.status == 'True')))
   validations:
   - expression: >-
       authorizer.group('countersign.dev').resource(request.resource.resource).subresource('status')
@@ -63,7 +68,12 @@ spec:
     messageExpression: >-
       'This request has finished, so status.' + dyn(variables).changed[0] + ' cannot be changed.'
   - expression: "!dyn(variables).finished || dyn(variables).finalConditions[0] == dyn(variables).finalConditions[1]"
-    message: This request has finished, so only the conditions Reverted and Recorded can be changed.
+    message: This request has finished, so only the conditions Reverted, Recorded, Ready and Stalled can be changed.
+  # Ready and Stalled follow the health of a success. Helm and Flux must never go on after any other end.
+  - expression: >-
+      !dyn(variables).finished || dyn(variables).before.phase == 'Succeeded' ||
+      !dyn(variables).readiness[1][0] && (dyn(variables).readiness[1][1] || !dyn(variables).readiness[0][1])
+    message: This request has not succeeded, so it cannot become Ready, and it stays Stalled.
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -28,8 +28,9 @@ class Exit(IntEnum):
 MEANINGS: dict[Exit, str] = {
     Exit.DONE: "done",
     Exit.UNSUCCESSFUL: (
-        "the request is Failed, Denied, Expired or Cancelled; search found nothing; "
-        "status found a problem; or an audit export lacks archived requests"
+        "the request is Failed, Denied, Expired or Cancelled, or it has succeeded and is still "
+        "Failing; search found nothing; status found a problem; or an audit export lacks "
+        "archived requests"
     ),
     Exit.REFUSED: "rejected: invalid usage or action, missing permission, or changed plan",
     Exit.TIMEOUT: "timed out (--timeout)",

@@ -16,7 +16,8 @@ from typing import TYPE_CHECKING
 from countersign.api.outcome import ChangeState
 from countersign.api.phase import Phase
 from countersign.api.review import ReviewState
-from countersign.api.status import ApprovalMode, TimelineEvent
+from countersign.api.status import ApprovalMode
+from countersign.api.upgrade import signers_of
 from countersign.client.namespaces import read_index
 from countersign.client.permitted import PermittedReader
 from countersign.cluster.interface import ObjectPath
@@ -126,7 +127,7 @@ def row(request: ApprovalRequest, cluster: str = "") -> list[str]:
         request.metadata.name,
         spec.requested_by,
         summary.title if status.plan or manifest_text(request) else action_text(request),
-        status.target,
+        request.targets,
         status.risk_level,
         ", ".join(_signatures(request)),
         ", ".join(_time(times.get(each.signer)) for each in spec.signatures),
@@ -325,7 +326,7 @@ def _signing_times(request: ApprovalRequest) -> dict[str, datetime | None]:
     counted: dict[str, datetime | None] = {}
     is_complete = False
     for event in request.status.timeline:
-        signers = _signers(event, request)
+        signers = signers_of(event, request.spec.signatures)
         if event.type in ("propose", "plan"):  # A new plan has no signatures.
             counted, is_complete = {}, True
         elif event.type == "sign":
@@ -335,13 +336,3 @@ def _signing_times(request: ApprovalRequest) -> dict[str, datetime | None]:
         elif event.type == "decide" and request.phase is Phase.DENIED:
             counted |= dict.fromkeys(signers, event.time)
     return counted
-
-
-def _signers(event: TimelineEvent, request: ApprovalRequest) -> Sequence[str]:
-    """The signers of an event. Operators up to 0.2.0 stored them only as a list in ``actor``."""
-    if event.signers is not None:
-        return event.signers
-    if event.actor_role != "signer":
-        return ()
-    names = f", {event.actor}, "
-    return [each.signer for each in request.spec.signatures if f", {each.signer}, " in names]

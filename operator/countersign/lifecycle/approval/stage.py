@@ -265,18 +265,24 @@ class ApprovalStage:
 
     # --- Right before a step -------------------------------------------------------------------
 
-    async def check(
-        self, request: ApprovalRequest, plan: Plan, has_begun: Callable[[], Awaitable[bool]]
+    async def check_policies(
+        self, request: ApprovalRequest, has_begun: Callable[[], Awaitable[bool]]
     ) -> None:
-        """Raise an error if an approved request must no longer start.
+        """Raise ``HeldBackError`` if policies have become stricter since the approval.
 
-        ``HeldBackError`` means that the policies have become stricter, and ``StaleError`` that the
-        plan needs a new approval, for example because its risk has risen. These reasons are
-        ignored if ``has_begun`` finds that an interrupted attempt has already made a change.
+        That is ignored if ``has_begun`` finds that an interrupted attempt has made a change.
         """
         decision = await self._decider.reconsider(request)
         if decision is not None and not await has_begun():
             raise HeldBackError(decision)
+
+    async def check_plan(
+        self, request: ApprovalRequest, plan: Plan, has_begun: Callable[[], Awaitable[bool]]
+    ) -> None:
+        """Raise ``StaleError`` if a plan needs a new approval, for example for a higher risk.
+
+        That is ignored if ``has_begun`` finds that an interrupted attempt has made a change.
+        """
         now, past = self._clock.now(), self._decider.policies.snapshot().past
         stale = await self._planner.why_stale(request, plan, now)
         stale = stale or await self._others.why_stale(request, plan, past, now)

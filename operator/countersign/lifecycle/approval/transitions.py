@@ -21,6 +21,7 @@ from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.target import Target
+from countersign.operations.model.workloads import OF_RELEASES
 from countersign.policy.assessment import Assessment, PolicyContext, assess
 from countersign.policy.decide import delay_notice, objection_notice
 from countersign.policy.decision import Approve, Cancel, Deny, Expire, FinishDryRun, Wait
@@ -31,7 +32,7 @@ from countersign.policy.requirements.quorum import Quorum
 from countersign.schema.models import format_seconds
 from countersign.schema.resources import DECIDING, SIGNATURES_MISSING
 from countersign.text.suggestions import suggested
-from countersign.text.untrusted import clip
+from countersign.text.untrusted import clip, clip_before
 from countersign.timing import backoff
 
 _ALONE = "alone"
@@ -132,7 +133,7 @@ def planned(
         "plan": plan,
         "undo": plan.steps[0].undo if len(plan.steps) == 1 and not plan.is_sequence else None,
         "operation": plan.type,
-        "target": _target_column(*dict.fromkeys(step.operation.one for step in plan.steps)),
+        "target": _target_column(*_changed_targets(plan)),
         "risk_level": risk,
         "required_signatures": quorum.required,
         "signed": quorum.signed,
@@ -188,14 +189,19 @@ def planning_later(
     return draft.done(text)
 
 
+def _changed_targets(plan: Plan) -> list[Target]:
+    """Return the targets that a plan changes, with workloads first; all if it changes none."""
+    steps = [step for step in plan.steps if step.changes] or plan.steps
+    targets = dict.fromkeys(step.operation.one for step in steps)
+    return sorted(targets, key=lambda target: target.kind not in OF_RELEASES)
+
+
 def _target_column(*targets: Target) -> str | None:
-    """Name the targets for ``kubectl get``: ``Deployment/web``, or ``Deployment/web, db``."""
+    """Name the targets for ``kubectl get``: ``Deployment/web``, or ``Deployment/web +2``."""
     if not targets:
         return None
     first, *others = targets
-    same = all(each.kind == first.kind and each.name for each in targets)
-    names = [each.name or "" for each in others] if same else [each.short for each in others]
-    return clip(", ".join([first.short, *names]), _TARGET_LIMIT)
+    return clip_before(first.short, f" +{len(others)}" if others else "", _TARGET_LIMIT)
 
 
 # --- Deciding -------------------------------------------------------------------------------------

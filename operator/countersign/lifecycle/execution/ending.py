@@ -9,7 +9,6 @@ from countersign.api.causes import Cause, Failure
 from countersign.api.outcome import Health
 from countersign.api.progress import ExecutionProgress
 from countersign.api.status import Attempt, ResultNote
-from countersign.api.step_states import step_results
 from countersign.evidence.leftovers import unverified_steps
 from countersign.evidence.urls import checked_urls
 from countersign.lifecycle.execution import status
@@ -33,7 +32,7 @@ def ending_of(journal: Journal, attempt: Attempt, warnings: Sequence[Notice]) ->
     messages = (failure.harm or "", failure.explanation) if failure else ()
     evidence = clip_words(" ".join(map(sentence, messages)))
     facts = _facts(journal, attempt, ResultNote(state="", cause=evidence, advice=advice))
-    request = journal.current if journal.is_stored else journal.recorded
+    request = journal.current
     ended = request.with_status(status.finished(request, facts, journal.clock.now()))
     message, note = stored_result(ended)
     return replace(facts, message=message, note=note)
@@ -56,7 +55,7 @@ def _facts(journal: Journal, attempt: Attempt, note: ResultNote) -> Ending:
         verified = (journal.request.verification.enabled and not is_in_doubt) or None
     else:
         verified = False if progress.failed_verification else None
-    ending = Ending(
+    return Ending(
         "",
         attempt,
         reason=failure.reason if failure else "Done",
@@ -69,15 +68,6 @@ def _facts(journal: Journal, attempt: Attempt, note: ResultNote) -> Ending:
         command=progress.command,
         pod_specs=progress.pod_specs,
         note=note,
-    )
-    if journal.is_stored:
-        return ending
-    return replace(
-        ending,
-        results=step_results(plan, progress),
-        symptom=failure.symptom if failure else None,
-        observation=progress.observation,
-        outages=progress.outages,
     )
 
 

@@ -44,7 +44,6 @@ from countersign.lifecycle.execution.actions import (
 from countersign.lifecycle.execution.context import CheckSources, Execution
 from countersign.lifecycle.execution.ending import ending_of
 from countersign.lifecycle.execution.journal import Journal, TakenOverError
-from countersign.lifecycle.execution.journal_storage import journal_of
 from countersign.lifecycle.execution.later_request_wait import (
     await_later_requests,
     is_taken_by_later_request,
@@ -143,7 +142,7 @@ class Engine:
             return Transition(requeue_at=turn)
         if await self._must_wait(request, stop):
             return Transition()
-        journal = journal_of(request, self._status_writer, self._clock)
+        journal = Journal(request, self._status_writer, self._clock)
         slots = self._command_slots if request.is_listed_command else self._slots
         execution = Execution(
             self._cluster, self._clock, self._approval, slots, self._sources, journal, stop
@@ -188,7 +187,7 @@ class Engine:
         warnings = [*await self._defeating_holds(execution), *await release_helm_fields(execution)]
         ending = ending_of(journal, attempt, warnings)
         await journal.checkpoint(ending.message)
-        request = journal.recorded
+        request = journal.current
         if execution.stop.is_set() and not request.spec.cancelled:
             request = await self._with_latest_generation(request)
         return await self.finish(request, ending)
@@ -343,13 +342,14 @@ class Engine:
         """Store the journal, and return the status of a request that a policy has suspended."""
         message = messages.suspended_message(journal.progress, suspension.step, suspension.reason)
         await journal.checkpoint(message)
-        waiting = status.suspended(journal.recorded, suspension.reason, message, self._clock.now())
+        waiting = status.suspended(journal.current, suspension.reason, message, self._clock.now())
         event = event_draft(f"suspended-{suspension.step}", "Suspended", waiting)
         return Transition(waiting, events=(event,))
 
     def _retry(self, journal: Journal, retry: RetryError, attempt: Attempt) -> Transition:
         """Return the status that schedules the next attempt after a transient error."""
-        request, plan = journal.recorded, journal.plan
+        # A request that has not started can still get a new plan, so it must have no record.
+        request, plan = journal.current if retry.has_started else journal.request, journal.plan
         self._meter.retried(plan.type)
         waiting = status.retrying(
             request,

@@ -1,17 +1,20 @@
 """The journal: the record of which steps an execution has started, applied and rolled back.
 
 The engine notes everything that it does or finds in the journal, and ``next_action`` reads it to
-choose what comes next. ``journal_storage.py`` has the two ways to store it.
+choose what comes next. It is stored in ``status.progress``.
+
+A sequence *writes ahead*: it stores the journal before and after each step. A plain plan adds the
+journal to the writes that it makes anyway, and after a crash the stamps on its targets show the
+rest.
 """
 
 from __future__ import annotations
 
 import asyncio
 import secrets
-from abc import ABC, abstractmethod
 from collections.abc import Iterable
 from datetime import datetime
-from typing import Any, ClassVar
+from typing import Any
 
 import structlog
 
@@ -21,12 +24,14 @@ from countersign.api.causes import Problem
 from countersign.api.phase import Phase
 from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.api.status_draft import StatusDraft
+from countersign.api.status_updates import read_as
 from countersign.api.workloads import WorkloadRecord
 from countersign.cluster.interface import OUTPUT_LIMIT, ServiceAccount
-from countersign.errors import ApiError, CountersignError
+from countersign.errors import ApiError, CountersignError, is_transient
 from countersign.evidence.baseline import bounded, without_starting_pods
 from countersign.evidence.changed_workloads import changed_workloads, pod_spec_digest, with_arrivals
 from countersign.evidence.failure_symptom import symptom_of
+from countersign.lifecycle.execution import status
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.operations.impact.affected_workloads import workload_of
@@ -37,6 +42,9 @@ from countersign.timing.clock import Clock
 from countersign.view.result.message import running_message
 
 log = structlog.get_logger()
+_RETRY_SECONDS = 2.0
+_MAX_CONFLICTS = 8
+"""After so many conflicts of one write, the attempt ends, and the next one starts after a pause."""
 
 
 class TakenOverError(CountersignError):
@@ -47,11 +55,8 @@ class GoneError(TakenOverError):
     """The request has been deleted, so no other attempt will continue it."""
 
 
-class Journal(ABC):
+class Journal:
     """Tracks the progress of each step during one attempt, and writes it to the status."""
-
-    is_stored: ClassVar[bool]
-    """Whether the start of each step is written before its change is made."""
 
     def __init__(
         self, request: ApprovalRequest, status_writer: KubernetesStatusWriter, clock: Clock
@@ -73,6 +78,10 @@ class Journal(ABC):
         self.controller_reports = request.status.controller_reports
         plan = request.status.plan.with_uids(self.progress.created)
         self.plan = with_arrivals(plan, (record.name for record in self.workloads))
+        self.writes_ahead = plan.is_sequence
+        """Whether the start of each step is written before its change is made."""
+        self._own = [request.status.progress]
+        """The records that the API server can have without another attempt having written."""
         self._reporting = asyncio.Lock()
         self._reported: tuple[str, object] | None = None
 
@@ -89,9 +98,9 @@ class Journal(ABC):
     def may_have_started(self, ref: StepRef) -> bool:
         """Whether this attempt or an earlier one may have started a step.
 
-        A journal in memory knows nothing of earlier attempts, so its answer is always yes.
+        Unless the journal is written ahead, any step may have started without a record.
         """
-        return self.entry(ref) is not None or not self.is_stored
+        return self.entry(ref) is not None or not self.writes_ahead
 
     @property
     def has_begun(self) -> bool:
@@ -127,7 +136,7 @@ class Journal(ABC):
         """Return the stamp, the times and the hold that an operation needs for a step."""
         entry, now = self.entry(ref), self.clock.now()
         position, started = None, self.approved_at
-        if self.is_stored:
+        if self.writes_ahead:
             # The position is part of the stamp, and has to grow with each write. A rollback comes
             # after all steps and goes backward through them, and the restarts come last.
             position = 2 * MAX_STEPS - ref.index if ref.is_rollback else ref.index
@@ -144,27 +153,15 @@ class Journal(ABC):
         )
 
     @property
-    def findings(self) -> dict[str, Any]:
-        """The fields of the status that hold what the operator has seen of the targets."""
-        return {
+    def current(self) -> ApprovalRequest:
+        """A copy of the request with everything in the journal, even if it is not written yet."""
+        fields = {
+            "progress": self.progress,
             "workloads": self.workloads,
             "overwritten_steps": self.overwritten_steps,
             "controller_reports": self.controller_reports,
         }
-
-    @property
-    def current(self) -> ApprovalRequest:
-        """A copy of the request with everything in the journal, even what is never stored."""
-        fields = {"progress": self.progress, **self.findings}
         return self.request.with_status(self.request.status.model_copy(update=fields))
-
-    @property
-    @abstractmethod
-    def recorded(self) -> ApprovalRequest:
-        """A copy of the request from which to build its next status.
-
-        Unlike ``current``, it has only what the status of this kind of request stores.
-        """
 
     # --- Changing the record, which the next write includes -----------------------------------
 
@@ -242,23 +239,35 @@ class Journal(ABC):
 
     # --- Writing. ``message`` becomes the status message. These raise ``TakenOverError``. -----
 
-    @abstractmethod
     async def record_start(self, step: PlanStep, message: str) -> None:
         """Record that a step is about to start, unless its stamp will tell a later attempt."""
+        if self.writes_ahead or not step.operation.repeatable:
+            await self._write(message, is_start=True)
 
-    @abstractmethod
     async def checkpoint(self, message: str) -> None:
-        """Write the journal to ``status.progress``, unless it is kept only in memory."""
+        """Write the journal, unless the next report or the final status is early enough."""
+        if self.writes_ahead:
+            await self._write(message)
 
     async def report(self, message: str) -> bool:
-        """Write what the request is doing, and its health. Returns whether the write succeeded.
+        """Write what the request is doing, and its health. Returns whether that was written.
 
         While the request is observed or in trouble, ``message`` goes only into the conditions, and
         the status message is the result so far.
         """
         async with self._reporting:
-            news = self._news
-            is_written = await self._report(message)
+            news, is_written = self._news, False
+            can_go_back = self.request.phase is Phase.APPROVED and not self.has_begun
+            try:
+                # In the phase Executing, a later step could no longer get a new plan.
+                if not (can_go_back and len(self.plan.steps) > 1):
+                    await self._write(message, is_report=True)
+                    is_written = True
+            except TakenOverError as error:
+                if self.writes_ahead:
+                    raise
+                # It goes on, because only this attempt may know what a deleted request has done.
+                log.warning("failed to write the progress", error=str(error))
             self._reported = message, news
             return is_written
 
@@ -294,10 +303,63 @@ class Journal(ABC):
         """Keep ``report_health`` from repeating the last status message, which is now outdated."""
         self._reported = None
 
-    @abstractmethod
-    async def _report(self, message: str) -> bool: ...
+    async def _write(
+        self, message: str, *, is_report: bool = False, is_start: bool = False
+    ) -> None:
+        """Write the journal with a precondition, so that only one attempt can continue.
 
-    def _with_result_so_far(self, running: ApprovalRequestStatus) -> ApprovalRequestStatus:
-        """Return a status whose message is the request's result so far, if there is one yet."""
-        message = running_message(self.request.with_status(running))
-        return running.model_copy(update={"message": message})
+        The write is retried while the API server is down, because only this process knows what it
+        has done.
+        """
+        self._own.append(self.progress)
+        conflicts, is_current = 0, True
+        while True:
+            try:
+                if not is_current:
+                    await self._read(is_start=is_start)
+                running = self._running(message, is_report=is_report)
+                self.request = await self._status_writer.save_if_unchanged(self.request, running)
+            except ApiError as error:
+                conflicts, is_current = conflicts + error.conflict, False
+                if conflicts == _MAX_CONFLICTS or not (error.conflict or is_transient(error)):
+                    raise (GoneError if error.not_found else TakenOverError)(str(error)) from error
+                if not error.conflict:
+                    log.warning("progress could not be written", error=str(error))
+                    await asyncio.sleep(_RETRY_SECONDS)
+            else:
+                self._own = [self.request.status.progress]
+                return
+
+    def _running(self, message: str, *, is_report: bool) -> ApprovalRequestStatus:
+        """Return the status to write. The message of a report is the result so far, if any."""
+        running = status.running(self.current, self.plan, self.progress, message, self.clock.now())
+        if not is_report:
+            return running
+        result = running_message(self.request.with_status(running))
+        return running.model_copy(update={"message": result})
+
+    async def _read(self, *, is_start: bool) -> None:
+        """Reload the request, and raise ``TakenOverError`` unless this attempt may continue it."""
+        metadata = self.request.metadata
+        answer = await self._status_writer.read(metadata.namespace, metadata.name)
+        latest = read_as(ApprovalRequest, "request", answer)
+        is_same = latest.metadata.uid == metadata.uid
+        is_approved = latest.status.approved_at == self.request.status.approved_at
+        if not (is_same and is_approved) or latest.phase.terminal:
+            raise TakenOverError("the request has ended or was replaced")
+        if latest.status.progress not in self._own:
+            raise TakenOverError("another attempt has continued the request")
+        if is_start and latest.phase is Phase.APPROVED and latest.spec.cancelled:
+            # The watch may not have delivered that yet. The next attempt knows, and runs nothing.
+            raise TakenOverError("the request was canceled before its first step")
+        self.request = latest
+
+
+def awaits_first_record(request: ApprovalRequest) -> bool:
+    """Whether a request will write its journal ahead, but has not done so yet.
+
+    A write of its status then needs a precondition, because another replica may have started the
+    request in the meantime.
+    """
+    plan = request.status.plan
+    return plan is not None and plan.is_sequence and request.status.progress is None

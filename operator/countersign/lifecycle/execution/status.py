@@ -11,11 +11,11 @@ from datetime import datetime, timedelta
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import Retry
 from countersign.api.approval_request_status import ApprovalRequestStatus
-from countersign.api.causes import Cause, Problem, Symptom
+from countersign.api.causes import Cause, Failure, Problem
 from countersign.api.command_output import CommandOutput
 from countersign.api.conditions import NO_CHANGE, OBSERVING, SUSPENDED, ConditionType, Status
-from countersign.api.progress import ExecutionProgress
-from countersign.api.status import Attempt, OldValuesStatus, Result, ResultNote, StepResult
+from countersign.api.progress import ExecutionProgress, StepProgress
+from countersign.api.status import Attempt, OldValuesStatus, Result, ResultNote
 from countersign.api.status_draft import StatusDraft
 from countersign.api.workloads import FinalPodCounts
 from countersign.errors import is_transient
@@ -31,11 +31,7 @@ _MAX_RETRY_AFTER = timedelta(hours=1)
 
 @dataclass(frozen=True)
 class Ending:
-    """How an execution ended. ``verified`` is None if nothing was verified.
-
-    ``results``, ``symptom``, ``observation`` and ``outages`` are set only for a single action,
-    which has no ``status.progress`` to hold them.
-    """
+    """How an execution ended. ``verified`` is None if nothing was verified."""
 
     message: str
     attempt: Attempt
@@ -46,14 +42,12 @@ class Ending:
     verified: bool | None = None
     changed: bool = False
     overwritten: bool = False
-    results: tuple[StepResult, ...] = ()
-    symptom: Symptom | None = None
-    observation: str | None = None
-    outages: tuple[str, ...] | None = None
     output: str = ""
     command: CommandOutput | None = None
     pod_specs: dict[str, str] = field(default_factory=dict)
     note: ResultNote | None = None
+    interruption: Failure | None = None
+    """Set if the execution has ended without its journal, so that it is unknown what it did."""
 
     @property
     def success(self) -> bool:
@@ -89,7 +83,8 @@ def _interrupted(problem: Problem, now: datetime) -> Ending:
     """Return the ending of a request that has failed without a record of what it did."""
     failure = problem.failure
     attempt = Attempt(started_at=now, finished_at=now, error=failure.message, transient=False)
-    return Ending(problem.message, attempt, failure.reason, failure.cause, executed=False)
+    reason, cause = failure.reason, failure.cause
+    return Ending(problem.message, attempt, reason, cause, executed=False, interruption=failure)
 
 
 def retry_delay(error: Exception, number: int, retry: Retry) -> timedelta | None:
@@ -201,15 +196,30 @@ def finished(request: ApprovalRequest, ending: Ending, now: datetime) -> Approva
             overwritten=ending.overwritten or None,
             output=ending.output or None,
             command=ending.command,
-            steps=ending.results,
-            symptom=ending.symptom,
-            observation=ending.observation,
-            outages=ending.outages,
             pod_specs=ending.pod_specs,
         ),
+        "progress": _final_progress(request, ending, now),
         "old_values": _retention_of_old_values(request, now),
     }
     return _with_final_measurements(request.with_status(draft.done(ending.message)))
+
+
+def _final_progress(
+    request: ApprovalRequest, ending: Ending, now: datetime
+) -> ExecutionProgress | None:
+    """Return the record that a finished request keeps. Its output has moved to the result."""
+    plan, progress = request.status.plan, request.progress
+    if ending.interruption is None:
+        return progress and progress.model_copy(update={"output": None, "command": None})
+    if plan is None or not request.is_single_action:
+        return progress
+    # The journal was not written ahead, so any step without an entry may have run too.
+    known = progress or ExecutionProgress(writer="")
+    steps = tuple(
+        known.of_step(index) or StepProgress(step=index, state="Failed", started_at=now)
+        for index in range(len(plan.steps))
+    )
+    return known.model_copy(update={"steps": steps, "failure": ending.interruption})
 
 
 def _with_final_measurements(ended: ApprovalRequest) -> ApprovalRequestStatus:

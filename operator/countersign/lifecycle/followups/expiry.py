@@ -34,9 +34,27 @@ class Expiry:
 
     async def run(self, interval: float) -> None:
         """Call ``sweep`` every ``interval`` seconds, until canceled."""
+        is_upgraded = False
         while True:
+            is_upgraded = is_upgraded or await self.finish_upgrade()
             await asyncio.sleep(interval)
             await self.sweep()
+
+    async def finish_upgrade(self) -> bool:
+        """Give their conditions to the requests that an earlier leader has completed without them.
+
+        They still have the CRD's default ``observedGeneration``, for which Helm and Flux would wait
+        forever, and complete requests are not watched. Returns whether all were written.
+        """
+        try:
+            for namespace in self._namespaces:
+                for request in await self._backends.repository.unobserved_requests(namespace):
+                    if request.status.completed_on is not None:
+                        await self._status_writer.save_if_unchanged(request, request.status)
+        except CountersignError as error:
+            log.warning("failed to add the conditions of earlier requests", error=str(error))
+            return False
+        return True
 
     async def sweep(self) -> None:
         """Delete the saved values that have expired, and mark the memories that have."""

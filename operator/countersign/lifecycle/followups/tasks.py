@@ -139,7 +139,7 @@ async def mark_undone(executed: ExecutedRequest) -> TaskResult:
     states_outcome = status.result is not None and status.result.change is not None
     if states_outcome and status != undone.status and KNOWLEDGE in status.tasks:
         status = with_results(undone.with_status(status), {KNOWLEDGE: _PENDING}, executed.now)
-    await executed.repository.mark_undone(undone, status)
+    await executed.repository.mark_undone(undone, status, executed.now)
     what = "undone" if status.undone_by else "partly undone"
     return TaskResult(TaskState.DONE, f"Request {name} was marked as {what}.")
 

@@ -8,7 +8,6 @@ from contextlib import contextmanager
 from countersign.api.approval_request import ApprovalRequest
 from countersign.errors import RejectedError
 from countersign.operations.model.operation import Operation
-from countersign.parsing import parse
 from countersign.parsing.rejection import Foreign, Rejection
 from countersign.parsing.request_secrets import exposed_secret
 from countersign.parsing.runbook import Action, parse_steps
@@ -33,9 +32,7 @@ def parse_actions(request: ApprovalRequest) -> list[Action]:
 
     Raises ``RejectedError`` if a step cannot be parsed or is not supported.
     """
-    spec = request.spec
-    written = [step.operation or step.action or "" for step in spec.all_steps]
-    actions = [Action(parse(spec.action), spec.action)] if spec.action else parse_steps(written)
+    actions = parse_steps([step.operation or step.action or "" for step in request.spec.all_steps])
     for action in actions:
         with in_action(request, action.entry + 1):
             if isinstance(action.meaning, Rejection):

@@ -209,7 +209,7 @@ def is_sure_of_git(holding: ApprovalRequest | None, target: ObjectReference) -> 
     plan = holding.status.plan if holding else None
     if plan is None:
         return False
-    has_only_text = bool(plan.warnings) and not plan.notices
+    has_only_text = any(notice.reason == "Unknown" for notice in plan.notices or ())
     if plan.more_notices or has_only_text:
         return False
     return (_DOUBT, target.described) not in ((n.reason, n.target) for n in plan.notices or ())

@@ -1,7 +1,6 @@
 """Dry-runs the steps of a plan one by one, and collects the results.
 
-In a sequence, which is a plan of format 3 or later, each dry run sees the simulated results of the
-earlier steps.
+In a sequence, each dry run sees the simulated results of the earlier steps.
 """
 
 from __future__ import annotations
@@ -35,16 +34,19 @@ from countersign.operations.bases.stamp import path_of
 from countersign.operations.impact.assessment import Assessor
 from countersign.operations.impact.early_rounds import is_rolling_update
 from countersign.operations.model.affected_pods import POD_CONTROLLERS
-from countersign.operations.model.change import HIDDEN, Change, keys_of
+from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.model.plan import MAX_STEPS, STEPS_FORMAT, VALUE_LIMIT, Danger, PlanStep
-from countersign.operations.model.target import FUTURE_UID
+from countersign.operations.model.plan import (
+    MAX_STEPS,
+    SEQUENCE_FORMAT,
+    VALUE_LIMIT,
+    Danger,
+    PlanStep,
+)
 from countersign.operations.reverse.secret_owners import why_secret_could_be_deleted
 from countersign.schema.notices import VERIFIED_TOGETHER, Notice
 from countersign.text.untrusted import clip_before
 
-_MAX_STEPS = MAX_STEPS - 1
-"""The stored plan also has the guard against older operators."""
 _SPLIT_ADVICE = "If an earlier step makes this change possible, propose it in a separate request."
 _OVERRIDE_ADVICE = (
     "To give the pod a security context or resources, use --overrides. "
@@ -119,8 +121,8 @@ class PlanBuilder:
                 _DraftedStep(operation, rollback, undone_operation, None, assumed, bool(assumed))
             )
             return
-        if len(self._steps) == _MAX_STEPS:
-            message = f"The steps change more than {_MAX_STEPS} objects. Use several requests."
+        if len(self._steps) == MAX_STEPS:
+            message = f"The steps change more than {MAX_STEPS} objects. Use several requests."
             raise RejectedError("Invalid", message)
         earlier, combined = self.drafts, None
         check_operation(earlier, operation)
@@ -231,22 +233,6 @@ class PlanBuilder:
         """For each step, the index of the later step after which it is verified, or None."""
         return verified_after(self.drafts, unavailable_workloads(self.drafts), self._manifests)
 
-    @property
-    def needs_format_4(self) -> bool:
-        """Whether the plan needs format 4, because release 0.3.0 would stop between two steps."""
-        drafts = self.drafts
-        for index, (_, draft) in enumerate(drafts):
-            same = changing(drafts[:index], draft)
-            has_version = any((c.before or "").startswith(HIDDEN) for c in draft.changes)
-            if same and (has_version or draft.target.uid in (None, FUTURE_UID)):
-                return True
-        return self._verified_after != verified_after(drafts, (), self._manifests)
-
-    @property
-    def needs_format_8(self) -> bool:
-        """Whether the plan needs format 8, because release 0.7.0 would stop at a later step."""
-        return any(operation.conflicted_before_0_8(draft) for operation, draft in self.drafts[1:])
-
     def plan_steps(self, assessor: Assessor) -> tuple[PlanStep, ...]:
         """Convert the collected dry runs to the steps that ``status.plan`` stores."""
         steps = []
@@ -262,7 +248,7 @@ class PlanBuilder:
             }
             if self._simulation is not None:
                 fields |= {
-                    "format": STEPS_FORMAT,
+                    "format": SEQUENCE_FORMAT,
                     "risk": assessor.assess(step.assessed).risk,
                     "pods": replaced_pods(operation, draft),
                     "rolling_update": is_rolling_update(draft) or None,
@@ -274,11 +260,27 @@ class PlanBuilder:
             steps.append(PlanStep.of(operation, draft).model_copy(update=fields))
         return tuple(steps)
 
-    def check_as_planned(self, steps: Sequence[PlanStep]) -> None:
-        """Raise ``StaleError`` if the new dry runs differ from the approved ``steps``."""
-        for step, (operation, draft) in zip(steps, self.drafts, strict=True):
+    async def add_again(
+        self, request: ApprovalRequest, step: PlanStep, *, must_match: bool
+    ) -> None:
+        """Repeat the dry run of an approved step, and append it. Raises the errors of ``add``.
+
+        If it ``must_match``, this raises ``StaleError`` for other changes than the approved ones.
+        """
+        # In a plain plan, no later step depends on a deletion, so it may find nothing to delete.
+        may_be_gone = step.is_deletion and self._simulation is None
+        try:
+            await self.add(request, step.operation)
+        except RejectedError as error:
+            if may_be_gone and error.reason == "TargetNotFound":
+                return
+            raise
+        draft = self._steps[-1].draft
+        if may_be_gone and (draft.target.uid != step.target.uid or not draft.changes):
+            self._steps.pop()
+        elif must_match:
             step.planned.check_same_object(draft.live)
-            operation.check_replanned(step.planned, draft.changes)
+            step.operation.check_replanned(step.planned, draft.changes)
 
 
 def _changes_from_original(earlier: Sequence[Draft], draft: Draft) -> tuple[Change, ...]:

@@ -22,7 +22,6 @@ from countersign.lifecycle.planning.config_map_users import with_config_map_user
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.lifecycle.planning.dry_runs import explained, split
 from countersign.lifecycle.planning.file_warnings import file_warnings
-from countersign.lifecycle.planning.formats import with_format
 from countersign.lifecycle.planning.holds import changed_objects, with_held_fields, with_hold
 from countersign.lifecycle.planning.missing_config_maps import missing_config_maps
 from countersign.lifecycle.planning.other_holds import OtherHolds
@@ -101,13 +100,12 @@ class Planner:
     ) -> tuple[Plan, Risk]:
         """Make a plan for the ``wanted`` operations of a request, and assess its risk.
 
-        ``revision`` numbers the request's plans, from 1. ``is_sequence`` forces a plan whose
-        execution stores its progress. Raises ``RejectedError`` if the request has to be changed,
-        and ``ApiError`` if a retry may help.
+        ``revision`` numbers the request's plans, from 1. ``is_sequence`` forces a sequence. Raises
+        ``RejectedError`` if the request has to be changed, and ``ApiError`` if a retry may help.
         """
         safeguards.ensure_fits()
-        stated = request.spec.not_passwords
-        is_sequence |= bool(request.spec.steps or stated) or safeguards != NO_SAFEGUARDS
+        has_checks = any(isinstance(action.meaning, Wait) for action in parse_actions(request))
+        is_sequence |= bool(request.spec.steps) or has_checks or safeguards != NO_SAFEGUARDS
         api = self._cluster.acting_as(request.service_account)
         rollbacks = self._rollbacks(request, safeguards)
         builder = PlanBuilder(api, rollbacks, is_sequence=is_sequence)
@@ -129,7 +127,7 @@ class Planner:
             request, zip(steps, drafts, strict=True), safeguards
         )
         notices = (
-            *_not_passwords_warning(stated or ()),
+            *_not_passwords_warning(request.spec.not_passwords or ()),
             *certain_failures,
             *await missing_config_maps(api, drafts, steps),
             *await url_warnings(safeguards, steps, self._rounds_of, now),
@@ -158,16 +156,14 @@ class Planner:
         )
         async with self._measurements:
             plan = await with_affected(with_notices(plan, notices), api, builder, impact, rollbacks)
-        needs_format_6 = bool(waits.own_timeouts) or any(step.is_test for step in steps)
-        needs_sequence = plan.replaces_stuck_pods or needs_format_6 or builder.needs_format_8
-        if needs_sequence and not is_sequence:
-            # These features need a format that only a sequence can have. See ``formats.py``.
+        deletes_pods_later = plan.replaces_stuck_pods or any(step.is_test for step in steps)
+        if deletes_pods_later and not is_sequence:
+            # No stamp shows such a deletion after a crash, so the journal has to be written ahead.
             return await self.plan(request, wanted, revision, now, safeguards, is_sequence=True)
         if request.spec.dry_run:
             async with self._measurements:
                 plan = await with_present_health(plan, api, drafts)
                 plan = await with_config_map_users(plan, self._cluster, request, drafts)
-        plan = with_format(plan, builder, needs_format_6=needs_format_6, has_statement=bool(stated))
         return _within_size_limit(plan), risk
 
     def _rollbacks(self, request: ApprovalRequest, safeguards: Safeguards) -> RollbackPlanner:
@@ -203,20 +199,22 @@ class Planner:
     async def why_stale(self, request: ApprovalRequest, plan: Plan, now: datetime) -> str | None:
         """Return why a plan needs a new approval, such as a higher risk; None if it does not.
 
-        A fresh plan for a single action is not checked. Raises ``ApiError`` and ``StaleError``.
+        A fresh, plain plan for one object is not checked. Raises ``ApiError``.
         """
         for step in plan.steps if request.spec.undoes else ():
             if step.operation != step.operation.as_reverse():  # An earlier release has planned it.
                 return f"Deleting {step.described} as planned would also delete its Secret."
         planned = request.status.risk_level
-        # A later step that has become stale must be found before the first one runs.
-        if planned is None or (now - plan.planned_at < _RISK_IS_CURRENT and not plan.is_sequence):
+        is_fresh = now - plan.planned_at < _RISK_IS_CURRENT
+        if planned is None or (is_fresh and not _needs_advance_check(plan)):
             return None
         try:
             (risk, why), deletes = await self._present_risk(request, plan)
+        except StaleError as error:
+            return str(error)
         except RejectedError as error:
-            # For a single action, the execution meets the same error and reports it.
-            return str(error) if plan.is_sequence else None
+            # Otherwise, the execution meets the same error and reports it.
+            return str(error) if _needs_advance_check(plan) else None
         if risk.rank > planned.rank:
             return f"The risk was {planned} when it was planned, and is {risk} now: {why}."
         return f"It would now also delete {deletes[0]}." if deletes else None
@@ -234,9 +232,9 @@ class Planner:
         rollbacks = self._rollbacks(request, plan.safeguards)
         builder = PlanBuilder(api, rollbacks, is_sequence=plan.is_sequence)
         for step in plan.steps:
-            await builder.add(request, step.operation)
-        if plan.is_sequence:
-            builder.check_as_planned(plan.steps)
+            await builder.add_again(request, step, must_match=_needs_advance_check(plan))
+        if not builder.drafts:
+            return (Risk.LOW, ""), ()
         async with self._measurements:
             impact = await measure(api, builder.drafts, builder.combined)
         assessor = await self._assessor(builder, impact)
@@ -319,6 +317,14 @@ class Planner:
         return Assessor(impact.radius, impact.using, writers, impact.has_all_pods)
 
 
+def _needs_advance_check(plan: Plan) -> bool:
+    """Whether it would be too late to find out during a step that the plan is stale.
+
+    By then, an earlier step has made its change, or a sequence has recorded its start.
+    """
+    return len(plan.steps) > 1 or plan.is_sequence
+
+
 def _not_passwords_warning(not_passwords: Sequence[str]) -> Iterator[Notice]:
     """Yield a warning that asks approvers to check the requester's ``spec.notPasswords``."""
     if names := ", ".join(not_passwords):
@@ -376,7 +382,7 @@ def _distinct_and_clipped(texts: Iterable[str]) -> tuple[str, ...]:
 
 
 def _summary(steps: tuple[PlanStep, ...], safeguards: Safeguards, *, is_sequence: bool) -> str:
-    """Summarize a plan in one line, with its safeguards, which older plugins show nowhere else."""
+    """Summarize a plan in one line, with its safeguards."""
     if is_sequence:
         text = "; ".join(step.summary for step in steps)
         can_restore = any(step.rollback and not step.creates_job for step in steps)

@@ -81,7 +81,7 @@ class WaitPlanner:
         self.warnings += self._deleted_object_warnings(wait)
         if action.names_timeout:
             self._named_timeouts.append((index, wait))
-        if row and all(check.exists and not check.seconds for check in (row[-1], wait)):
+        if row and all(check.until == "exists" and not check.seconds for check in (row[-1], wait)):
             together = tuple(dict.fromkeys((*row[-1].targets, *targets)))
             if len(together) <= MAX_TARGETS:
                 wait = row.pop().model_copy(update={"targets": together})

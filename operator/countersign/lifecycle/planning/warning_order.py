@@ -59,6 +59,4 @@ def with_notices(plan: Plan, notices: Iterable[Notice]) -> Plan:
         "more_notices": max(count - MAX_NOTICES, 0) or None,
         "warnings": tuple(clip_words(notice.written) for notice in as_text),
     }
-    # Without this field, a warning would be taken for an older release's on overwriting.
-    managed_by = plan.managed_by or (() if ranked else None)
-    return plan.model_copy(update=fields | {"managed_by": managed_by})
+    return plan.model_copy(update=fields)

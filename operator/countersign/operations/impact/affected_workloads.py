@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from countersign.cluster.metadata import Workload
-from countersign.operations.model.affected_pods import ROLLOUT_SETTINGS, USED_BY_PODS
+from countersign.operations.model.affected_pods import ROLLOUT_SETTINGS
 from countersign.operations.model.change import REPLICAS, touches
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.target import FUTURE_UID
@@ -20,8 +20,7 @@ _OF_PODS = ("spec.template", "spec.ordinals", REPLICAS, *ROLLOUT_SETTINGS)
 
 def affected_by(plan: Plan, index: int) -> tuple[Affected, ...]:
     """Return the workloads and Services in which a step takes effect."""
-    step = plan.steps[index]
-    return tuple(_of_older_plan(plan, step)) if step.affects is None else step.affects
+    return plan.steps[index].affects or ()
 
 
 def all_affected(plan: Plan) -> Iterator[tuple[int, Affected]]:
@@ -63,7 +62,7 @@ def unchanged_workloads(plan: Plan) -> list[Workload]:
         is_write = step.operation.writes_fields and step.target.uid not in (None, FUTURE_UID)
         if not is_write or touches(step.in_full, *_OF_PODS):
             changed.add(workload)
-        elif step.operation.manifest or _changes_content(step) or not step.changes:
+        elif step.operation.manifest or changes_content(step) or not step.changes:
             named.append(workload)
     return [workload for workload in dict.fromkeys(named) if workload not in changed]
 
@@ -77,7 +76,7 @@ def checks_only_readiness(plan: Plan) -> bool:
 def changes_workload(step: PlanStep) -> bool:
     """Whether a step changes the spec of a workload, other than by pausing it."""
     is_write = step.operation.writes_fields and not step.operation.is_suspension
-    return workload_of(step) is not None and is_write and _changes_content(step)
+    return workload_of(step) is not None and is_write and changes_content(step)
 
 
 def workload_of(step: PlanStep) -> Workload | None:
@@ -98,24 +97,6 @@ def judged_workloads(plan: Plan) -> Iterator[tuple[int, Affected]]:
             yield index, entry
 
 
-def _changes_content(step: PlanStep) -> bool:
+def changes_content(step: PlanStep) -> bool:
     """Whether a step changes anything besides its target's metadata."""
     return any(not change.field.startswith("metadata.") for change in step.changes)
-
-
-def _of_older_plan(plan: Plan, step: PlanStep) -> Iterator[Affected]:
-    """Yield the workloads that a step affects. Plans up to 0.4.0 list them only for all steps."""
-    listed = plan.blast_radius.affected if plan.blast_radius else ()
-    named = (Workload.parse(affected.name) for affected in listed)
-    workloads = [workload for workload in named if workload.kind in WORKLOADS]
-    is_used = step.target.kind in USED_BY_PODS and step.target.api_version == "v1"
-    edits_used_object = is_used and _changes_content(step) and not is_created(step)
-    if changes_workload(step):
-        yield Affected(name=step.described, how="Spec")
-    elif step.workload:
-        yield Affected(name=step.workload, how="Deletion")
-    elif step.operation.removes_pod:
-        yield from (Affected(name=w.described, how="Deletion") for w in workloads)
-    elif plan.safeguards.rollback and edits_used_object:
-        names = (w.described for w in workloads if w.namespace == step.target.namespace)
-        yield from (Affected(name=name, how="Configuration") for name in names)

@@ -104,7 +104,8 @@ def dangers_of_draft(
 def dangers_of_step(step: PlanStep) -> list[DangerousChange]:
     """Return the dangerous changes of a stored step, the most dangerous first.
 
-    Plans of 0.4.0 and earlier do not list them, so the rules are applied to their changes.
+    If the step does not list them, as in the preview of an undo, the rules are applied to its
+    changes.
     """
     if step.dangers is None:
         return _from_texts(step.operation, step.in_full, is_new=step.target.uid is None)

@@ -137,7 +137,7 @@ class PlannedUrlCheck(Model):
 
     @property
     def describes_page(self) -> bool:
-        """Whether it has headers or an expected status, which releases up to 0.7.0 ignore."""
+        """Whether it has headers or an expected status."""
         return bool(self.http_headers or self.expect_status)
 
     @property

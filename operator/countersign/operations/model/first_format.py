@@ -1,8 +1,7 @@
-"""How version 0.1.0 wrote the changes of a plan. Do not change what this returns.
+"""Shortens the changes of a step for its field ``changes``. Do not change what this returns.
 
-Its plugins show these texts, and its operators compare them with what they would write themselves.
-So they are still written, and plans of its time are still compared with them. Later plans contain
-the changes in full as well.
+The approvals of a stored plan of format 1 cover exactly these texts. Other plans have the changes
+in full as well, unless they are too large for that.
 
 Every difference is included and unambiguous: a shortened text ends with a digest of the whole text,
 and a shortened list with a digest of the rest.
@@ -29,7 +28,7 @@ _ENDS_WITH_DIGEST = re.compile(r" \(sha256:[0-9a-f]+\)$")
 
 
 def first_format(changes: Sequence[Change], operation: str) -> tuple[Change, ...]:
-    """Return the changes of an operation of this type as version 0.1.0 wrote them."""
+    """Return the changes of an operation of this type as ``changes`` has them."""
     by_lines = operation not in _SHORTENED_AS_A_WHOLE
     written = [_written(each, by_lines=by_lines) for each in changes]
     if written and (operation == "RollbackRollout" or written[0].field == NEW_OBJECT):

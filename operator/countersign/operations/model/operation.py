@@ -268,10 +268,6 @@ class Operation(Definition, ABC):
         """Whether the only reason for ``adds_risk`` is that a pod can read files of its node."""
         return False
 
-    def conflicted_before_0_8(self, draft: Draft) -> bool:
-        """Whether earlier releases would reject this change as a conflict of field managers."""
-        return False
-
     @abstractmethod
     def affected_pods(self, changes: Sequence[Change], live: JsonObject) -> AffectedPods:
         """The pods that are replaced, removed or stopped."""

@@ -31,7 +31,7 @@ class StepContext:
     age: timedelta = timedelta()
     printed: Printed = field(default_factory=Printed, compare=False)
     position: int | None = None
-    """From plan format 3 on, a number that is greater for each later write of the request."""
+    """In a sequence, a number that is greater for each later write of the request."""
     hold_until: datetime | None = None
     """The deadline of the request's hold, if it has one."""
     not_held: tuple[str, ...] = ()

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from pydantic import Field, SerializerFunctionWrapHandler, field_validator, model_serializer
+from pydantic import Field, SerializerFunctionWrapHandler, model_serializer
+from pydantic.json_schema import SkipJsonSchema
 
 from countersign.cluster.metadata import Workload
 from countersign.operations.model.change import (
@@ -27,7 +28,6 @@ from countersign.operations.model.safeguards import Safeguards
 from countersign.operations.model.setback import Setback
 from countersign.operations.model.shown_changes import ShownChanges
 from countersign.operations.model.target import FUTURE_UID, ObjectReference, Target
-from countersign.operations.model.version_guard import guard, is_guard
 from countersign.operations.model.wait import MAX_WAITS, Wait
 from countersign.operations.model.workloads import Affected, Names, WorkloadState
 from countersign.schema.models import Model, Time
@@ -35,23 +35,13 @@ from countersign.schema.notices import MAX_NOTICES, NOT_COMPARED, Notice, omissi
 from countersign.text.untrusted import clip_before
 
 FORMAT = 2
-"""The format of new plans. Approvals cover ``effect``; in format 1 they covered ``changes``."""
-STEPS_FORMAT = 3
-"""The format of plans for ``spec.steps`` and of plans with safeguards."""
-WAITS_FORMAT = 4
-"""Like format 3, for plans that 0.3.0 would execute differently from what their approvers saw."""
-BASELINE_FORMAT = 5
-"""Like format 4, for plans that 0.4.0 would execute differently from what their approvers saw."""
-TESTS_FORMAT = 6
-"""Like format 5, for plans with a test, or with the ``--timeout`` of a drain or deletion."""
-URLS_AND_STATEMENTS_FORMAT = 7
-"""Like format 6, for plans with URL checks, or of a request with ``spec.notPasswords``."""
-PAGES_AND_FILES_FORMAT = 8
-"""Like format 7, for plans that 0.7.0 would execute in part, or with a weaker URL check."""
+"""The format of a plain plan, whose steps are the objects of one action."""
+SEQUENCE_FORMAT = 8
+"""The format of a sequence, whose steps build on each other or have safeguards."""
+_SPARING_FORMAT = 5
+"""The approvers of a stored plan with a lower format have not seen that a rollback spares steps."""
 SEVERAL_OPERATIONS = "Steps"
-"""The type of a plan of these formats that has several steps."""
-_SEQUENCES = range(STEPS_FORMAT, PAGES_AND_FILES_FORMAT + 1)
-_WITH_DIGESTS = (FORMAT, *_SEQUENCES)
+"""The type of a sequence that has several steps."""
 _NO_UNDO = "; this cannot be undone"
 MAX_STEPS = 32
 MAX_NAMES = 32
@@ -208,6 +198,8 @@ class PlanStep(Model):
         "plans. Not part of the digest.",
         max_length=MAX_AFFECTED,
     )
+    affects_is_inferred: SkipJsonSchema[bool] = Field(default=False, exclude=True)
+    """Whether the stored step lacks ``affects``, so that ``api/upgrade.py`` has filled it in."""
     owner_step: int | None = Field(
         default=None,
         description="The index of a later step that changes the owner of the target. Once that has "
@@ -335,7 +327,7 @@ class PlanStep(Model):
     @property
     def planned(self) -> PlannedChange:
         """What the operation needs to execute the step."""
-        digest = self.changes_digest if self.format in _WITH_DIGESTS else None
+        digest = self.changes_digest if self.format else None
         return PlannedChange(self.operation.type, self.target, self.in_full, digest, self.revision)
 
 
@@ -514,8 +506,8 @@ class Plan(Model):
     managed_by: tuple[str, ...] | None = Field(
         default=None,
         description="Controllers that manage a target and may overwrite the change, such as Flux. "
-        "Contains unknown if autoscalers could not be listed. Absent if there are no warnings, "
-        "and in older plans. Not part of the digest.",
+        "Contains unknown if autoscalers could not be listed. Absent if there are none. "
+        "Not part of the digest.",
         max_length=MAX_WARNINGS,
         json_schema_extra={"items": {"type": "string", "maxLength": VALUE_LIMIT}},
     )
@@ -543,26 +535,17 @@ class Plan(Model):
         description="What is approved in addition to the steps.",
     )
 
-    @field_validator("steps", mode="before")
-    @classmethod
-    def _without_guard(cls, steps: Any) -> Any:
-        return steps[1:] if isinstance(steps, list) and steps and is_guard(steps[0]) else steps
-
     @model_serializer(mode="wrap")
-    def _with_guard(self, serialize: SerializerFunctionWrapHandler) -> dict[str, Any]:
+    def _without_empty_safeguards(self, serialize: SerializerFunctionWrapHandler) -> dict[str, Any]:
         written: dict[str, Any] = serialize(self)
         if not written.get("safeguards"):
             written.pop("safeguards", None)
-        if self.is_sequence and "steps" in written:
-            first = self.steps[0]
-            stop = guard(first.target.namespace, first.format or STEPS_FORMAT)
-            written["steps"] = [stop, *written["steps"]]
         return written
 
     @property
     def is_sequence(self) -> bool:
-        """Whether it has format 3 or later, whose steps can differ in type and share a target."""
-        return self.steps[0].format in _SEQUENCES
+        """Whether its steps can differ in type, share a target, and have safeguards."""
+        return (self.steps[0].format or FORMAT) > FORMAT
 
     def with_uids(self, created: Mapping[int, str]) -> Plan:
         """The plan with the UIDs of the objects that its steps have created, by their indexes."""
@@ -621,11 +604,7 @@ class Plan(Model):
 
     @property
     def all_notices(self) -> tuple[Notice, ...]:
-        """All warnings for approvers, including those of the API server, but not ``setback``.
-
-        Those of older plans have the reason Unknown, and their commands are part of their texts.
-        """
-        own = self.notices or (Notice.of("Unknown", text) for text in self.warnings)
+        """All warnings for approvers, including those of the API server, but not ``setback``."""
         frequent = None if self.setback else self.flapping
         flapping = () if frequent is None else (Notice.of("Flapping", frequent),)
         targets: dict[str, list[str]] = {}
@@ -641,7 +620,7 @@ class Plan(Model):
             for text, names in targets.items()
         )
         more = (omission(self.more_notices),) if self.more_notices else ()
-        return (*flapping, *own, *from_server, *more)
+        return (*flapping, *(self.notices or ()), *from_server, *more)
 
     @property
     def is_not_compared(self) -> bool:
@@ -650,8 +629,8 @@ class Plan(Model):
 
     @property
     def may_be_overwritten(self) -> bool:
-        """Whether a controller may overwrite the change. Older releases warned of nothing else."""
-        return bool(self.warnings if self.managed_by is None else self.managed_by)
+        """Whether a controller may overwrite the change."""
+        return bool(self.managed_by)
 
     @property
     def may_be_reverted(self) -> bool:
@@ -666,7 +645,7 @@ class Plan(Model):
     @property
     def may_spare_steps(self) -> bool:
         """Whether its approvers saw that the rollback spares a change that has helped."""
-        return (self.steps[0].format or 0) >= BASELINE_FORMAT and self.has_rollback
+        return (self.steps[0].format or 0) >= _SPARING_FORMAT and self.has_rollback
 
     @property
     def replaces_stuck_pods(self) -> bool:
@@ -693,7 +672,7 @@ def plan_digest(
     """Return the digest that approvals apply to. It changes whenever a new approval is required.
 
     It includes the revision, so that old approvals do not become valid again if a stale plan's
-    target returns to its old state. ``safeguards`` is None before format 3.
+    target returns to its old state. ``safeguards`` is None for a plain plan.
     """
     has_rollback = safeguards is not None and safeguards.rollback
     beyond_undo = {"restart_after", "deletes_stuck_pods"} if has_rollback else set()
@@ -710,8 +689,5 @@ def plan_digest(
     ]
     whole = {"format": FORMAT, "steps": approved, "revision": revision}
     if safeguards is not None:
-        whole |= {
-            "format": max(STEPS_FORMAT, steps[0].format or 0),
-            "safeguards": safeguards.to_json(),
-        }
+        whole |= {"format": SEQUENCE_FORMAT, "safeguards": safeguards.to_json()}
     return digest_of(whole)

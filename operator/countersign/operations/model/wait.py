@@ -15,17 +15,16 @@ MAX_WAIT_SECONDS = 15 * 60
 """The longest that the waits after the first change can take together."""
 MAX_WAIT_SECONDS_BEFORE = 60 * 60
 """The same for the waits before it, during which nothing is left half done."""
-MAX_WAITS = 9
-"""The most waits in a row. Plugins of 0.4.0 cannot read a plan with more."""
-Goal = Literal["time", "condition", "deleted", "rolledOut", "exists", "value"]
+MAX_WAITS = 32
+"""The most waits in a row."""
 
 
 class Wait(LeanModel):
     """A pause, or a check of objects. If it times out, the request fails."""
 
-    until: Literal["time", "condition", "deleted", "rolledOut"] = Field(
-        description="What ends the wait: time (sleep), condition or deleted (kubectl wait), or "
-        "rolledOut (kubectl rollout status)."
+    until: Literal["time", "condition", "deleted", "rolledOut", "exists"] = Field(
+        description="What ends the wait: time (sleep), condition or deleted (kubectl wait), "
+        "rolledOut (kubectl rollout status), or exists (kubectl get, or kubectl wait --for=create)."
     )
     seconds: int = Field(description="The length of the pause, or the timeout.", ge=0)
     targets: tuple[Target, ...] = Field(
@@ -36,12 +35,12 @@ class Wait(LeanModel):
     )
     condition: str | None = Field(
         default=None,
-        description="The condition and its status, as Ready=True. With exists or jsonPath, it only "
-        "describes those.",
+        description="The condition and its status, as Ready=True. With jsonPath, it only "
+        "describes that.",
         max_length=400,
     )
     exists: bool | None = Field(
-        default=None, description="True if the condition is that the objects exist."
+        default=None, description="Only in plans of 0.11.0 and earlier, in place of until: exists."
     )
     json_path: str | None = Field(
         default=None,
@@ -52,22 +51,6 @@ class Wait(LeanModel):
     value: str | None = Field(
         default=None, description="With jsonPath. Absent if any value passes.", max_length=128
     )
-
-    @classmethod
-    def until_created(cls, targets: tuple[Target, ...], seconds: int) -> Wait:
-        """Return a wait for objects to exist. Plugins of 0.4.0 show "until X has CONDITION"."""
-        return cls(
-            until="condition",
-            seconds=seconds,
-            targets=targets,
-            condition="been created",
-            exists=True,
-        )
-
-    @property
-    def goal(self) -> Goal:
-        """What ends the wait. Older plugins would not accept further values in ``until``."""
-        return "exists" if self.exists else "value" if self.json_path else self.until
 
     @property
     def described(self) -> str:
@@ -88,7 +71,8 @@ def lasting(waits: Sequence[Wait]) -> list[Wait]:
 
     def contradict(first: Wait, second: Wait) -> bool:
         subjects = {
-            w.json_path or (w.condition or "").lower().split("=")[0] for w in (first, second)
+            (w.until, w.json_path or (w.condition or "").lower().split("=")[0])
+            for w in (first, second)
         }
         is_same_subject = len(subjects) == 1 or "deleted" in (first.until, second.until)
         return is_same_subject and {*first.targets} <= {*second.targets}

@@ -189,7 +189,9 @@ def _limits_of_success(facts: Facts) -> Iterator[Phrase]:
         yield Phrase("Its earlier fault can take longer to return than it was observed.")
     drains = (step for step in request.changed_steps if step.planned.operation.empties_node)
     # Older plans were verified without looking at the replacements.
-    are_seen = (s.planned.affects is not None and s.forward and s.forward.verified for s in drains)
+    are_seen = (
+        not s.planned.affects_is_inferred and s.forward and s.forward.verified for s in drains
+    )
     if not all(are_seen) and not plan.safeguards.observe_seconds and not request.status.helped:
         yield Phrase("Check that the evicted pods run on other nodes.")
 

@@ -156,6 +156,7 @@ class FakeStatusWriter(KubernetesStatusWriter):
         self, request: ApprovalRequest, status: ApprovalRequestStatus
     ) -> ApprovalRequest:
         self._asked(status)
+        self._fail(self.save_error)
         before = self.live(request)
         return self._saved_over(before, await super().save_if_unchanged(request, status))
 

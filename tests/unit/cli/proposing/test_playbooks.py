@@ -95,12 +95,12 @@ def test_a_playbook_step_becomes_a_request_with_playbook_and_incident(
 
 
 def test_other_options_apply_to_playbooks_as_well(api: StoringApi) -> None:
-    given = ["--incident", "inc-42", "--name", "again", "--risk", "high", "--dry-run"]
+    given = ["--incident", "inc-42", "--name", "again", "--risk", "high"]
     given += ["--confidence", "0.9", "--link", "web graph=https://grafana.example/d?a=b"]
     assert invoke(["propose", "--playbook", "shop/raise-memory", *given]) == Exit.DONE
     [sent] = api.created
     assert sent["metadata"]["name"] == "again"
-    assert (sent["spec"]["riskLevel"], sent["spec"]["dryRun"]) == ("high", True)
+    assert sent["spec"]["riskLevel"] == "high"
     assert sent["spec"]["confidence"] == 0.9
     assert sent["spec"]["links"] == [{"name": "web-graph", "url": "https://grafana.example/d?a=b"}]
     assert sent["spec"]["incident"] == "inc-42"
@@ -114,6 +114,7 @@ def test_a_dry_run_can_use_a_resolved_incident(
 ) -> None:
     api.put("playbooks", playbook({"operation": TEMPLATE}))
     api.put("incidents", incident(labels=SYMPTOMS | {"deployment": "web"}, phase="Resolved"))
+    api.status = item(phase="Succeeded")["status"]
     assert invoke([*USED, "--dry-run"]) == Exit.DONE
     [sent] = api.created
     assert (sent["spec"]["operation"], sent["spec"]["dryRun"]) == (RESTART, True)

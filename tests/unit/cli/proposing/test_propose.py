@@ -75,15 +75,8 @@ def test_a_repeated_proposal_returns_the_open_request(
     api.put("approvalrequests", own)
     assert invoke([*SCALE]) == Exit.DONE
     said = capsys.readouterr()
-    assert said.out.splitlines() == [
-        "shop/mine already proposes this.",
-        "Scale web from 3 to 5 replicas",
-        "Waiting for approval (0 of 1).",
-    ]
-    assert said.err == (
-        "No new request was created. To create another one, add --name NAME.\n"
-        "To view it: kubectl countersign show mine -n shop\n"
-    )
+    assert said.out.startswith("shop/mine already proposes this.\nshop/mine  Pending")
+    assert said.err == "No new request was created. To create another one, add --name NAME.\n"
     assert invoke([*SCALE, "-o", "name"]) == Exit.DONE
     assert capsys.readouterr().out == "shop/mine\n"
     assert api.created == []
@@ -93,13 +86,17 @@ def test_a_repeated_proposal_returns_the_open_request(
     assert [each["metadata"]["name"] for each in api.created] == ["again"]
 
 
-def test_propose_wait_shows_the_whole_plan(
-    api: StoringApi, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize("options", [[], ["--wait", "--for=planned"]])
+def test_propose_shows_the_whole_plan(
+    options: list[str],
+    api: StoringApi,
+    capsys: pytest.CaptureFixture[str],
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     planned = item(name=PROPOSED.removeprefix("shop/"))
     api.status = {}
     api.watches = [[{"type": "MODIFIED", "object": planned}]]
-    assert invoke([*SCALE, "--wait"]) == Exit.DONE
+    assert invoke([*SCALE, *options]) == Exit.DONE
     said = capsys.readouterr()
     assert said.out.startswith(f"{PROPOSED} proposed.\n{PROPOSED}  Pending")
     assert "    replicas 3 → 5\n" in said.out
@@ -187,5 +184,5 @@ def test_the_requester_gets_the_warnings_of_the_plan(
     api.status = item()["status"]
     api.status["plan"] = api.status["plan"] | {"notices": notices}
     assert invoke([*SCALE]) == Exit.DONE
-    warnings = f"warning: {reverted}\nwarning: To see more: kubectl get applications\n"
-    assert capsys.readouterr().err.startswith(warnings)
+    said = " ".join(capsys.readouterr().out.split())
+    assert f"Warning {reverted} Warning To see more: kubectl get applications" in said

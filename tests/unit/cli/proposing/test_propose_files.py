@@ -8,17 +8,12 @@ from typing import Any
 
 import pytest
 
-from countersign.cli.plugin.commands import propose
 from countersign.cli.plugin.inputs.action_source import ActionSource, outline_of
 from countersign.cli.plugin.options import ClusterOptions
-from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
-from countersign.errors import ApiError
 from countersign.operations.bases.manifest import read_manifest
-from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
 from tests.support.harnesses.mcp_tools import connected
-from tests.support.objects.builders import item
 
 
 def config(name: str, data: str = "{}") -> str:
@@ -140,18 +135,6 @@ async def test_the_mcp_server_does_not_read_the_file_of_a_command(command: str) 
         text = await agent.refused("propose_action", action=command, reason="Because.")
     assert "in-the-file" not in text
     assert not server.calls
-
-
-async def test_an_older_crd_gets_a_server_side_apply_and_the_user_a_warning(
-    capsys: pytest.CaptureFixture[str],
-) -> None:
-    unknown = ApiError('unknown field "spec.operation.apply.clientSide"', code=400)
-    nothing: list[Any] = [{"items": []}, {"items": []}]
-    server = Server(*nothing, unknown, *nothing, item())
-    proposed = ActionSource(file=["a.yaml"]).read(None, {}, None, ClusterOptions())
-    await propose._propose(server.client, proposed, Screen())
-    assert server.calls[-1].body["spec"]["operation"]["apply"] == {"manifest": config("a")}
-    assert "server-side apply" in capsys.readouterr().err
 
 
 def test_steps_can_name_files() -> None:

@@ -6,18 +6,15 @@ import pytest
 
 from countersign.cli.plugin.app import invoke
 from countersign.cli.plugin.exits import Exit
-from countersign.client import ClientError, propose
-from countersign.errors import ApiError
 from tests.support.fakes.api_over_http import StoringApi
-from tests.support.fakes.connection import Server
 
 SCALE = "kubectl scale deployment/web --replicas=5"
 
 
-def test_a_rollback_makes_one_action_a_step(api: StoringApi) -> None:
+def test_one_action_can_have_a_rollback(api: StoringApi) -> None:
     options = ["--rollback-on-failure", "--observe-for", "0s", "-o", "name"]
     assert invoke(["propose", SCALE, *options]) == Exit.DONE
-    spec = {"steps": [{"action": SCALE}], "rollbackOnFailure": True, "observeFor": "0s"}
+    spec = {"action": SCALE, "rollbackOnFailure": True, "observeFor": "0s"}
     assert [each["spec"] for each in api.created] == [spec]
 
 
@@ -39,11 +36,3 @@ def test_nothing_is_sent_if_a_step_or_an_option_is_rejected(
         assert invoke(["propose", *arguments]) == Exit.REFUSED
         assert says in capsys.readouterr().err
     assert api.created == []
-
-
-async def test_a_cluster_without_steps_gets_no_request_without_its_rollback() -> None:
-    server = Server(ApiError('strict decoding error: unknown field "spec.steps"', code=400))
-    body = {"metadata": {}, "spec": {"action": SCALE, "rollbackOnFailure": True}}
-    with pytest.raises(ClientError, match="supports neither steps nor"):
-        await propose(server.client, body)
-    assert len(server.calls) == 1

@@ -20,7 +20,9 @@ from countersign.lifecycle.execution import status as execution_status
 from countersign.lifecycle.execution.status import Ending, milliseconds
 from countersign.lifecycle.followups.task_status import with_results
 from countersign.lifecycle.followups.tasks import with_tasks
+from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.risk import Risk
+from countersign.parsing import parse
 from countersign.policy.assessment import assess
 from countersign.policy.decide import decide
 from countersign.policy.decision import Cancel, Deny, Expire, FinishDryRun, Wait
@@ -152,16 +154,25 @@ def test_a_request_that_cannot_be_planned_fails_with_a_reason() -> None:
     assert last_event(status)[:2] == ("plan", "error")
 
 
-def test_a_plan_of_several_steps_names_its_objects() -> None:
+def test_a_plan_of_several_steps_names_one_object_and_counts_the_others() -> None:
     steps = [
         step(operation(name=name, replicas=5), undo=operation(name=name, replicas=3))
         for name in "ab"
     ]
     status = transitions.planned(request(), plan_of(*steps), Risk.LOW, ALONE, START)
-    assert (status.target, status.undo) == ("Deployment/a, b", None)
+    assert (status.target, status.undo) == ("Deployment/a +1", None)
     mixed = [step(), step(operation("StatefulSet", "db", replicas=5))]
     status = transitions.planned(request(), plan_of(*mixed), Risk.LOW, ALONE, START)
-    assert status.target == "Deployment/web, StatefulSet/db"
+    assert status.target == "Deployment/web +1"
+
+
+def test_the_target_is_a_changed_workload_and_unchanged_objects_are_not_counted() -> None:
+    def label(name: str, **of_step: Any) -> PlanStep:
+        return step(parse(f"kubectl label configmap/{name} a=b -n shop"), **of_step)
+
+    steps = (label("same", changes=()), label("settings"), step())
+    status = transitions.planned(request(), plan_of(*steps), Risk.LOW, ALONE, START)
+    assert status.target == "Deployment/web +1"
 
 
 def test_an_action_that_cannot_be_parsed_is_an_error_of_type_exec() -> None:

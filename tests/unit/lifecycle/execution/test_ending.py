@@ -11,7 +11,7 @@ from countersign.api.status import Attempt
 from countersign.i18n.language import Language, Locale
 from countersign.lifecycle.execution import status
 from countersign.lifecycle.execution.ending import ending_of
-from countersign.lifecycle.execution.journal_storage import StoredJournal
+from countersign.lifecycle.execution.journal import Journal
 from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.view.result.build import result_of
 from countersign.view.result.message import result_text
@@ -102,7 +102,7 @@ def ended(found, plan=PLAN):
     """Return a request with the final status that follows from this record of its execution."""
     running = approved(request(action=None, steps=[{"action": SCALE}] * len(plan.steps)), plan)
     running = running.with_status(running.status.model_copy(update={"progress": found}))
-    journal = StoredJournal(running, None, FakeClock())
+    journal = Journal(running, None, FakeClock())
     ending = ending_of(journal, Attempt(started_at=START, finished_at=START), ())
     return running.with_status(status.finished(journal.current, ending, START))
 

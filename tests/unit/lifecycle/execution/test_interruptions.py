@@ -306,7 +306,7 @@ async def test_changes_of_an_earlier_attempt_are_reported() -> None:
     assert harness.condition("Executed") == "False/RetriesExhausted"
     assert harness.request.status.result is not None
     assert harness.request.status.result.changed
-    assert [each.changed for each in harness.request.status.result.steps] == [False, True]
+    assert [each.changed for each in harness.request.status.progress.steps] == [False, True]
 
 
 @single_action
@@ -316,10 +316,7 @@ async def test_changes_after_a_stale_object_are_reported() -> None:
         workload(name="db", replicas=1),
         action="kubectl scale deployment/web deployment/db --replicas=3",
     )
-    harness.cluster.faults["patch"].append(LostResponse())
-    step = await harness.reconcile()
-    assert step.requeue_at is not None
-    await harness.until(step.requeue_at)
+    await harness.crash_before_the_outcome()
     harness.cluster.change(harness.path, lambda live: live["spec"].update(replicas=4))
     await harness.reconcile()
     assert harness.condition("Executed") == "False/Stale"

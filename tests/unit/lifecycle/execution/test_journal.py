@@ -9,8 +9,7 @@ import pytest
 from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.cluster.interface import OUTPUT_LIMIT
 from countersign.lifecycle.execution.actions import StepRef
-from countersign.lifecycle.execution.journal import TakenOverError
-from countersign.lifecycle.execution.journal_storage import journal_of
+from countersign.lifecycle.execution.journal import Journal, TakenOverError
 from countersign.timing.stopping import Stop
 from tests.support.fakes.api_server import forbidden, unavailable
 from tests.support.harnesses.reconciler import SCALE, approved_harness
@@ -33,7 +32,7 @@ async def test_a_step_holds_its_change_unless_the_hold_was_ended(is_ended, deadl
     request = changed(
         harness.request, spec=changed(spec, hold_ended=is_ended), status=changed(status, plan=plan)
     )
-    journal = journal_of(request, harness.status_writer, harness.clock)
+    journal = Journal(request, harness.status_writer, harness.clock)
     assert journal.context(StepRef(0)).hold_until == deadline
 
 
@@ -52,7 +51,7 @@ async def test_a_step_holds_its_change_unless_the_hold_was_ended(is_ended, deadl
 @in_virtual_time
 async def test_an_outdated_attempt_does_not_overwrite_the_record(written_since):
     harness = await approved_harness(**STEPS)
-    journal = journal_of(harness.request, harness.status_writer, harness.clock)
+    journal = Journal(harness.request, harness.status_writer, harness.clock)
     harness.request = harness.request.with_status(changed(harness.request.status, **written_since))
     with pytest.raises(TakenOverError):
         await journal.checkpoint("Step 1.")
@@ -77,7 +76,7 @@ async def test_an_operator_that_keeps_losing_a_request_pauses_for_longer_each_ti
 async def test_the_record_is_written_after_an_outage_but_not_after_a_permanent_error():
     harness = await approved_harness(**STEPS)
     writer = harness.status_writer
-    journal = journal_of(harness.request, writer, harness.clock)
+    journal = Journal(harness.request, writer, harness.clock)
     writer.error = unavailable()
     asyncio.get_running_loop().call_later(9, setattr, writer, "error", None)
     await journal.checkpoint("Step 1.")
@@ -90,7 +89,7 @@ async def test_the_record_is_written_after_an_outage_but_not_after_a_permanent_e
 @in_virtual_time
 async def test_the_record_keeps_the_end_of_the_output_of_all_steps():
     harness = await approved_harness(**STEPS)
-    journal = journal_of(harness.request, harness.status_writer, harness.clock)
+    journal = Journal(harness.request, harness.status_writer, harness.clock)
     for output in ("x" * OUTPUT_LIMIT, "", "last"):
         journal.add_output(output)
     assert journal.progress.output == "x" * (OUTPUT_LIMIT - 5) + "\nlast"

@@ -217,13 +217,13 @@ async def test_a_command_that_ran_and_failed_has_changed_something(written):
 
 
 @in_virtual_time
-async def test_a_single_action_stores_no_progress_and_writes_its_status_twice_if_it_is_watched():
+async def test_a_single_action_stores_its_progress_and_writes_its_status_twice_if_it_is_watched():
     harness = await approved("action")
     await harness.reconcile()
     saved = harness.status_writer.saved
-    assert [(status.phase, status.progress) for status in saved] == [
-        (Phase.EXECUTING, None),
-        (Phase.SUCCEEDED, None),
+    assert [(status.phase, status.progress.in_effect) for status in saved] == [
+        (Phase.EXECUTING, (0,)),
+        (Phase.SUCCEEDED, (0,)),
     ]
     neighbors = ["select"] * 3
     assert harness.cluster.calls == [*neighbors, "get", "patch", "watch", *["get"] * 10, *neighbors]

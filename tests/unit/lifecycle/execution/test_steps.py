@@ -39,7 +39,8 @@ async def test_a_plan_has_a_step_for_each_object() -> None:
     assert plan is not None
     assert [step.target.name for step in plan.steps] == list(PODS)
     assert [step.operation.one.name for step in plan.steps] == list(PODS)
-    assert harness.request.status.target == "Pod/a, b, c"
+    assert harness.request.status.target == "Pod/a +2"
+    assert harness.request.targets == "Pod/a, b, c"
     assert plan.summary.startswith("3 objects: Do it to Pod a; ")
 
 
@@ -64,8 +65,7 @@ async def test_a_failed_step_stops_the_others() -> None:
     assert harness.request.status.result.note.cause == "No."
     assert harness.request.status.result is not None
     assert harness.request.status.result.changed
-    stored = [(step.target, step.outcome) for step in harness.request.status.result.steps]
-    assert stored == harness.outcomes
+    assert [step.state for step in harness.request.status.progress.steps] == ["Succeeded", "Failed"]
 
 
 @in_virtual_time
@@ -80,7 +80,7 @@ async def test_a_step_that_fails_its_verification_stops_the_others() -> None:
 
 
 @in_virtual_time
-async def test_a_retry_begins_with_the_first_step() -> None:
+async def test_a_retry_continues_with_the_step_that_has_failed() -> None:
     harness = await approved_steps()
     harness.executor.fails["b"] = unavailable()
     step = await harness.reconcile()
@@ -89,7 +89,7 @@ async def test_a_retry_begins_with_the_first_step() -> None:
     harness.executor.fails.clear()
     await harness.until(step.requeue_at)
     await harness.reconcile()
-    assert harness.executor.ran == ["a", "a", "b", "c"]  # The executor handles repeats.
+    assert harness.executor.ran == ["a", "b", "c"]
     assert harness.phase is Phase.SUCCEEDED
 
 

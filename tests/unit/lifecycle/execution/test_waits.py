@@ -72,7 +72,6 @@ async def test_waits_are_approved_but_change_neither_the_steps_nor_the_risk():
         s.operation for s in plain.plan.steps
     ]
     assert waiting.request.status.risk_level == plain.request.status.risk_level
-    assert [runbook.plan.steps[0].format for runbook in (plain, waiting)] == [3, 4]
     assert waiting.plan.digest != longer.plan.digest
     assert waits_section(waiting.request, ENGLISH).lines == (
         "After step 1, waits for 5s.",
@@ -165,11 +164,10 @@ async def test_a_get_that_the_account_cannot_make_is_rejected_only_before_and(mo
 
 
 @in_virtual_time
-async def test_each_new_kind_of_check_is_approved_and_stops_older_operators():
+async def test_each_new_kind_of_check_is_part_of_what_is_approved():
     runbooks = [(WAIT, LABEL), (GET, LABEL), (LABEL, GET, SCALE), (LABEL, VALUE)]
     runbooks += [(SCALE, f"{STATUS} --timeout={time}") for time in ("6m", "7m")]
     plans = [(await planned(*lines)).plan for lines in runbooks]
-    assert {plan.steps[0].format for plan in plans} == {5}
     assert len({plan.digest for plan in plans}) == len(plans)
     assert "nothing to approve" in (await planned(GET, WAIT)).message
 

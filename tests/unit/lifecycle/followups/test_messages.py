@@ -195,7 +195,7 @@ async def test_a_message_that_is_given_up_is_dead_and_names_the_channels() -> No
     await operator.deliver(EXECUTED, given_up=("slack", "pager"))
     assert operator.states[EXECUTED] == "Dead"
     assert operator.request.status.tasks["message-executed"].message == "Abandoned: slack, pager."
-    recorded = operator.request.status.conditions[-1]
+    recorded = operator.request.status.condition("Recorded")
     assert (recorded.status, recorded.message) == ("True", "memory Abandoned: message-executed.")
 
 

@@ -84,9 +84,7 @@ async def test_the_remaining_objects_stay_unchanged_if_the_account_is_deleted() 
     harness.cluster.faults["patch"].append(lambda: delete_account(harness))  # While it is changed.
     await harness.reconcile()
     assert harness.phase is Phase.FAILED
-    result = harness.request.status.result
-    assert result is not None
-    assert [each.outcome for each in result.steps] == ["Succeeded", "Failed"]
+    assert [step.state for step in harness.request.steps] == ["Succeeded", "Failed"]
     assert "labels" not in harness.cluster.objects[harness.path]["metadata"]
 
 

@@ -19,9 +19,3 @@ def test_repeated_warnings_do_not_hide_another_kind():
     ranked = with_notices(plan(), notices("GitOps", 20) + notices("Helm", 1))
     assert [notice.reason for notice in ranked.notices[:3]] == ["GitOps", "Helm", "GitOps"]
     assert ranked.all_notices[-1].text == "5 more warnings are not shown."
-
-
-def test_the_warnings_of_an_older_plan_stay_as_they_were_written():
-    text = "To end the hold: kubectl countersign release shop/fix"
-    older = plan().model_copy(update={"warnings": (text,)})
-    assert [notice.written for notice in older.all_notices] == [text]

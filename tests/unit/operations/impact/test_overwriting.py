@@ -182,16 +182,13 @@ async def test_a_file_is_warned_of_helm_only_when_it_first_takes_a_field() -> No
         assert sum("Helm manages" in text for text in found) == count
 
 
-async def test_the_plan_names_controllers_and_an_older_plan_has_only_its_warnings() -> None:
+async def test_the_plan_names_controllers() -> None:
     harness = ReconcilerHarness(action=SCALE)
     await warnings(autoscaler(6, 9), managedFields=written_by("helm-controller"), harness=harness)
     plan = harness.request.status.plan
     assert plan is not None
     assert plan.managed_by == ("HorizontalPodAutoscaler web", "Flux")
     assert plan.may_be_overwritten
-    older = plan.model_copy(update={"managed_by": None})
-    assert older.may_be_overwritten
-    assert not older.model_copy(update={"warnings": ()}).may_be_overwritten
 
 
 @for_each("name", [{}, {"name": "http"}])

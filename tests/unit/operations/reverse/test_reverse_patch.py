@@ -44,7 +44,7 @@ def test_simple_values_are_restored_by_a_merge_patch_that_kubectl_reads():
         ("Deployment", {"env": [{"name": "TOKEN", "value": "hunter2"}]}, {"env": []}),
         ("Deployment", {"a": [{"token": "hunter2", "b": 1}]}, {"a": [{"token": "hunter2"}]}),
         ("Deployment", applied({"spec": {}}), {}),
-        ("Deployment", {"spec": {"a": "x" * 20_000}}, {"spec": {"a": "y"}}),
+        ("Deployment", {"spec": {"a": "x" * 70_000}}, {"spec": {"a": "y"}}),
         ("Secret", {"data": {"a": "aHVudGVyMg=="}}, {"data": {}}),
         ("ConfigMap", {}, {"immutable": True}),
         ("Pod", {"spec": {}}, {"spec": {"activeDeadlineSeconds": 5}}),

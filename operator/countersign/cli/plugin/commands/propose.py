@@ -5,15 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import AsyncExitStack, contextmanager
 from dataclasses import replace
-from datetime import UTC, datetime
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
 
 from countersign.cli.plugin.commands.proposed import (
-    advise_on_call,
     check_not_denied,
+    print_plan,
     show_plan,
     show_proposed,
     warn_of_others,
@@ -90,11 +89,14 @@ async def propose(
     if you now give another description, incident or confidence. Use --name to create a second one.
     If another user has proposed the same action, the command prints a warning.
 
-    The command waits a few seconds for the plan and prints a summary. With --wait, it waits up to
-    --timeout and prints the whole plan. With -o, it waits only if you add --wait.
+    The command waits a few seconds for the plan and prints it, unless you add -o. With --wait, it
+    waits up to --timeout for the end of the request, and exits as the wait command does. To wait
+    only for the plan, add --for planned. --dry-run always waits for its plan, and fails without
+    one.
     """
     screen, seconds, words = Screen(), until.seconds, action or []
     until.check(is_dry_run=terms.dry_run)
+    will_wait = until.wait or terms.dry_run
     source.check(action, terms.incident)
     where = replace(where, context=context_for(words, where))
     async with AsyncExitStack() as stack:
@@ -121,10 +123,10 @@ async def propose(
             if await run.has_answered():
                 return
         proposal = await proposals.propose_once(client, proposed.body)
-        _report_proposal(proposal, screen, output, will_wait=until.wait)
+        _report_proposal(proposal, screen, output, will_wait=will_wait)
         if not repair:
             await repairs.warn_of_missing_incident(client, screen, proposal.item)
-        if until.wait:
+        if will_wait:
             ended = await _wait_and_show(client, proposal.item, until.goal, seconds, screen, output)
             if run is not None:
                 await run.confirm(ended)
@@ -168,12 +170,7 @@ async def _wait_and_show(
     request = await wait_for(client, item, goal, seconds, screen, output, shows_plan=True)
     check_not_denied(request)
     if not output.for_programs:
-        from countersign.cli.plugin.output.details import brief
-        from countersign.client.targets import old_values
-
-        old = await old_values.read(client, request)
-        screen.print_lines(brief(request, datetime.now(UTC), old))
-        await advise_on_call(client, request, screen)
+        await print_plan(client, request, screen)
     return request
 
 

@@ -19,7 +19,6 @@ if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
     from countersign.client.api import Client
     from countersign.client.proposals import Proposal
-    from countersign.view.model import RequestView
 
 _PLANNING_SECONDS = 5.0
 """How long to wait for the plan without --wait."""
@@ -39,7 +38,7 @@ def show_proposed(
 async def show_plan(
     client: Client, item: JsonObject, screen: Screen, output: OutputOptions
 ) -> ApprovalRequest | None:
-    """Wait some seconds for the plan, and print its summary. Returns the planned request.
+    """Wait some seconds for the plan, and print it. Returns the planned request.
 
     Raises ``UnsuccessfulError`` if the operator rejects the action, or a policy denies it.
     """
@@ -49,23 +48,18 @@ async def show_plan(
         screen.info(str(late))
         return None
     check_not_denied(request)
-    from countersign.cli.plugin.output.details import brief, short_plan
+    await print_plan(client, request, screen)
+    return request
+
+
+async def print_plan(client: Client, request: ApprovalRequest, screen: Screen) -> None:
+    """Print the whole plan of a request, its state, and what its requester can do next."""
+    from countersign.cli.plugin.output.details import brief
     from countersign.client.targets import old_values
-    from countersign.view.request import view_of
 
     old = await old_values.read(client, request)
-    if request.spec.dry_run:
-        screen.print_lines(brief(request, datetime.now(UTC), old))
-        return request
-    view = view_of(request, old_values=old, now=datetime.now(UTC))
-    screen.print_lines(short_plan(request, view))
-    approvers = request.status.approvers
-    if approvers is not None and (why := approvers.missing_right(str(request.status.risk_level))):
-        screen.info(("warning:", "bold yellow"), f" {why}")
-    _show_warnings(screen, view)
-    _suggest_show(screen, request)
+    screen.print_lines(brief(request, datetime.now(UTC), old))
     await advise_on_call(client, request, screen)
-    return request
 
 
 async def advise_on_call(client: Client, request: ApprovalRequest, screen: Screen) -> None:
@@ -102,23 +96,6 @@ def check_not_denied(request: ApprovalRequest) -> None:
     """Raise ``UnsuccessfulError`` if a policy has denied a new request, although it has a plan."""
     if request.denied_by_policy:
         raise UnsuccessfulError(f"{request.key} is {request.phase}: {request.status.message}")
-
-
-def _show_warnings(screen: Screen, view: RequestView) -> None:
-    """Print the warnings of the plan, as ``show`` does.
-
-    Only the requester can act on most of them, for example by adding a hold or a restart, and if a
-    policy approves the request, no one else reads them.
-    """
-    for notice in view.notices:
-        screen.warning(notice.text, notice.command)
-
-
-def _suggest_show(screen: Screen, request: ApprovalRequest) -> None:
-    from countersign.client.api import command_on
-
-    look = command_on(request, "show")
-    screen.info("To view it: ", (look, "cyan"))
 
 
 def warn_of_others(screen: Screen, proposal: Proposal) -> None:

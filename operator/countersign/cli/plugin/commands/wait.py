@@ -62,18 +62,17 @@ async def wait(
       planned    the request has a plan
       approved   the request is approved
       executed   the change has been made
-      end        the request has finished (the default)
+      end        it has ended well, as its condition Ready says (the default)
       healthy    it has succeeded, its change is in place, and it works
 
     The results of steps, and the health during the observation, are written to standard error as
     they come in. The operator continues if you stop waiting.
 
-    Exits with status 1 if the request ends without reaching the stage or, with --for end, in a
-    phase other than Succeeded. Exits with status 3 on timeout.
+    Exits with status 1 if the request ends without reaching the stage, and with 3 on timeout. A
+    request has ended well if it has succeeded, unless it is a repair whose health is still Failing.
 
-    A request can succeed although pods or URLs are failing, for example if it did not repair them.
-    In a pipeline, use --for healthy. It exits with 0 only if the request has succeeded, its change
-    is Applied or None, and its health is Healthy, or there is nothing to measure.
+    --for healthy is stricter. It exits with 0 only if the request has succeeded, its change is
+    Applied or None, and its health is Healthy, or there is nothing to measure.
     """
     screen, seconds = Screen(), until.seconds
     async with where.connect() as client:

@@ -185,12 +185,12 @@ class PlanWaitOptions(TimeoutOptions):
         ),
     ] = False
     wait: Annotated[
-        bool, typer.Option("--wait", help="Wait for the request, then show its plan.")
+        bool, typer.Option("--wait", help="Wait until the request has ended, or as --for says.")
     ] = False
     goal: Annotated[
         Goal,
         typer.Option("--for", help="With --wait: the stage to wait for, as in the wait command."),
-    ] = Goal.PLANNED
+    ] = Goal.END
 
     def check(self, *, is_dry_run: bool) -> None:
         """Raise ``ClientError`` if the options contradict each other."""
@@ -208,7 +208,7 @@ def read_link(text: str) -> JsonObject:
 
     name, _, url = text.partition("=")
     try:
-        return Link(name=" ".join(name.split()), url=url).to_json()
+        return Link(name="-".join(name.split()), url=url).to_json()
     except ValidationError as error:
         raise ClientError(
             "--link: expected NAME=URL, such as runbook=https://wiki.example/web. The name can "

@@ -20,7 +20,6 @@ from countersign.cli.plugin.output.lines import (
     Line,
     Span,
     field,
-    indented,
     line,
     phase,
     risk,
@@ -48,11 +47,9 @@ from countersign.view.outcome import outcome_sentence
 from countersign.view.request import OldValues, view_of
 from countersign.view.result.build import result_of
 from countersign.view.review import decision_sentence, review_sentence
-from countersign.view.title import net_summary
 
 _REASON_LIMIT = 260
 """Four lines. A longer reason would push the change away from the prompt."""
-_NO_CHANGE_NOW = "Nothing would change now: cancel the request unless it is meant to run later."
 _SYMBOLS = {"success": ("✓", "green"), "warning": ("!", "yellow"), "error": ("✗", "red")}
 _CONDITIONS = {"True": "green", "False": "red", "Unknown": "yellow"}
 _PLAYBOOKS = {
@@ -129,20 +126,6 @@ def brief(
         )
     elif request.phase is not Phase.PENDING:
         yield from _paragraph(offer_lines(request, Permissions(request.spec.requested_by)))
-
-
-def short_plan(request: ApprovalRequest, view: RequestView) -> Iterator[Line]:
-    """Yield the lines after ``propose`` without ``--wait``: the change, and what it waits for."""
-    plan, approved = request.status.plan, request.status.condition(ConditionType.APPROVED)
-    yield line((view.title, "bold"), hang=2)
-    yield from setback_lines(view)
-    yield from (indented("  ", text) for text in net_summary(request, view.net_change))
-    # While a request waits, its message starts with the summary that is stored for programs.
-    if plan is None or approved is None or request.phase is not Phase.PENDING:
-        yield sentences(request.status.message or "")
-        return
-    advice = "" if plan.changes_anything else _NO_CHANGE_NOW
-    yield sentences(ENGLISH.sentences((advice, approved.message)))
 
 
 def confirmation(

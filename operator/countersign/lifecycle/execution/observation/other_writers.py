@@ -101,7 +101,7 @@ def _wait_for(journal: Journal, later: ApprovalRequest, index: int) -> bool:
     running = tuple(dict.fromkeys((*wait.running, name)))
     is_used_up = now >= wait.since + LONGEST_WAIT or len(running) + len(wait.ended) > MAX_NAMES
     has_ended = later.phase.terminal or name in wait.ended
-    if not journal.is_stored or has_ended or is_used_up:
+    if journal.request.is_single_action or has_ended or is_used_up:
         return False
     steps = tuple(sorted({*wait.steps, index}))
     journal.update(later_requests=wait.model_copy(update={"running": running, "steps": steps}))

@@ -35,6 +35,16 @@ class CrashRecovery:
                 return trace is Trace.DONE
         return bool(steps)
 
+    async def may_have_begun(self) -> bool:
+        """Like ``has_begun``, but also true if the first target to delete is gone.
+
+        A request that may have deleted it must end with a record, and not wait for a new plan.
+        """
+        for ref, step in self._unrecorded(0):
+            trace = await self._trace(ref, step)
+            return trace is Trace.DONE or (trace is Trace.GONE and step.is_deletion)
+        return False
+
     async def is_under_way(self, index: int) -> bool:
         """Whether an earlier attempt has made the next change from this step on, without a record.
 

@@ -60,7 +60,7 @@ class StepFailures:
         try:
             yield
         except StaleError as error:
-            if self._step.can_return_to_pending:
+            if self._step.can_return_to_pending and not await self._crash_recovery.may_have_begun():
                 raise
             self._execution.error = error
             # It makes no difference whether a later request sets a field before the step or after.

@@ -100,9 +100,7 @@ class StepRunner:
             was_in_place = outcome.earlier or not outcome.changed
             if has_new_baselines and step.changes and was_in_place:
                 self._journal.note_workloads(())  # They may show the effect of an earlier attempt.
-            was_interrupted = (
-                entry is not None and entry.changed is None and self._journal.is_stored
-            )
+            was_interrupted = entry is not None and entry.changed is None
             if was_interrupted and step.changes and step.is_deletion:
                 self._step.note(changed=True)  # A deletion leaves no stamp, but it is in effect.
             if not self._step.needs_verification:
@@ -213,7 +211,11 @@ class StepRunner:
         """Raise an error if a policy forbids the step. A running request is only suspended."""
         approval, journal = self._execution.approval, self._journal
         if self._step.can_return_to_pending:
-            await approval.check(journal.request, journal.plan, self._crash_recovery.has_begun)
+            crash = self._crash_recovery
+            await approval.check_policies(journal.request, crash.has_begun)
+            # This repeats the dry runs of all steps, so it is left to the step that writes first.
+            if journal.writes_ahead or self._step.planned.changes:
+                await approval.check_plan(journal.request, journal.plan, crash.may_have_begun)
             return
         reason = await approval.suspension(journal.request, self._stop)
         if reason is not None and not await self._crash_recovery.is_under_way(self._ref.index):

@@ -1,3 +1,0 @@
-# What a version has broken on purpose since this release, as the test says it or a part of that, and why:
-"defaults namespaceReaders": On GKE, system:authenticated is every Google account. An upgrade with Helm keeps the binding.
-"defaults operator resources requests cpu was '50m', is '200m'": With less, a busy node keeps the operator from checking URLs.

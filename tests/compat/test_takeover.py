@@ -1,0 +1,83 @@
+"""During an upgrade, the real operator of the latest release and this one take turns as leader."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import pytest
+
+from devcluster import Cluster, Options, start
+from devcluster.install import USERS_MANIFEST
+from tests.conftest import OPERATOR_ENV
+from tests.support.cluster.policies import apply_policy
+from tests.support.cluster.team import Team, condition
+from tests.support.releases import released
+
+
+@pytest.fixture
+def bare() -> Iterator[Cluster]:
+    with start(Options(install=False)) as cluster:
+        cluster.kubectl("apply", "--filename", USERS_MANIFEST)
+        yield cluster
+
+
+def scale(name):
+    return f"kubectl scale deployment/{name} --replicas=2"
+
+
+def summing_up(team, name):
+    """Wait for a request's conditions, and return those that Helm and Flux read and are true."""
+    status = team.when(name, lambda status: condition(status, "Ready"), "to have its conditions")
+    assert "observedGeneration" not in status
+    kinds = ("Ready", "Reconciling", "Stalled")
+    return [kind for kind in kinds if condition(status, kind).get("status") == "True"]
+
+
+def test_each_request_runs_once_and_the_old_operator_runs_no_new_plan(bare, tmp_path):
+    names = ("before", "half", "during", "denied", "new")
+    bare.install(released.check_out(tmp_path / "old", released.LATEST) / "manifests/cluster")
+    team = Team.new(bare)
+    for name in names:
+        team.deploy(name, replicas=1)
+    apply_policy(team, signatures=2, match={"targetNames": ["half"]})
+
+    def complete(name):
+        return team.when(name, lambda status: status.get("completedOn"), "to be complete")
+
+    with released.operator(bare, released.LATEST, COUNTERSIGN_CHECK_HELPED="false"):
+        team.executed("before", action=scale("before"))
+        before = complete("before")
+        team.propose("half", action=scale("half"))
+        digest = team.planned("half")["plan"]["digest"]
+        team.sign("half")
+        bare.install(released.ROOT / "manifests/cluster")
+        team.executed("during", action=scale("during"))
+        team.propose("denied", action=scale("denied"))
+        team.planned("denied")
+        team.sign("denied", decision="Deny")
+        assert [complete(name)["observedGeneration"] for name in ("during", "denied")] == [-1, -1]
+
+    bare.start_operator(env=OPERATOR_ENV)
+    team.propose("new", action=scale("new"), rollbackOnFailure=True, observeFor="1s")
+    assert {name: summing_up(team, name) for name in names[1:]} == {
+        "half": ["Reconciling"],
+        "during": ["Ready"],
+        "denied": ["Stalled"],
+        "new": ["Reconciling"],
+    }
+
+    with released.operator(bare, released.LATEST):  # A standby takes the Lease.
+        for name in ("half", "new"):
+            team.sign(name, user="bob")
+            team.assert_event(name, "Unreadable")
+        # It plans a later request, so it has seen those approvals.
+        team.propose("later", action=scale("denied"))
+        team.planned("later")
+        assert {team.request(name)["status"]["phase"] for name in ("half", "new")} == {"Pending"}
+
+    half = team.ended("half")
+    assert (half["plan"]["digest"], half["approval"]["signers"]) == (digest, ["alice", "bob"])
+    assert (half["phase"], team.ended("new")["phase"]) == ("Succeeded", "Succeeded")
+    assert team.request("before")["status"] == before
+    changes = [team.get("Deployment", name)["metadata"]["generation"] - 1 for name in names]
+    assert changes == [1, 1, 1, 0, 1]

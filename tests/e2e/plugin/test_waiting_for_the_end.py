@@ -1,0 +1,51 @@
+"""Scripts get the same answer from `propose --wait`, `wait` and `kubectl wait`."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.support.cluster.policies import apply_policy, delete_policies
+from tests.support.services.shop_page import shop_page
+
+SCALE = "kubectl scale deployment/web --replicas=2"
+
+
+def is_ready(team, name):
+    wait = ("wait", f"approval/{name}", "--for=condition=Ready", "--timeout=0s")
+    return team.kubectl(*wait, check=False).returncode == 0
+
+
+@pytest.mark.oldest
+def test_a_script_goes_on_only_after_the_request_has_succeeded(web, people):
+    said = people.run("agent", "propose", SCALE, "--name=it", "--wait", "--timeout=1s")
+    assert (said.status, is_ready(web, "it")) == (3, False)
+    web.planned("it")
+    web.approve("it")
+    assert (people.run("agent", "wait", "it").status, is_ready(web, "it")) == (0, True)
+
+
+@pytest.mark.extended
+def test_a_repair_that_is_still_failing_fails_the_script(web, people):
+    with shop_page(lambda: 503) as page:
+        apply_policy(web, urlChecks=[{"name": "cart", "url": page.url}])
+        status = web.executed("it", action="kubectl rollout restart deployment/web")
+    delete_policies(web)
+    said = people.run("agent", "wait", "it")
+    assert (status["phase"], said.status, is_ready(web, "it")) == ("Succeeded", 1, False)
+    assert "has succeeded, but its health is Failing" in " ".join(said.err.split())
+
+
+@pytest.mark.usefixtures("web")
+def test_a_dry_run_for_a_program_has_its_plan_or_fails(people):
+    said = people.run("agent", "propose", SCALE, "--dry-run", "-o", "json")
+    assert (said.status, len(said.json["status"]["plan"]["steps"])) == (0, 1)
+    missing = SCALE.replace("web", "missing")
+    said = people.run("agent", "propose", missing, "--dry-run", "-o", "json")
+    assert (said.status, said.json["status"]["phase"]) == (1, "Failed")
+
+
+@pytest.mark.parametrize("rollback", [True, False])
+def test_an_action_can_say_whether_it_rolls_back(web, rollback):
+    web.propose("it", action=SCALE, rollbackOnFailure=rollback)
+    [step] = web.planned("it")["plan"]["steps"]
+    assert step.get("rollback", False) == rollback
