@@ -39,12 +39,12 @@ def test_each_request_runs_once_and_the_old_operator_runs_no_new_plan(bare, tmp_
     team = Team.new(bare)
     for name in names:
         team.deploy(name, replicas=1)
-    apply_policy(team, signatures=2, match={"targetNames": ["half"]})
 
     def complete(name):
         return team.when(name, lambda status: status.get("completedOn"), "to be complete")
 
     with released.operator(bare, released.LATEST, COUNTERSIGN_CHECK_HELPED="false"):
+        apply_policy(team, signatures=2, match={"targetNames": ["half"]})
         team.executed("before", action=scale("before"))
         before = complete("before")
         team.propose("half", action=scale("half"))
