@@ -10,7 +10,6 @@ from countersign.api.phase import MOVING
 from countersign.api.signature import Signature
 from countersign.client.api import Client
 from countersign.client.person import Person, Tier, may_approve_own
-from countersign.client.since_planned import TARGET_DELETED as TARGET_DELETED  # noqa: PLC0414 - released
 from countersign.client.since_planned import look_at_targets, targets_and_notice
 from countersign.client.transport.decoding import read_or_none
 from countersign.client.transport.gather import gather

@@ -46,6 +46,18 @@ def test_a_freeze_window_without_times_is_a_problem() -> None:
     assert "exactly one" in problem
 
 
+@for_each(
+    "body",
+    [
+        policy_body(newSafeguard=True),
+        policy_body(match={"newSelector": ["a"]}),
+        policy_body(freezeWindows=[{"name": "w", "weekly": WEEKLY, "newException": True}]),
+    ],
+)
+def test_a_field_of_a_newer_release_is_a_problem(body: dict[str, Any]) -> None:
+    assert ".new" in (parse_policy(body).problem or "")
+
+
 def test_an_invalid_requirement_blocks_only_what_the_policy_matches() -> None:
     read = parse_policy(policy_body(match=DB_ONLY, signatures="many"))
     assert read.problem is not None
