@@ -13,7 +13,12 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
-from countersign.api.approval_request_status import MEMORY_STATE, OLD_VALUES_STATE, WITHOUT_COMMANDS
+from countersign.api.approval_request_status import (
+    MEMORY_STATE,
+    OBSERVED_GENERATION,
+    OLD_VALUES_STATE,
+    WITHOUT_COMMANDS,
+)
 from countersign.policy.facts import history_selectors
 from countersign.policy.requirements.limits import FLAPPING_WITHIN
 from devcluster import Cluster, OperatorProcess
@@ -38,7 +43,9 @@ LONG_AGO = {"status": {"completedOn": "2026-01-01"}}
 
 
 def is_for_expiry(asked) -> bool:
-    return OLD_VALUES_STATE in asked.uri or MEMORY_STATE in asked.uri
+    return any(
+        field in asked.uri for field in (OLD_VALUES_STATE, MEMORY_STATE, OBSERVED_GENERATION)
+    )
 
 
 def asked_for(audit: AuditTrail, since_: str) -> list[str]:

@@ -765,7 +765,9 @@ def test_a_long_value_is_changed_or_restored_once_with_the_approvals_of_the_rele
     assert set(status["approval"]["signers"]) == signers
     assert upgrade.changes("variables", name) == changes
     assert env_of(team.get("Deployment", name)) == {"BANNER": value}
-    assert condition(status, "Ready")["status"] == str(phase == "Succeeded")
+    had_finished = before["status"]["phase"] == phase  # It then keeps its status.
+    ready = None if had_finished else str(phase == "Succeeded")
+    assert condition(status, "Ready").get("status") == ready
 
 
 # --- Holds and chat links -------------------------------------------------------------------------

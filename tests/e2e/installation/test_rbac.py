@@ -242,15 +242,6 @@ class TestOperator:
                 "",
                 "impersonate",
             ),
-            *(
-                (
-                    "apiextensions.k8s.io",
-                    "customresourcedefinitions",
-                    f"{plural}.countersign.dev",
-                    "get",
-                )
-                for plural in ("approvalrequests", "approvalpolicies", "incidents", "playbooks")
-            ),
         }
 
     def test_it_has_these_permissions_in_its_own_namespace_and_no_other(

@@ -66,7 +66,7 @@ def test_a_failed_step_stops_the_rest_and_the_status_lists_what_ran(team: Team) 
     assert {name: is_restarted(team, name) for name in "abc"} == {"a": True, "b": False, "c": True}
 
 
-def test_a_target_that_is_deleted_between_steps_fails_the_request(team: Team) -> None:
+def test_a_deleted_target_fails_the_request_before_its_first_write(team: Team) -> None:
     team.add(*(grouped(name) for name in "abc"))
     team.propose(REQUEST, action=RESTART_THREE)
     team.planned(REQUEST)
@@ -74,10 +74,8 @@ def test_a_target_that_is_deleted_between_steps_fails_the_request(team: Team) ->
     team.approve(REQUEST)
     status = team.ended(REQUEST)
     assert status["phase"] == "Failed"
-    assert condition(status, "Executed")["reason"] == "TargetNotFound"
-    assert outcomes(status)[1:] == [("Deployment/a", "Failed"), ("Deployment/b", "NotRun")]
-    assert status["result"]["changed"] is True
-    assert not is_restarted(team, "b")
+    assert condition(status, "Planned")["reason"] == "TargetNotFound"
+    assert not any(is_restarted(team, name) for name in "bc")
 
 
 def test_a_target_that_changed_before_the_first_step_makes_the_plan_stale(

@@ -57,7 +57,6 @@ def test_a_hold_is_planned_only_where_it_can_work(team: Team) -> None:
     team.propose("restart", **steps("kubectl rollout restart deployment/web", hold="1h"))
     assert "There is nothing to hold" in team.ended("restart")["message"]
     for spec, why in [
-        ({"action": scale(3), "hold": "1h"}, "hold requires steps"),
         (steps(scale(3), hold="169h"), "between 1s and 168h"),
         (steps(scale(3), hold="1h", holdEnded=True), "no hold that can be ended"),
     ]:

@@ -32,4 +32,4 @@ def test_an_undo_and_rollout_undo_name_the_config_map_that_is_gone(team):
         assert notice["reason"] == "MissingConfigMap"
         assert warning in " ".join(people.run("alice", "show", command[0]).out.split())
     again = people.run("agent", "undo", "new")  # It finds the undo, whose plan exists by now.
-    assert warning in " ".join(again.err.split())
+    assert warning in " ".join(again.out.split())

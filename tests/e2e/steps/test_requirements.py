@@ -111,7 +111,7 @@ def test_steps_and_safeguards_cannot_be_changed_added_or_removed(web: Team) -> N
         steps(SCALE, action=SCALE),
         steps(*[SCALE] * 11),
         steps(SCALE, observeFor="1m"),
-        {"action": SCALE, "rollbackOnFailure": True},
+        {"action": SCALE, "observeFor": "1m"},
     ):
         assert web.by("agent").create(request_object("wrong", **wrong), web.namespace).code == 422
 

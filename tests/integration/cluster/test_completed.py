@@ -52,7 +52,7 @@ async def test_a_completed_request_is_not_taken_for_a_deleted_one(
             opened.vanish("ApprovalRequest", "r3")
             for name in names:
                 event = await anext(events)
-                assert (event["type"], event["object"].get("status")) == ("DELETED", None)
+                assert (event["type"], event["object"]["status"].get("phase")) == ("DELETED", None)
                 found[name] = await ours.completed(event["object"])
     phases = {name: live and live["status"]["phase"] for name, live in found.items()}
     assert phases == dict.fromkeys(names[:3], "Cancelled") | {"deleted": None}

@@ -105,6 +105,15 @@ def with_(status: ApprovalRequestStatus, **fields: Any) -> ApprovalRequestStatus
     return status.model_copy(update=fields)
 
 
+def assert_is_kept(status: ApprovalRequestStatus, written: ApprovalRequest) -> None:
+    """The writer adds only the UID, the outcome and the conditions for other tools."""
+    *own, ready, reconciling = written.status.conditions
+    assert (ready.type, reconciling.type) == ("Ready", "Reconciling")
+    assert with_(written.status, conditions=tuple(own)) == with_(
+        status, uid=written.metadata.uid, outcome=RequestOutcome(change="None")
+    )
+
+
 # --- Writing --------------------------------------------------------------------------------------
 
 
@@ -114,9 +123,7 @@ async def test_a_status_is_kept_word_for_word_and_is_of_its_object(
     of = requests.made()
     status = planned(of, plan()).status
     written = await requests.status_writer.save_status(of, status)
-    assert written.status == with_(
-        status, uid=of.metadata.uid, outcome=RequestOutcome(change="None")
-    )
+    assert_is_kept(status, written)
     assert written.metadata.version > of.metadata.version
     assert written.spec == of.spec
     assert requests.now() == written
@@ -180,9 +187,7 @@ async def test_a_claim_succeeds_only_on_the_version_that_was_read(
     of = requests.made()
     status = planned(of, plan()).status
     claimed = await requests.status_writer.save_if_unchanged(of, status)
-    assert claimed.status == with_(
-        status, uid=of.metadata.uid, outcome=RequestOutcome(change="None")
-    )
+    assert_is_kept(status, claimed)
     assert await said(requests.status_writer.save_if_unchanged(of, status)) == (
         409,
         "Conflict",

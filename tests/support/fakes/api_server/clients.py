@@ -75,6 +75,7 @@ class FakeStatusWriter(KubernetesStatusWriter):
         self.error: Exception | None = None
         self.post_error: Exception | None = None
         self.save_error: Exception | None = None
+        """Raised by every write of a status, except for one that claims a request."""
         self.watchers: list[Watcher] = []
         self.reads: list[str] = []
         self.journal = journal if journal is not None else []
@@ -156,7 +157,7 @@ class FakeStatusWriter(KubernetesStatusWriter):
         self, request: ApprovalRequest, status: ApprovalRequestStatus
     ) -> ApprovalRequest:
         self._asked(status)
-        self._fail(self.save_error)
+        self._fail(self.save_error if status.progress else None)
         before = self.live(request)
         return self._saved_over(before, await super().save_if_unchanged(request, status))
 

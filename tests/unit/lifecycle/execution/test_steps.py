@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from typing import Any
 
 import pytest
@@ -176,11 +177,25 @@ async def test_the_start_of_a_command_is_written_before_it_runs() -> None:
     assert (harness.message, harness.details) == ("The command has run.", "Exit status 0.")
 
 
-@pytest.mark.parametrize("error", [conflict(), unavailable()], ids=["conflict", "down"])
+@pytest.mark.parametrize("is_canceled", [False, True])
 @in_virtual_time
-async def test_a_command_does_not_run_if_its_start_cannot_be_written(error: ApiError) -> None:
+async def test_a_command_waits_until_its_start_is_written(is_canceled: bool) -> None:
     harness = await approved_steps("Exec")
-    harness.status_writer.error = error
+    harness.status_writer.error = unavailable()
+    attempt = asyncio.create_task(harness.reconcile())
+    await asyncio.sleep(60)
+    assert harness.executor.ran == []
+    harness.status_writer.error = None
+    spec = harness.request.spec.model_copy(update={"cancelled": is_canceled})
+    harness.request = harness.request.model_copy(update={"spec": spec})
+    await attempt
+    assert harness.executor.ran == ([] if is_canceled else ["a"])
+
+
+@in_virtual_time
+async def test_a_command_does_not_run_if_its_start_keeps_conflicting() -> None:
+    harness = await approved_steps("Exec")
+    harness.status_writer.error = error = conflict()
     with capture_logs() as logs:
         step = await harness.reconcile()
     assert logs[-1]["reason"] == str(error)
