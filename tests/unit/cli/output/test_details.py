@@ -288,6 +288,11 @@ def test_expected_and_measured_impact_are_shown_separately() -> None:
     assert "A dry run changes nothing." in shown
 
 
+def test_the_summary_for_programs_is_not_repeated_below_the_plan() -> None:
+    shown = plain(details(pending(status={"message": "2 objects: Apply a; Apply b."}), NOW))
+    assert "2 objects" not in shown
+
+
 def test_a_stale_plan_is_marked_as_stale() -> None:
     planned = item()["status"]["conditions"][0] | {"status": "False", "reason": "Stale"}
     assert "a new one is being made" in plain(

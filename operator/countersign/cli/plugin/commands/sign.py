@@ -244,8 +244,10 @@ async def _show_signed(
         await write_latest(client, item, screen, output)
     elif objection is not None:
         from countersign.cli.plugin.output.details import confirmation
+        from countersign.client.targets import old_values
 
-        screen.print_lines([line(), *confirmation(request, datetime.now(UTC), {}, None), line()])
+        old = await old_values.read(client, request)
+        screen.print_lines([line(), *confirmation(request, datetime.now(UTC), old, None), line()])
     elif approved is None:
         look = suggested("status")
         screen.info("No operator has counted it. To see why: ", (look, "cyan"))

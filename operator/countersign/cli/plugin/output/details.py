@@ -30,7 +30,7 @@ from countersign.cli.plugin.output.result import detail_lines, result_lines
 from countersign.client.api import command_on
 from countersign.client.playbooks import Links, links_of
 from countersign.client.times import age, timestamp
-from countersign.client.waiting import is_unseen, message_of
+from countersign.client.waiting import is_unseen, message_of, state_of
 from countersign.i18n.language import ENGLISH
 from countersign.operations.model.roles import EXECUTOR
 from countersign.parsing.render import action_text, manifest_text
@@ -179,7 +179,9 @@ def _top(request: ApprovalRequest, view: RequestView, now: datetime) -> Iterator
     elif is_unseen(request) or not (
         message_repeats_blocks(request) or _only_lacks_approvals(request)
     ):
-        yield sentences(message_of(request))
+        # If nothing would change, the message has advice where it otherwise repeats the plan.
+        has_changes = request.current_plan is not None and request.current_plan.changes_anything
+        yield sentences(state_of(request) if has_changes else message_of(request))
 
 
 def _only_lacks_approvals(request: ApprovalRequest) -> bool:
