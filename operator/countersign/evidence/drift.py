@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
@@ -24,6 +25,7 @@ from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.differences import ABSENT, EMPTIED, text_of
 from countersign.operations.objects.fields import value_at
 from countersign.operations.objects.revisions import TEMPLATE_RECORDS
+from countersign.operations.objects.spelling import can_be_respelled, means_the_same
 
 UID = "metadata.uid"
 _CONTAINER = re.compile(r"spec\.[\w.]*[cC]ontainers\[[^\]]+\]")
@@ -65,10 +67,10 @@ def drift(step: PlanStep, live: JsonObject, written: JsonObject | None = None) -
     for stored in _differing(step, written):
         if is_new or stored.how == "changed":  # The API server has stored it differently.
             drifts.pop(stored.field, None)
-            if _value(written, stored.field) != _value(live, stored.field):
+            if not _has(live, stored.field, _value(written, stored.field)):
                 drifts[stored.field] = Drift(stored.field, "changed")
     for field in (change.field for change in step.in_full if change.after == HIDDEN):
-        if _value(written, field) != _value(live, field):
+        if not _has(live, field, _value(written, field)):
             drifts.setdefault(field, Drift(field, "changed"))
     return tuple(drifts.values())
 
@@ -91,9 +93,7 @@ def confirmed_fields(step: PlanStep, live: JsonObject) -> set[str]:
     if not changes or operation.unmet(step.in_full, live) is not None:
         return {change.field for change in changes}
     visible = (change for change in changes if _is_compared(operation, change))
-    return {
-        change.field for change in visible if change.after in _texts(_value(live, change.field))
-    }
+    return {change.field for change in visible if _has_new_value(live, change)}
 
 
 def _is_compared(operation: Operation, change: Change) -> bool:
@@ -146,13 +146,33 @@ def _is_comparable(change: Change) -> bool:
 def _compare(operation: Operation, change: Change, live: JsonObject) -> How | None:
     """Compare a field with the old and the new value of a change; None if it has the new one."""
     value = _value(live, change.field)
-    texts = _texts(value)
-    if change.after in texts:
+    if _has_new_value(live, change):
         return None
-    if change.before in texts:
+    if change.before in _texts(value):
         return "reverted"
     is_unknown = change.after in (HIDDEN, APPROVAL_TIME) or operation.is_generated(change)
     return None if is_unknown and value is not ABSENT else "changed"
+
+
+def _has_new_value(live: JsonObject, change: Change) -> bool:
+    """Whether a field has its planned value, in any form that a controller may have given it."""
+    if change.after in _texts(_value(live, change.field)):
+        return True
+    if change.after is None or not can_be_respelled(live, keys_of(change.field)):
+        return False
+    try:
+        planned = json.loads(change.after)
+    except ValueError:  # A plan quotes only the strings that look like other values.
+        planned = change.after
+    return _has(live, change.field, planned)
+
+
+def _has(live: JsonObject, field: str, written: Any) -> bool:
+    """Whether a field has a value that was written, or one that means the same."""
+    value = _value(live, field)
+    if can_be_respelled(live, keys_of(field)):
+        return means_the_same(written, value)
+    return bool(written == value)
 
 
 def _texts(value: Any) -> set[str | None]:

@@ -1,8 +1,7 @@
 """Apply: create or change objects with manifests, by server-side apply or as kubectl does.
 
 With ``clientSide``, a new object is created and an existing one gets one merge patch, both with the
-stamp and kubectl's copy of the manifest. An operator that does not know this field plans a
-server-side apply instead.
+stamp and kubectl's copy of the manifest.
 """
 
 from __future__ import annotations
@@ -50,6 +49,7 @@ from countersign.operations.objects.managed_fields import (
     taken_fields,
     without_possible_defaults,
 )
+from countersign.operations.objects.respelled_fields import in_present_spelling, respelled_fields
 from countersign.operations.objects.three_way_merge import apply_patch, records_other_fields
 from countersign.operations.reverse.secret_owners import is_known_to_delete_secret
 from countersign.schema.models import SEVERAL_LINES
@@ -185,7 +185,7 @@ class Apply(DryRunOperation):
             metadata |= {field: live["metadata"][field] for field in ("uid", "resourceVersion")}
         metadata["annotations"] = {**metadata.get("annotations", {}), STAMP: context}
         body = {**manifest, "metadata": metadata}
-        return _without_nulls(body) if live is None else body
+        return _without_nulls(body) if live is None else in_present_spelling(body, live)
 
     @property
     def _is_client_side(self) -> bool:
@@ -414,7 +414,9 @@ def _without_nulls(value: Any) -> Any:
 
 def _taken_from_controllers(live: JsonObject, after: JsonObject) -> list[tuple[str, str]]:
     """Return the manager and path of each field that a write may take only by force."""
-    return [taken for taken in taken_fields(live, after) if not deploys_files(taken[0])]
+    taken = [each for each in taken_fields(live, after) if not deploys_files(each[0])]
+    respelled = respelled_fields(live) if taken else ()
+    return [(manager, path) for manager, path in taken if path.partition("[")[0] not in respelled]
 
 
 def _is_field_conflict(error: ApiError) -> bool:

@@ -212,3 +212,30 @@ def test_a_dry_run_reads_any_custom_resource(ready, health, default_team):
     team.propose("look", dryRun=True, operation=apply(widget()))
     seen = team.ended("look", recorded=False)["plan"]["presentHealth"]
     assert (seen["health"], "Hidden" in seen["message"]) == (health, False)
+
+
+def test_a_controller_that_only_respells_values_has_changed_nothing(default_team):
+    team = default_team
+    serve_widgets(team.cluster)
+    grant_nodes_and_widgets(team)
+
+    def release(name, **spec):
+        operation = apply(widget() | {"spec": spec}, clientSide=True)
+        return team.executed(name, operation=operation)
+
+    def respell(**spec):
+        patch = json.dumps({"spec": spec})
+        team.kubectl("patch", "widget/one", "--type=merge", "--field-manager=go", "-p", patch)
+
+    release("first", size=1, every="2160h", tags=[])
+    respell(every="2160h0m0s", tags=None)
+    assert not release("same", size=1, every="2160h", tags=[])["result"]["changed"]
+    assert release("shorter", size=1, every="720h", tags=[])["result"]["changed"]
+    respell(every="720h0m0s")
+    said = People(team).run("alice", "undo", "shorter", "--name=back", "--yes")
+    assert said.status == 0, said
+    assert team.planned("back")["plan"]["steps"][0]["changes"][-1]["after"] == "2160h0m0s"
+
+    respell(every="1h0m0s")  # Now the controller has chosen a value of its own.
+    team.propose("again", operation=apply(widget() | {"spec": {"every": "720h"}}, clientSide=True))
+    assert "owned by other field managers" in team.ended("again", recorded=False)["message"]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from copy import deepcopy
 from itertools import islice
 from typing import Any
@@ -11,6 +11,7 @@ from countersign.cluster.interface import JsonObject
 from countersign.operations.model.change import compact, digest_of, escaped_like_go
 from countersign.operations.objects.differences import ABSENT, field_path, is_same, manifest_in
 from countersign.operations.objects.fields import is_allocated, is_time
+from countersign.operations.objects.spelling import can_be_respelled, means_the_same
 from countersign.operations.reverse.edits import (
     APPLIED_MANIFEST,
     OPS,
@@ -22,6 +23,8 @@ from countersign.operations.reverse.edits import (
 
 _REPLICAS = ["spec", "replicas"]
 _MAX_DEPTH = 64
+_IsSame = Callable[[Any, Any], bool]
+"""Whether a value that a change has written is still the present one."""
 
 
 class ChangedSinceError(Exception):
@@ -64,8 +67,9 @@ def restored(live: JsonObject, edits: Sequence[Edit]) -> JsonObject:
     """
     result = deepcopy(live)
     for edit in deepcopy(edits):
+        same = means_the_same if can_be_respelled(live, edit["path"]) else is_same
         try:
-            result = _edited(result, edit, 0)
+            result = _edited(result, edit, 0, same)
         except ChangedSinceError:
             is_record = edit["path"][: len(APPLIED_MANIFEST)] == APPLIED_MANIFEST
             if not (is_record or (edit["path"] == _REPLICAS and len(edits) > 1)):
@@ -73,29 +77,29 @@ def restored(live: JsonObject, edits: Sequence[Edit]) -> JsonObject:
     return result
 
 
-def _edited(node: Any, edit: Edit, depth: int) -> Any:
+def _edited(node: Any, edit: Edit, depth: int, same: _IsSame) -> Any:
     """The value that the first ``depth`` keys of the path lead to, after the edit."""
     path = edit["path"]
     if depth == len(path):
-        return _spliced(node, edit) if edit["op"] == "splice" else _restored(node, edit)
+        return _spliced(node, edit) if edit["op"] == "splice" else _restored(node, edit, same)
     if path[:depth] == APPLIED_MANIFEST and not isinstance(node, dict):
         manifest = manifest_in(node)
-        return node if manifest is None else _like_kubectl(_edited(manifest, edit, depth))
+        return node if manifest is None else _like_kubectl(_edited(manifest, edit, depth, same))
     key = path[depth]
     kind: type = dict if isinstance(key, str) else list
     if node is not ABSENT and not isinstance(node, kind):
         raise ChangedSinceError(path[:depth])
     parent = kind() if node is ABSENT else node
     if not isinstance(key, str):
-        _edit_element(parent, edit, depth)
-    elif (child := _edited(parent.get(key, ABSENT), edit, depth + 1)) is ABSENT:
+        _edit_element(parent, edit, depth, same)
+    elif (child := _edited(parent.get(key, ABSENT), edit, depth + 1, same)) is ABSENT:
         parent.pop(key, None)
     else:
         parent[key] = child
     return parent or node
 
 
-def _edit_element(elements: list[Any], edit: Edit, depth: int) -> None:
+def _edit_element(elements: list[Any], edit: Edit, depth: int, same: _IsSame) -> None:
     path = edit["path"]
     indexes, is_last = selected(elements, path[depth]), depth + 1 == len(path)
     if not path[depth]:  # It was the only one, so others have been appended.
@@ -110,7 +114,7 @@ def _edit_element(elements: list[Any], edit: Edit, depth: int) -> None:
                 previous[0] + 1 if previous else min(edit["index"], len(elements)), moved
             )
         return
-    child = _edited(elements[indexes[0]] if indexes else ABSENT, edit, depth + 1)
+    child = _edited(elements[indexes[0]] if indexes else ABSENT, edit, depth + 1, same)
     if indexes:
         elements[indexes[0] : indexes[0] + 1] = [] if child is ABSENT else [child]
     elif child is not ABSENT:
@@ -119,19 +123,19 @@ def _edit_element(elements: list[Any], edit: Edit, depth: int) -> None:
         elements.append(child)
 
 
-def _restored(live: Any, edit: Edit) -> Any:
+def _restored(live: Any, edit: Edit, same: _IsSame) -> Any:
     path, value, was = edit["path"], edit.get("value", ABSENT), edit.get("was", ABSENT)
     if is_same(live, value):
         return live
     if "wasDigest" in edit:
         if live is not ABSENT and digest_of(live) == edit["wasDigest"]:
             return value
-    elif _is_as_written(live, was, path, is_new=value is ABSENT):
+    elif same(was, live) or _is_as_written(live, was, path, is_new=value is ABSENT):
         return value
     elif _is_shared(live, value, was) and isinstance(path[-1], str):
         old, new = (type(live)() if side is ABSENT else side for side in (value, was))
         for inner in edits_between(old, new, path):
-            live = _edited(live, inner, len(path))
+            live = _edited(live, inner, len(path), same)
         return ABSENT if value is ABSENT and not live else live
     raise ChangedSinceError(path)
 
