@@ -2093,7 +2093,8 @@ spec:
                   timeout:
                     type: string
                     description: How long to wait for each target before the request fails. It starts
-                      again whenever a rollout advances. Also limits how long a command or test can run.
+                      again whenever a rollout advances. A Job's deadline or a slow probe extends it,
+                      unless it is below 5m. Also limits how long a command or test can run.
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     default: 5m
                     maxLength: 32
@@ -4113,6 +4114,12 @@ spec:
                             is longer than spec.verify.timeout. The step fails if it is not complete by
                             then.
                           minimum: 1
+                        allowedSeconds:
+                          type: integer
+                          description: The time that its Job's deadline allows, or that both the old and
+                            the new probes of its pods do, if that is more than five minutes. Not part
+                            of the digest.
+                          minimum: 1
                         needsEarlierStep:
                           type: boolean
                           description: True if the API server rejected the dry run for a reason that an
@@ -4920,9 +4927,16 @@ spec:
                           minimum: 0
                         worse:
                           type: integer
-                          description: How many of the latest values in a row were clearly worse than
-                            before.
+                          description: How many of the latest values of one series in a row were clearly
+                            worse than before.
                           minimum: 0
+                        worseSeries:
+                          type: object
+                          description: That number for the series with the highest, by a digest of their
+                            labels.
+                          maxProperties: 16
+                          additionalProperties:
+                            type: integer
                         baseline:
                           type: string
                           description: 'For the latest value outside the threshold: the value of its series
@@ -5932,8 +5946,8 @@ spec:
                 maxItems: 32
                 items:
                   type: object
-                  description: The latest state of an autoscaler, or of a custom resource such as one
-                    of Argo or Flux.
+                  description: The latest state of an autoscaler or a custom resource, or the fault of
+                    another object.
                   properties:
                     step:
                       type: integer

@@ -3565,8 +3565,9 @@ spec:
                   timeout:
                     default: 5m
                     description: How long to wait for each target before the request
-                      fails. It starts again whenever a rollout advances. Also limits
-                      how long a command or test can run.
+                      fails. It starts again whenever a rollout advances. A Job's
+                      deadline or a slow probe extends it, unless it is below 5m.
+                      Also limits how long a command or test can run.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
@@ -3864,8 +3865,8 @@ spec:
                 description: 'For steps on autoscalers, Argo Rollouts, Argo CD Applications
                   and Flux objects: their state when the operator last looked.'
                 items:
-                  description: The latest state of an autoscaler, or of a custom resource
-                    such as one of Argo or Flux.
+                  description: The latest state of an autoscaler or a custom resource,
+                    or the fault of another object.
                   properties:
                     afterRollback:
                       description: True if it was read after the rollback of the step.
@@ -4937,6 +4938,12 @@ spec:
                             type: object
                           maxItems: 16384
                           type: array
+                        allowedSeconds:
+                          description: The time that its Job's deadline allows, or
+                            that both the old and the new probes of its pods do, if
+                            that is more than five minutes. Not part of the digest.
+                          minimum: 1
+                          type: integer
                         changes:
                           description: The changed fields, with their old and new
                             values. Long values, and changes after the 63rd, are replaced
@@ -6498,10 +6505,17 @@ spec:
                           maxLength: 32
                           type: string
                         worse:
-                          description: How many of the latest values in a row were
-                            clearly worse than before.
+                          description: How many of the latest values of one series
+                            in a row were clearly worse than before.
                           minimum: 0
                           type: integer
+                        worseSeries:
+                          additionalProperties:
+                            type: integer
+                          description: That number for the series with the highest,
+                            by a digest of their labels.
+                          maxProperties: 16
+                          type: object
                       required:
                       - state
                       type: object

@@ -114,13 +114,22 @@ class Verify(Model):
     timeout: Duration = Field(
         default=DEFAULT_TIMEOUT,
         description="How long to wait for each target before the request fails. It starts again "
-        "whenever a rollout advances. Also limits how long a command or test can run.",
+        "whenever a rollout advances. A Job's deadline or a slow probe extends it, unless it is "
+        "below 5m. Also limits how long a command or test can run.",
         json_schema_extra={"default": "5m"},
     )
 
     def timeout_of(self, step: PlanStep) -> timedelta:
-        """Return how long a step is verified, including the replacement of the pods it removes."""
+        """Return the time that the requester gives a step, also to replace the pods it removes."""
         return max(self.timeout, timedelta(seconds=step.timeout_seconds or 0))
+
+    def time_for(self, step: PlanStep) -> timedelta:
+        """Return how long a step is verified: its timeout, or what its Job or its probes allow.
+
+        A requester who has shortened the timeout does not want to wait for those.
+        """
+        allowed = step.allowed_seconds if self.timeout >= DEFAULT_TIMEOUT else None
+        return max(self.timeout_of(step), timedelta(seconds=allowed or 0))
 
     def under(self, safeguards: Safeguards) -> Verify:
         """Return these settings, with verification enabled if the safeguards require it."""

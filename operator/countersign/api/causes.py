@@ -208,7 +208,8 @@ class Problem:
     is_harmless: bool = False
     """Whether it says nothing against the change, although its cause usually does.
 
-    A metric has failed before too and is no worse, or a later request has made a step stale.
+    A metric has failed before too and is no worse, a later request has made a step stale, or a Job
+    is still running at its timeout.
     """
 
     @property

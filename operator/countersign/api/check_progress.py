@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping
 from datetime import datetime
 from math import inf, isfinite, isnan
@@ -9,12 +10,14 @@ from typing import Any, Literal, TypeAlias
 
 from pydantic import Field
 
+from countersign.operations.model.change import digest_of
 from countersign.operations.model.checks import PlannedCheck
 from countersign.schema.models import Model, Time
 from countersign.text.untrusted import clip
 
 _PROBLEM_LIMIT = 256
 _LAST_VALUES = 3
+_MOST_SERIES = 16
 Labels: TypeAlias = frozenset[tuple[str, str]]
 
 
@@ -45,8 +48,14 @@ class CheckProgress(Model):
     )
     worse: int | None = Field(
         default=None,
-        description="How many of the latest values in a row were clearly worse than before.",
+        description="How many of the latest values of one series in a row were clearly worse than "
+        "before.",
         ge=0,
+    )
+    worse_series: dict[str, int] | None = Field(
+        default=None,
+        description="That number for the series with the highest, by a digest of their labels.",
+        max_length=_MOST_SERIES,
     )
     baseline: str | None = Field(
         default=None,
@@ -86,9 +95,12 @@ class CheckProgress(Model):
         """Whether a value has ended the check early, or its last values are clearly worse.
 
         Earlier values prove nothing, because a rate over some minutes keeps rising after a repair.
+        If Prometheus fails, the values that it has returned until then are the last ones.
         """
         values = self.taken - (self.missing or 0)
         ends_worse = (self.worse or 0) >= min(_LAST_VALUES, max(values, 1))
+        if self.state == "Unknown":
+            return ends_worse
         return self.state == "Failed" and (self.taken < check.measurements or ends_worse)
 
     def is_outside(self, check: PlannedCheck) -> bool:
@@ -126,7 +138,7 @@ class CheckProgress(Model):
         )
         if not check.allows(worst):
             return _compared(check, measured, series, baselines)
-        measured = _updated(measured, worse=None)
+        measured = _updated(measured, worse=None, worse_series=None)
         if len(numbers) < len(values):
             return measured.without_data(check, problem)
         return _concluded(check, _updated(measured, passed=(self.passed or 0) + 1))
@@ -182,10 +194,24 @@ def _compared(
         return _updated(progress, state="Failed")
     if len(before) < len(outside):
         return _updated(progress, state="Failed", no_baseline=True)
-    is_worse = any(check.is_clearly_worse(outside[labels], b) for labels, b in before.items())
-    worse = (progress.worse or 0) + 1 if is_worse else None
+    worse = [labels for labels, b in before.items() if check.is_clearly_worse(outside[labels], b)]
     count = (progress.failed_before or 0) + 1
-    return _concluded(check, _updated(progress, failed_before=count, worse=worse))
+    return _concluded(check, _updated(_with_worse(progress, worse), failed_before=count))
+
+
+def _with_worse(progress: CheckProgress, worse: list[Labels]) -> CheckProgress:
+    """Count another value for each series that is clearly worse, and start again for the others.
+
+    If a different pod has a spike in each measurement, no series stays worse.
+    """
+    earlier = progress.worse_series or {}
+    # The labels themselves could reveal series that the readers of a request may not see.
+    digests = sorted(digest_of(sorted(labels))[-8:] for labels in worse)
+    counts = Counter({digest: earlier.get(digest, 0) + 1 for digest in digests})
+    highest = dict(counts.most_common(_MOST_SERIES))
+    return _updated(
+        progress, worse=max(highest.values(), default=None), worse_series=highest or None
+    )
 
 
 def _concluded(check: PlannedCheck, progress: CheckProgress) -> CheckProgress:

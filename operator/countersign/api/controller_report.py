@@ -11,7 +11,7 @@ REPORT_LIMIT = 400
 
 
 class ControllerReport(Model):
-    """The latest state of an autoscaler, or of a custom resource such as one of Argo or Flux."""
+    """The latest state of an autoscaler or a custom resource, or the fault of another object."""
 
     step: int = Field(
         description="The last step on the object, as an index in plan.steps.",

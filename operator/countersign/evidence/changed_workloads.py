@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import lru_cache
 
 from countersign.cluster.interface import JsonObject
@@ -80,6 +80,12 @@ class ChangedWorkload:
     def changes_template(self) -> bool:
         """Whether the steps change the workload's pod template."""
         return any(step.changes_template for step in self.writes)
+
+    @property
+    def allowed_by_old_probes(self) -> timedelta:
+        """How long pods may take to start, as far as the steps have not extended that time."""
+        times = (timedelta(seconds=step.allowed_seconds or 0) for step in self.writes)
+        return min(times, default=timedelta.max)
 
     @property
     def is_stopped(self) -> bool:

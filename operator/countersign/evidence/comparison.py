@@ -254,9 +254,10 @@ class _Count:
         period, has_fault = self.period, pod.name in self.snapshot.faults
         if has_fault and not has_started_since(pod, period.began):
             return timedelta()  # The request has not given it a new start.
-        # A requester chooses the timeout and the probes, but not the time that old pods needed.
-        longest = DEFAULT_TIMEOUT if period.is_required else timedelta.max
-        limit, budget = min(period.limit, longest), min(pod.spec.startup_budget, longest)
+        limit, budget = period.limit, pod.spec.startup_budget
+        if period.is_required:  # A requester chooses the timeout, and can change the probes.
+            limit = min(limit, DEFAULT_TIMEOUT)
+            budget = min(budget, max(DEFAULT_TIMEOUT, self.change.allowed_by_old_probes))
         # During an outage, waiting for the whole timeout would postpone the rollback. A longer
         # timeout than the default means that the requester expects a slow start.
         if period.has_rollback and self.is_outage and limit <= DEFAULT_TIMEOUT:

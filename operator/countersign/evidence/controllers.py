@@ -2,7 +2,7 @@
 
 These are steps on an autoscaler, an Argo Rollout, an Argo CD Application, a Flux object or another
 custom resource. A URL can pass while such a step has failed, for example because the old pods of a
-canary serve it.
+canary serve it. A CronJob, a route and an object that is being deleted report only bad news.
 """
 
 from __future__ import annotations
@@ -16,17 +16,19 @@ from http import HTTPStatus
 from countersign.api.outcome import Health
 from countersign.api.progress import ExecutionProgress
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.metadata import Workload, name_of
+from countersign.cluster.metadata import Workload, is_leaving, name_of
 from countersign.cluster.objects import listed, number, part
 from countersign.cluster.pods import selected_pods
 from countersign.errors import ApiError, CountersignError
 from countersign.evidence.baseline import Snapshot
+from countersign.evidence.built_in_reports import failure_of_cron_job, missing_backends
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.flux import FLUX_KINDS, flux_health
 from countersign.operations.impact.controlled_objects import (
     APPLICATION,
     AUTOSCALER,
     ROLLOUT,
+    is_custom,
     needs_report,
 )
 from countersign.operations.model.change import compact
@@ -34,7 +36,8 @@ from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.objects import application
 from countersign.operations.objects.argo_rollout import ArgoRollout
-from countersign.operations.objects.conventions import lack_of_readiness
+from countersign.operations.objects.backends import ROUTES
+from countersign.operations.objects.conventions import failed_phase, lack_of_readiness
 from countersign.operations.reverse.dependencies import is_created
 
 _HEALTH = {"done": Health.HEALTHY, "degraded": Health.FAILING, "underway": Health.PROGRESSING}
@@ -67,17 +70,33 @@ async def read_report(api: Api, plan: Plan, step: PlanStep, now: datetime) -> Pr
     """
     kind, path = step.operation.one.group_kind, await path_of(api, step.target)
     if kind == AUTOSCALER:  # The first version has no conditions.
-        live = await _read(api, replace(path, api_version="autoscaling/v2"))
+        path = replace(path, api_version="autoscaling/v2")
+    live = await _read(api, path)
+    if is_leaving(live):  # A change can be meant to let the deletion finish, so it is no failure.
+        return Progress("unverified", "it is being deleted")
+    if kind == AUTOSCALER:
         steps = (each for each in plan.steps if each.described == step.described)
         return await _of_autoscaler(api, live, has_new_metrics=any(map(_sets_metrics, steps)))
-    live = await _read(api, path)
     if kind == ROLLOUT:
         return await _with_fault_of_pods(api, _of_rollout(ArgoRollout(live)), live, now)
     if kind == APPLICATION:
         return _of_application(live, is_sync=step.operation.starts_sync)
-    if kind in FLUX_KINDS:
-        return flux_health(live)
-    return lack_of_readiness(live, is_new=is_created(step))
+    return flux_health(live) if kind in FLUX_KINDS else await _bad_news(api, plan, step, live)
+
+
+async def _bad_news(api: Api, plan: Plan, step: PlanStep, live: JsonObject) -> Progress | None:
+    """Return what is wrong with an object that cannot show that it works; None if nothing is."""
+    kind, is_new = step.operation.one.group_kind, is_created(step)
+    if kind == "CronJob":
+        return await failure_of_cron_job(api, live)
+    if kind in ROUTES and (missing := await missing_backends(api, step.in_full, live)):
+        # The controller of another custom resource can create the Service a little later.
+        others = (other for other in plan.steps if other.operation.one.group_kind not in ROUTES)
+        may_appear = any(other.changes and is_custom(other) for other in others)
+        message = f"it sends traffic to Service {'/'.join(missing[0])}, which does not exist"
+        return Progress("underway" if may_appear else "degraded", message)
+    is_changed = bool(step.changes) and not is_new
+    return failed_phase(live, is_changed=is_changed) or lack_of_readiness(live, is_new=is_new)
 
 
 async def _read(api: Api, path: ObjectPath) -> JsonObject:

@@ -313,6 +313,8 @@ class Verifier:
         late = f"it did not complete within {seconds:g} s (spec.verify.timeout)"
         if self._has_advanced:
             late = f"its rollout did not advance for {seconds:g} s (spec.verify.timeout)"
+        if seconds == self.step.allowed_seconds:
+            late = f"it did not complete within the {seconds:g} s that its own settings allow"
         if seconds == self.step.timeout_seconds:
             late = f"it did not complete within {seconds:g} s (--timeout)"
         return Progress("underway", f"{late}: {seen}" if seen else late)
@@ -389,10 +391,11 @@ class Verifier:
         """Return the success or failure that a version of the target shows; None if too early.
 
         A failure is checked again a little later, because the status may be from before the change
-        until the object's controller has noticed it.
+        until the object's controller has noticed it. That of a Job is final, and the Job may be
+        gone by then.
         """
         progress: Progress | None = self._judged(outcome, live)
-        if progress is not None and progress.state == "degraded":
+        if progress is not None and progress.state == "degraded" and not progress.job_failed:
             await asyncio.sleep(_RECHECK_SECONDS)
             progress = await self._read(outcome, path)
         if progress is not None:

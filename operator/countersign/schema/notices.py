@@ -23,6 +23,8 @@ NOT_HELD = "NotHeld"
 NOT_A_PASSWORD = "NotAPassword"  # noqa: S105 - it is the reason of a warning
 MISSING_CONFIG_MAP, CONFIG_MAP_UNKNOWN = "MissingConfigMap", "ConfigMapUnknown"
 """The reasons of the warnings that new pods need a ConfigMap that is missing, or may be."""
+MISSING_SERVICE = "MissingService"
+"""The reason of the warning that a route will send traffic to a Service that is missing."""
 URL_FAILING = "UrlFailing"
 """The reason of the warning that a checked URL failed when the plan was made."""
 MERGE_UNSEEN = "MergeUnseen"

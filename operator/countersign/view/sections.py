@@ -58,7 +58,10 @@ def verification_section(request: ApprovalRequest, language: Language) -> Sectio
     plan, verification = request.status.plan, request.verification
     if plan is None or request.status.result is not None:
         return None
-    waits = (isinstance(s.operation, Polled) or s.timeout_seconds for s in plan.steps)
+    waits = (
+        isinstance(step.operation, Polled) or step.timeout_seconds or step.starts_job
+        for step in plan.steps
+    )
     if not (workloads_of(plan) or any(waits)):
         return None
     lines = [Phrase("None. The request does not wait for the result.")]
@@ -66,14 +69,25 @@ def verification_section(request: ApprovalRequest, language: Language) -> Sectio
         lines = list(_timeouts(plan, verification))
     texts = tuple(map(language.word, lines))
     is_usual = verification.enabled and verification.timeout == DEFAULT_TIMEOUT
-    routine = texts if is_usual and not any(step.timeout_seconds for step in plan.steps) else ()
+    has_own_time = any(step.timeout_seconds or step.starts_job for step in plan.steps)
+    routine = texts if is_usual and not has_own_time else ()
     return Section(language.word(Phrase("Timeout")), texts, routine=routine)
 
 
 def _timeouts(plan: Plan, verification: Verify) -> Iterator[Phrase]:
     numbers: dict[int, list[str]] = {}
     for number, step in enumerate(plan.steps, start=1):
-        numbers.setdefault(step.timeout_seconds or 0, []).append(str(number))
+        time = verification.time_for(step)
+        if step.starts_job:
+            waits = Phrase("The request waits up to {timeout} for the Job of {name}.")
+            if step.creates_job:
+                waits = Phrase("The request waits up to {timeout} for the Job {name}.")
+            yield waits.of(name=step.target.name, timeout=format_duration(time))
+        elif time > verification.timeout_of(step):
+            probes = Phrase("The probes of {name} give each pod {timeout} to start.")
+            yield probes.of(name=step.target.name, timeout=format_duration(time))
+        else:
+            numbers.setdefault(step.timeout_seconds or 0, []).append(str(number))
     if numbers.pop(0, None):
         fails = Phrase("A step fails if it neither completes nor advances for {timeout}.")
         yield fails.of(timeout=format_duration(verification.timeout))

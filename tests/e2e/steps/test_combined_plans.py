@@ -21,8 +21,8 @@ def apply(manifest):
     return {"operation": {"type": "Apply", "apply": parameters}}
 
 
-def dry_run(team, name, *commands):
-    team.propose(name, **kubectl(*commands, dryRun=True))
+def dry_run(team, name, *commands, **spec):
+    team.propose(name, **kubectl(*commands, dryRun=True, **spec))
     return team.ended(name)
 
 
@@ -93,8 +93,8 @@ def test_splitting_a_change_does_not_lower_its_risk_or_impact(team):
     )
     scale = "scale deployment/web --replicas={}".format
 
-    def assessed(name, *commands):
-        status = dry_run(team, name, *commands)
+    def assessed(name, *commands, **spec):
+        status = dry_run(team, name, *commands, **spec)
         return status["riskLevel"], status["plan"]["blastRadius"]
 
     down = assessed("down", scale(2))
@@ -102,8 +102,9 @@ def test_splitting_a_change_does_not_lower_its_risk_or_impact(team):
     assert down[1]["disruptionBudgets"]
     assert assessed("up-twice", scale(59), scale(580))[0] == assessed("up", scale(580))[0] == "high"
     names = " ".join(live["metadata"]["name"] for live in team.every("Pod")[:3])
-    hidden = assessed("hidden", f"delete pod {names}", "rollout restart deployment/web")
-    assert hidden[1]["disruptionBudgets"]
+    deletions = (f"delete pod {names}", "rollout restart deployment/web")
+    assert assessed("at-once", *deletions, verify={"enabled": False})[1]["disruptionBudgets"]
+    assert not assessed("in-turn", *deletions)[1]["disruptionBudgets"]
     between = assessed("between", scale(0), "set env deployment/web A=1", scale(6))
     assert "unknown" not in between[1]
 

@@ -56,11 +56,23 @@ def add_cron_job(cluster, name, seconds, *, fails=False):
             cluster.change(path, lambda live: live.update(status={"conditions": [ended]}))
 
     def created(path, body, *, dry_run, **options):
+        live = create(path, body, dry_run=dry_run, **options)
         if path.plural == "jobs" and not dry_run:
             asyncio.get_running_loop().call_later(seconds, end)
-        return create(path, body, dry_run=dry_run, **options)
+            add_pod_of_job(cluster, live)
+        return live
 
     cluster.created = created
+
+
+def add_pod_of_job(cluster, job, state=None):
+    """Add the pod of a Job. Its container is running, unless it has another `state`."""
+    labels = {"batch.kubernetes.io/controller-uid": job["metadata"]["uid"]}
+    metadata = {"name": f"{job['metadata']['name']}-x7k2p", "labels": labels}
+    container = {"name": "main", "state": state or {"running": {"startedAt": _now()}}}
+    status = {"phase": "Pending" if state else "Running", "containerStatuses": [container]}
+    spec = job["spec"]["template"]["spec"]
+    cluster.put({"kind": "Pod", "metadata": metadata, "spec": spec, "status": status})
 
 
 def _now():

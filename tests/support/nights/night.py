@@ -10,6 +10,8 @@ from random import Random
 from typing import Literal, NamedTuple, get_args, get_type_hints
 
 WARM_UP_WITHIN_TWO_ROUNDS = 15
+LATE_JOB = 400
+"""Seconds that a slow Job needs, which is more than the default timeout."""
 Metric = Literal["follows the page", "stays outside", "is broken by the change", "is a rate"]
 """The rate is the share of the page's requests that have failed in the last five minutes."""
 
@@ -60,6 +62,11 @@ class Ending(NamedTuple):
     what: Literal["sleep", "test", "Job"]
     seconds: int = 0
     fails: bool = False
+
+    @property
+    def is_late(self):
+        """Whether the request stops waiting while its Job runs, and so never sees the result."""
+        return self.what == "Job" and self.seconds == LATE_JOB
 
 
 class Url(NamedTuple):
@@ -164,13 +171,16 @@ def night_of(seed):
     worker = draw("worker", _worker, 0.3)
     form = draw("form", lambda r: r.choice(("command", "file", "runbook")))
     untouched = draw("untouched", lambda r: r.choice(("works", "crashes", "lacks a pod")), 0.4)
+    ending = draw("ending", _ending, 0.35)
+    if ending and ending.what == "Job" and draw("late Job", lambda _: True, 0.25):
+        ending = Ending("Job", LATE_JOB)
     return Night(
         old=draw("old", _old_pods),
         new=draw("new", _new_pods),
         rollout=draw("rollout", _rollout),
         worker=worker,
         form=form,
-        ending=draw("ending", _ending, 0.35),
+        ending=ending,
         rollback=draw("rollback", lambda r: r.choice(("requested", "required"))),
         url=draw("url", _url, 0.92),
         metric=draw("metric", _metric, 0.2) or draw("rate", lambda _: "is a rate", 0.1),

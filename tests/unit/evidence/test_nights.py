@@ -17,6 +17,7 @@ import pytest
 from tests.support.nights import rules
 from tests.support.nights.limits import LIMITS, check
 from tests.support.nights.night import (
+    LATE_JOB,
     Accident,
     Cancellation,
     Ending,
@@ -177,6 +178,15 @@ def test_neither_does_a_broken_one_that_uses_the_changed_config_map(monkeypatch)
         monkeypatch.setattr(f"tests.support.nights.{module}.untouched_manifest", with_settings)
     result = run(Night(form="file", untouched="crashes", rollback="required"))
     assert result.requests[0].rolled_back is None, result.story
+
+
+@pytest.mark.parametrize("rollback", ["requested", "required"])
+@pytest.mark.parametrize(("new", "is_kept"), [("work", True), ("fail", False)])
+def test_a_late_job_rolls_a_release_back_only_on_harm(new, is_kept, rollback):
+    night = Night(new=NewPods(new), ending=Ending("Job", LATE_JOB), rollback=rollback)
+    result = run(night)
+    assert result.world.releases == {"web": "2" if is_kept else "1"}, result.story
+    assert not check(night).violations
 
 
 @pytest.mark.parametrize(("new", "is_kept"), [("work", True), ("fail", False)])

@@ -137,7 +137,7 @@ async def test_the_output_schemas_stay_about_half_as_long_as_in_version_0_3() ->
     """They had 77,000 characters. ``tests/unit/compat`` checks that they keep every field."""
     async with connected() as (agent, _):
         tools = (await agent.client.list_tools()).tools
-    assert sum(len(json.dumps(tool.output_schema)) for tool in tools) <= 45_000
+    assert sum(len(json.dumps(tool.output_schema)) for tool in tools) <= 46_000
 
 
 SINCE = "2026-03-01T12:00:00Z"

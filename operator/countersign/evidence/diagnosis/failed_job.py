@@ -45,3 +45,15 @@ async def has_succeeded(api: Api, step: PlanStep) -> bool:
         return has_condition(await api.get(await path_of(api, step.target)), "Complete")
     except (ApiError, RejectedError):
         return False
+
+
+async def may_be_running(api: Api, job: JsonObject) -> bool:
+    """Whether a container of a Job is running, or that cannot be read.
+
+    A Job whose pod cannot start, or waits for its next try, is not just slow.
+    """
+    try:
+        pod = await last_pod_of(api, job)
+    except ApiError:
+        return True
+    return pod is not None and any(container.state == "running" for container in pod.containers)

@@ -15,8 +15,8 @@ _JOB_FIRST = 'propose "kubectl apply -f job.yaml && kubectl apply -f rest.yaml"'
 
 def file_warnings(steps: Sequence[PlanStep], drafts: Sequence[Drafted]) -> Iterator[Notice]:
     """Yield a warning for Jobs that run during a rollout, and one for all hooks."""
-    jobs = [at for at, step in enumerate(steps) if step.creates_job and step.operation.manifest]
-    rollouts = [at for at, step in enumerate(steps) if _starts_pods(step) and at not in jobs]
+    jobs = [at for at, step in enumerate(steps) if step.starts_job and step.operation.manifest]
+    rollouts = [at for at, step in enumerate(steps) if _starts_pods(step) and not step.creates_job]
     pairs = ((job, at) for job in jobs for at in rollouts if are_written_together(steps, job, at))
     if pair := next(pairs, None):
         job, workload = (steps[index].described for index in pair)

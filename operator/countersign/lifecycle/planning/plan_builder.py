@@ -9,6 +9,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_spec import DEFAULT_TIMEOUT
 from countersign.cluster.interface import Api
 from countersign.cluster.metadata import owner_of
 from countersign.cluster.pods import Pod
@@ -32,6 +33,7 @@ from countersign.lifecycle.planning.rollback_plan import RollbackPlanner, StepRo
 from countersign.operations.bases.simulation import Simulation
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.impact.assessment import Assessor
+from countersign.operations.impact.duration import allowed_seconds
 from countersign.operations.impact.early_rounds import is_rolling_update
 from countersign.operations.model.affected_pods import POD_CONTROLLERS
 from countersign.operations.model.change import Change, keys_of
@@ -233,6 +235,16 @@ class PlanBuilder:
         """For each step, the index of the later step after which it is verified, or None."""
         return verified_after(self.drafts, unavailable_workloads(self.drafts), self._manifests)
 
+    @property
+    def replaced_in_turn(self) -> list[int]:
+        """The indexes of the steps that delete a pod, and are verified by its ready replacement."""
+        steps = zip(self.drafts, self._verified_after, strict=True)
+        return [
+            index
+            for index, (drafted, later) in enumerate(steps)
+            if later is None and _replacing_workload(*drafted)
+        ]
+
     def plan_steps(self, assessor: Assessor) -> tuple[PlanStep, ...]:
         """Convert the collected dry runs to the steps that ``status.plan`` stores."""
         steps = []
@@ -257,7 +269,10 @@ class PlanBuilder:
                     "deletes_stuck_pods": rollback.deletes_stuck_pods or None,
                     "undone_operation": step.undone_operation,
                 }
-            steps.append(PlanStep.of(operation, draft).model_copy(update=fields))
+            planned = PlanStep.of(operation, draft).model_copy(update=fields)
+            if (allowed := allowed_seconds(planned, draft)) > DEFAULT_TIMEOUT.total_seconds():
+                planned = planned.model_copy(update={"allowed_seconds": allowed})
+            steps.append(planned)
         return tuple(steps)
 
     async def add_again(

@@ -14,7 +14,7 @@ from typing import TypeAlias
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import format_duration
-from countersign.cluster.interface import Cluster, ServiceAccount
+from countersign.cluster.interface import Api, Cluster, ServiceAccount
 from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.lifecycle.planning.actions import in_action, parse_actions
 from countersign.lifecycle.planning.affected_workloads import with_affected
@@ -24,6 +24,7 @@ from countersign.lifecycle.planning.dry_runs import explained, split
 from countersign.lifecycle.planning.file_warnings import file_warnings
 from countersign.lifecycle.planning.holds import changed_objects, with_held_fields, with_hold
 from countersign.lifecycle.planning.missing_config_maps import missing_config_maps
+from countersign.lifecycle.planning.missing_services import missing_services
 from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.planning.plan_builder import PlanBuilder
 from countersign.lifecycle.planning.present_health import with_present_health
@@ -113,7 +114,7 @@ class Planner:
         await self._add_actions(request, iter(wanted), builder, waits)
         drafts = builder.drafts
         async with self._measurements:
-            impact = await measure(api, drafts, builder.combined)
+            impact = await _measure(api, builder, rollbacks)
             cautions = await overwriting.cautions(builder.view, drafts)
         objects = changed_objects(request, drafts, cautions)
         cautions = await with_hold(api, request, objects, cautions)
@@ -130,6 +131,7 @@ class Planner:
             *_not_passwords_warning(request.spec.not_passwords or ()),
             *certain_failures,
             *await missing_config_maps(api, drafts, steps),
+            *await missing_services(api, drafts),
             *await url_warnings(safeguards, steps, self._rounds_of, now),
             *holds,
             *(Notice.of("DoubtfulCheck", text) for text in waits.warnings),
@@ -186,7 +188,7 @@ class Planner:
                 "outcome.",
             )
         for step, (_, draft) in steps if request.spec.verify.under(safeguards).enabled else ():
-            timeout = request.spec.verify.timeout_of(step)
+            timeout = request.spec.verify.time_for(step)
             if (needed := timedelta(seconds=least_seconds(draft))) >= timeout:
                 yield Notice.of(
                     "WillFail",
@@ -236,7 +238,7 @@ class Planner:
         if not builder.drafts:
             return (Risk.LOW, ""), ()
         async with self._measurements:
-            impact = await measure(api, builder.drafts, builder.combined)
+            impact = await _measure(api, builder, rollbacks)
         assessor = await self._assessor(builder, impact)
         risk, reasons = _effective_risk(request, *assessor.assess(builder.assessed))
         is_unlisted = risk is Risk.CRITICAL and not _only_reads_files(request, assessor, builder)
@@ -315,6 +317,12 @@ class Planner:
         accounts = filter(None, {account_of_new_code(*drafted) for drafted in builder.assessed})
         writers = [sa for sa in accounts if self._is_writer and await self._is_writer(sa)]
         return Assessor(impact.radius, impact.using, writers, impact.has_all_pods)
+
+
+async def _measure(api: Api, builder: PlanBuilder, rollbacks: RollbackPlanner) -> Impact:
+    """Measure the impact of the steps. Without verification, none waits for a replacement."""
+    in_turn = builder.replaced_in_turn if rollbacks.is_verified else ()
+    return await measure(api, builder.drafts, builder.combined, in_turn)
 
 
 def _needs_advance_check(plan: Plan) -> bool:

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from countersign.api.approval_request_spec import DEFAULT_TIMEOUT
 from countersign.api.outcome import Health
 from countersign.cluster.interface import Api, JsonObject
-from countersign.cluster.metadata import Workload
+from countersign.cluster.metadata import Workload, is_leaving
 from countersign.cluster.objects import part, selects, strings
 from countersign.cluster.pods import selected_pods
 from countersign.errors import ApiError, RejectedError, is_transient
@@ -22,7 +22,11 @@ from countersign.evidence.services import has_selector
 from countersign.evidence.workload_readings import present_healths
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.operations.impact.affected_workloads import workload_of
-from countersign.operations.impact.controlled_objects import reports_its_health
+from countersign.operations.impact.controlled_objects import (
+    is_custom,
+    is_meant_to_stay,
+    reports_its_health,
+)
 from countersign.operations.impact.pods.templates import PodTemplate
 from countersign.operations.model.plan import VALUE_LIMIT, Plan, PlanStep, PresentHealth
 from countersign.operations.model.workloads import Affected
@@ -86,6 +90,15 @@ def _labels_of_templates(drafts: Sequence[Drafted]) -> Iterator[Mapping[str, str
         yield strings(part(draft.live, *template.path), "metadata", "labels")
 
 
+def _of_job(step: PlanStep, live: JsonObject) -> _Finding | None:
+    """Return whether a Job is complete; None if its file suspends it, for use on another day."""
+    written, health = step.operation.written(), health_of(job_progress(live))
+    is_suspended = isinstance(written, dict) and part(written, "spec").get("suspend")
+    if health is Health.HEALTHY:
+        return health, f"{step.described} is complete."
+    return None if is_suspended else (health, f"{step.described} is not complete.")
+
+
 @dataclass(frozen=True)
 class _Reader:
     """Judges single objects. The pods of workloads go into ``evidence``, to be judged together."""
@@ -97,12 +110,12 @@ class _Reader:
     async def finding(self, step: PlanStep, live: JsonObject) -> _Finding | None:
         """Return what an object shows; None if that is nothing, or only the number of its pods."""
         name, kind = step.described, step.operation.one.group_kind
+        if is_leaving(live) and is_meant_to_stay(step):
+            return Health.UNKNOWN, f"{name} is being deleted."
         if workload := workload_of(step):
             return await self._of_workload(workload, live)
         if kind == "Job":
-            health = health_of(job_progress(live))
-            is_complete = health is Health.HEALTHY
-            return health, f"{name} is complete." if is_complete else f"{name} is not complete."
+            return _of_job(step, live)
         if kind == "Service" and await self._selects_nothing(live):
             return Health.UNKNOWN, f"The selector of {name} matches no pod."
         return await self._of_controller(step) if reports_its_health(step) else None
@@ -133,6 +146,9 @@ class _Reader:
         report = await read_report(self.evidence.api, self.plan, step, self.plan.planned_at)
         if report is None:
             return None
-        if (health := health_of(report)) is Health.HEALTHY:
+        health = health_of(report)
+        if not is_custom(step):  # The message is our own.
+            return health, f"{step.described}: {report.message}."
+        if health is Health.HEALTHY:
             return health, f"The controller of {step.described} reports that it is healthy."
         return health, f"The controller of {step.described} does not report that it is healthy."

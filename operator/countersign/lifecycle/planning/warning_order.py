@@ -12,6 +12,7 @@ from countersign.schema.notices import (
     MAX_NOTICES,
     MERGE_UNSEEN,
     MISSING_CONFIG_MAP,
+    MISSING_SERVICE,
     NOT_A_PASSWORD,
     NOT_COMPARED,
     NOT_HELD,
@@ -29,7 +30,7 @@ _REASONS = (
     "HeldElsewhere",  # It reports success without having its effect.
     *("SideEffect", "RollbackDeletesData"),  # It does more than its changes show.
     *(RUNS_TOGETHER, HOOK),  # It runs in another order than its files suggest.
-    MISSING_CONFIG_MAP,
+    *(MISSING_CONFIG_MAP, MISSING_SERVICE),
     *("WillFail", "UrlsIgnored", URL_FAILING, "DoubtfulCheck", "EndsHold", "ReplicasNotRestored"),
     *(AUTOSCALED, "GitOps", NOT_HELD, "GitValueUnknown", "Owned"),  # It may not last.
     *("IncompleteRollback", "TakesOverHold", "NotValidated", "AutoscalerUnknown"),

@@ -131,11 +131,13 @@ async def measure(
     api: Api,
     drafts: Sequence[tuple[Operation, Draft]],
     combined: Iterable[tuple[Operation, Draft]] = (),
+    in_turn: Collection[int] = (),
 ) -> Impact:
     """Measure the impact of several operations together.
 
     ``combined`` are the later steps on an object, each as one change from its present state.
-    Raises ``ApiError`` if a retry may help.
+    ``in_turn`` has the indexes of the deletions of pods whose replacements are awaited. Raises
+    ``ApiError`` if a retry may help.
     """
     affected = _affected(drafts)
     lists = _Lists(api, [of_step.unknown for of_step in affected if of_step.unknown])
@@ -145,8 +147,14 @@ async def measure(
     wholes = [step.disruption for step in (*affected, *_affected(combined)) if step.disruption]
     disruptions = _per_workload([*wholes, *of_rollouts], _single_pods(found))
     namespaces = await _read_namespaces(lists, disruptions, _ready_pods(found))
+    at_once = found
+    # The operator awaits only pods that it can list, and only so many workloads.
+    observed = len({loss.workload for loss in disruptions}) + len(drafts) - len(in_turn)
+    if in_turn and lists.has_all_pods and observed <= MAX_NAMES:
+        at_once = _stopping_at_once(found, in_turn)
+        disruptions = _per_workload([*wholes, *of_rollouts], _single_pods(at_once))
     without_replicas = {loss.workload for loss in disruptions if loss.all_replicas}
-    without_replicas |= _stopped_workloads(found, namespaces) - _protected(
+    without_replicas |= _stopped_workloads(at_once, namespaces) - _protected(
         drafts, found, namespaces
     )
     using = [pod for of_step in found for pod in of_step.using]
@@ -227,6 +235,22 @@ async def _find_pods(lists: _Lists, affected: Sequence[AffectedPods]) -> list[Fo
         else:
             found.append(FoundPods(using=matching))
     return found
+
+
+def _stopping_at_once(found: Sequence[FoundPods], in_turn: Collection[int]) -> list[FoundPods]:
+    """Return the pods of each step, of which only those that can be down together are stopping.
+
+    Of the ready pods that are replaced in turn, that is one for each workload. The others are still
+    affected, like pods that only use an object.
+    """
+    at_once, workloads = list(found), set()
+    for index in in_turn:
+        for pod in found[index].stopping:
+            if pod.is_ready and pod.replacing_workload is not None:
+                if pod.workload in workloads:
+                    at_once[index] = FoundPods(using=[pod])
+                workloads.add(pod.workload)
+    return at_once
 
 
 def _single_pods(found: Sequence[FoundPods]) -> list[Disruption]:

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from countersign.cluster.kinds import built_in
 from countersign.operations.flux import FLUX_KINDS
+from countersign.operations.model.change import touches
 from countersign.operations.model.plan import PlanStep
+from countersign.operations.objects.backends import ROUTES
 
 AUTOSCALER = "HorizontalPodAutoscaler"
 ROLLOUT, APPLICATION = "Rollout.argoproj.io", "Application.argoproj.io"
@@ -30,8 +32,17 @@ def only_reports_failure(step: PlanStep) -> bool:
 
 
 def can_have_report(step: PlanStep) -> bool:
-    """Whether a step needs a report, or changes a custom resource, which may not be ready then."""
-    return needs_report(step) or (_is_custom(step) and not step.is_deletion and _gives_work(step))
+    """Whether a step needs a report, or changes an object that can show a fault afterward."""
+    can_show_fault = is_custom(step) or step.operation.one.group_kind in ("CronJob", *ROUTES)
+    is_change = not (step.is_deletion or step.starts_job) and _gives_work(step)
+    return needs_report(step) or (can_show_fault and is_change)
+
+
+def is_meant_to_stay(step: PlanStep) -> bool:
+    """Whether it would be bad news that a step's object is being deleted."""
+    is_short_lived = step.operation.one.group_kind in ("Pod", "Job")
+    releases_it = touches(step.in_full, "metadata.finalizers")
+    return step.operation.writes_fields and not (is_short_lived or releases_it)
 
 
 def reports_its_health(step: PlanStep) -> bool:
@@ -39,10 +50,12 @@ def reports_its_health(step: PlanStep) -> bool:
 
     An autoscaler reports only on the pods of its workload, which are counted anyway.
     """
-    return _is_custom(step) and step.operation.one.group_kind != AUTOSCALER
+    kind = step.operation.one.group_kind
+    return kind == "CronJob" or (is_custom(step) and kind != AUTOSCALER)
 
 
-def _is_custom(step: PlanStep) -> bool:
+def is_custom(step: PlanStep) -> bool:
+    """Whether a step's object is a custom resource."""
     return built_in(step.target.kind, step.target.api_version) is None
 
 

@@ -232,6 +232,12 @@ class PlanStep(Model):
         "than spec.verify.timeout. The step fails if it is not complete by then.",
         ge=1,
     )
+    allowed_seconds: int | None = Field(
+        default=None,
+        description="The time that its Job's deadline allows, or that both the old and the new "
+        "probes of its pods do, if that is more than five minutes. Not part of the digest.",
+        ge=1,
+    )
     needs_earlier_step: bool | None = Field(
         default=None,
         description="True if the API server rejected the dry run for a reason that an earlier step "
@@ -311,8 +317,14 @@ class PlanStep(Model):
 
     @property
     def creates_job(self) -> bool:
-        """Whether it starts a Job from a manifest. Its reverse can only stop that Job."""
+        """Whether it creates a Job from a manifest. Its reverse can only stop that Job."""
         return self.target.kind == "Job" and self.target.uid in (None, FUTURE_UID)
+
+    @property
+    def starts_job(self) -> bool:
+        """Whether it runs a Job, from a CronJob or from a manifest that does not suspend it."""
+        is_suspended = any((c.field, c.after) == ("spec.suspend", "true") for c in self.in_full)
+        return (self.creates_job and not is_suspended) or self.operation.type == "RunJob"
 
     @property
     def runs_program(self) -> bool:

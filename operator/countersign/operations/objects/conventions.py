@@ -192,6 +192,20 @@ def lack_of_readiness(live: JsonObject, *, is_new: bool) -> Progress | None:
     return Progress("unverified" if was_awaited else "underway", messages[0])
 
 
+def failed_phase(live: JsonObject, *, is_changed: bool) -> Progress | None:
+    """Return the progress of an object whose ``status.phase`` names a failure; otherwise None.
+
+    If it ``is_changed``, the phase may be from before, until its controller has seen that change.
+    """
+    phase = part(live, "status").get("phase")
+    if not isinstance(phase, str) or not _ERROR.search(phase) or _NEGATED.search(phase):
+        return None
+    seen = number(part(live, "status"), "observedGeneration")
+    is_current = seen >= number(live["metadata"], "generation") if seen else not is_changed
+    message = f"its phase is {clip(without_secrets(phase), _MESSAGE_LIMIT)}"
+    return Progress("degraded" if is_current else "underway", message)
+
+
 def _not_ready(ready: JsonObject) -> str:
     why = _why(ready) or f"Ready={ready.get('status')}"
     return f"it is not ready ({why})"

@@ -65,7 +65,7 @@ def about_failed_program(facts: Facts) -> Iterator[Phrase]:
         if facts.failed_job is not None and facts.failed_job.pods_deleted:
             yield Phrase(
                 "Its pods were deleted, so its log is gone. With restartPolicy: Never, Kubernetes "
-                "keeps failed pods."
+                "keeps failed pods, unless a deadline ends them."
             )
         return
     yield Phrase("The command may have done part of its work.")

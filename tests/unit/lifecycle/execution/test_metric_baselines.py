@@ -39,6 +39,15 @@ def unreachable(_):
     raise QueryError("Prometheus returned HTTP status 503", may_recover=True)
 
 
+def spikes_in_turn(second):
+    """One of three pods is clearly worse in each measurement, and never the same one twice."""
+    return [0.9 if round(second / 10) % 3 == pod else 0.05 for pod in range(3)]
+
+
+def fails_with_prometheus(second):
+    return [0.9] if second < 95 else unreachable(second)
+
+
 @pytest.mark.parametrize("rollback", ["requested", "required"])
 @in_virtual_time
 async def test_a_repair_that_falls_short_fails_and_stays(rollback):
@@ -74,6 +83,10 @@ async def test_its_health_follows_the_last_value():
         ([0.01], [0.011], ROLLED_BACK),
         ([1, 0], [0.03, 0], KEPT),
         ([1, 0], [0, 0.03], ROLLED_BACK),  # Each series has a baseline of its own.
+        ([0.21] * 3, spikes_in_turn, KEPT),
+        ([0.21] * 40, [0.05] * 39 + [0.9], ROLLED_BACK),
+        ([0.21] * 40, [0.9] * 40, ROLLED_BACK),
+        ([0.02], fails_with_prometheus, ROLLED_BACK),
         ([1], [0.03, 0.03], ROLLED_BACK),
         ([inf], [0.03], ROLLED_BACK),
         ([nan], [0.03], ROLLED_BACK),

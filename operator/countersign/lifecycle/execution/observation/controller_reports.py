@@ -10,6 +10,7 @@ from datetime import datetime, timedelta
 
 from countersign.api.controller_report import REPORT_LIMIT, ControllerReport
 from countersign.api.outcome import Health
+from countersign.cluster.metadata import is_leaving
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.controllers import (
     MissingPermissionError,
@@ -24,7 +25,12 @@ from countersign.lifecycle.execution.observation.health_watch import INTERVAL
 from countersign.lifecycle.execution.observation.poll_targets import poll_once_more
 from countersign.lifecycle.execution.watch.loop import watch
 from countersign.lifecycle.execution.watch.stages import Stage
-from countersign.operations.impact.controlled_objects import can_have_report, needs_report
+from countersign.operations.impact.controlled_objects import (
+    can_have_report,
+    is_meant_to_stay,
+    needs_report,
+)
+from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.secrets import without_secrets
 from countersign.text.untrusted import clip
 from countersign.timing.stopping import Stop
@@ -82,11 +88,27 @@ def _unsettled(journal: Journal, now: datetime) -> list[ControllerReport]:
 async def _read_reports(execution: Execution) -> bool:
     """Read each object that can have a report once, and return whether any was read."""
     journal, is_verified = execution.journal, execution.journal.request.verification.enabled
-    is_wanted = can_have_report if is_verified else needs_report
+    leaving = _leaving_objects(execution)
+
+    def is_wanted(step: PlanStep) -> bool:
+        if not is_verified:
+            return needs_report(step)
+        return can_have_report(step) or step.described in leaving
+
     indexes = controlled_steps(journal.plan, journal.progress, is_wanted)
     reports = [await _read_report(execution, index) for index in indexes]
     journal.controller_reports = tuple(filter(None, reports))
     return bool(indexes) and is_verified
+
+
+def _leaving_objects(execution: Execution) -> set[str]:
+    """Return the objects that were being deleted when their steps ran, and that should stay."""
+    journal, steps = execution.journal, execution.journal.plan.steps
+    outcomes = execution.outcomes.items()
+    seen = [steps[ref.index] for ref, outcome in outcomes if is_leaving(outcome.live or {})]
+    seen += (steps[report.step] for report in journal.controller_reports)  # By an earlier attempt.
+    released = {step.described for step in steps if not is_meant_to_stay(step)}
+    return {step.described for step in seen} - released
 
 
 async def _read_report(execution: Execution, index: int) -> ControllerReport | None:

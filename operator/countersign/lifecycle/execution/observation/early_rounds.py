@@ -124,7 +124,7 @@ class EarlyRounds:
     def _is_stuck(self, url: UrlWatch, early: EarlySeries) -> bool:
         """Keep a long timeout, which the requester chooses, from prolonging an outage."""
         entry, now = self._journal.entry(self._step), self._journal.clock.now()
-        timeout = self._journal.request.verification.timeout_of(
+        timeout = self._journal.request.verification.time_for(
             self._journal.plan.steps[self._step.index]
         )
         progressed = (entry.verifying_since if entry else None) or now

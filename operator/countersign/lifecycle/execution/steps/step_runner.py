@@ -23,7 +23,7 @@ from countersign.errors import (
 )
 from countersign.evidence.baseline import without_starting_pods
 from countersign.evidence.changed_workloads import has_outgrown, with_arrivals
-from countersign.evidence.diagnosis.failed_job import has_succeeded, with_failed_job
+from countersign.evidence.diagnosis.failed_job import has_succeeded, may_be_running, with_failed_job
 from countersign.evidence.effect import Effect
 from countersign.evidence.reader import Evidence
 from countersign.evidence.step_position import StepPosition, position_of
@@ -344,6 +344,10 @@ class StepRunner:
         problem = record_failed_verification(self._journal, self._ref, progress)
         if progress.job_failed and outcome.live is not None:
             problem = await with_failed_job(self._step.api, problem, outcome.live)
+        elif progress.state == "underway" and self._step.planned.starts_job and outcome.live:
+            # A rollback would interrupt a migration, or start old pods beside it.
+            is_only_late = await may_be_running(self._step.api, outcome.live)
+            problem = replace(problem, is_harmless=is_only_late)
         await self._note_finished_jobs()
         self._failures.record(problem)
 

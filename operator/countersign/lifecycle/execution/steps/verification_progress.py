@@ -36,7 +36,7 @@ async def verify_and_report(
 ) -> Progress | Problem:
     """Verify a step, and return how that has ended, or the problem of a URL that got worse."""
     journal, early = execution.journal, EarlyRounds(execution, ref)
-    timeout = journal.request.verification.timeout_of(verifier.step)
+    timeout = journal.request.verification.time_for(verifier.step)
     work = verifier.wait(outcome, timeout.total_seconds())
     pods = [] if ref.is_rollback else [pods_during_step(execution, ref.index)]
     sources = Sources(pods=pods, urls=early.loops())
