@@ -165,7 +165,7 @@ def _lines(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator
 def _planned(plan: Plan, language: Language) -> Iterator[Phrase]:
     if plan.has_rollback:
         yield _AUTOMATIC
-        if plan.may_spare_steps:
+        if plan.may_spare_steps and workloads_of(plan):
             yield _SPARES_EARNED_REPAIR if plan.safeguards.rollback_required else _SPARES_REPAIR
         if plan.safeguards.url_checks and not plan.safeguards.rollback_required:
             yield _SPARES_FOR_URL
