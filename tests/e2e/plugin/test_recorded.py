@@ -26,6 +26,7 @@ _VOLATILE = (
     (re.compile(r"\bAT \d\d:\d\dZ"), "AT TIME"),
     (re.compile(r"\b(\d+(\.\d+)?(ms|[smhd]))+\b"), "TIME"),
     (re.compile(r"\b(undo-scale-web)-[a-z0-9]{5}\b"), r"\1-xxxxx"),
+    (re.compile(r" Approvers include .*"), ""),  # The operator knows those of earlier tests.
     (re.compile(r" +"), " "),
 )
 

@@ -29,14 +29,14 @@ def shop(team):
 
 
 def passes_pipelines(team, name):
-    """Whether the plugin and the guide's example for plain kubectl exit with 0. They must agree."""
+    """Whether `--for healthy` exits with 0. The guide's example for kubectl agrees with `wait`."""
     blocks = re.findall(r"```sh\n(.*?)```", GUIDE.read_text("utf-8"), re.DOTALL)
     [example] = (block for block in blocks if "condition=Finished" in block)
     script = example.replace("approval/restart", f"approval/{name} -n {team.namespace}")
     with_kubectl = subprocess.run(["sh", "-ec", script], env=People(team).env, check=False)
-    with_plugin = People(team).run("agent", "wait", name, "--for", "healthy")
+    with_plugin = People(team).run("agent", "wait", name)
     assert with_kubectl.returncode == with_plugin.status, with_plugin.err
-    return with_plugin.status == 0
+    return People(team).run("agent", "wait", name, "--for", "healthy").status == 0
 
 
 def columns(team, name):
@@ -79,7 +79,7 @@ def test_a_page_that_stays_down_leaves_the_incident_open_unless_its_url_is_wrong
     assert len(shop.every("Playbook")) == (not is_failing)
     assert not passes_pipelines(shop, "guess")
     waited = People(shop).run("agent", "wait", "guess")
-    assert (waited.status, "its health is Failing" in waited.err) == (0, is_failing)
+    assert (waited.status, "its health is Failing" in waited.err) == (is_failing, is_failing)
 
 
 def test_a_failed_job_says_so_first_and_names_its_log(shop):

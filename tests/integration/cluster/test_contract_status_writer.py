@@ -109,9 +109,9 @@ def assert_is_kept(status: ApprovalRequestStatus, written: ApprovalRequest) -> N
     """The writer adds only the UID, the outcome and the conditions for other tools."""
     *own, ready, reconciling = written.status.conditions
     assert (ready.type, reconciling.type) == ("Ready", "Reconciling")
-    assert with_(written.status, conditions=tuple(own)) == with_(
-        status, uid=written.metadata.uid, outcome=RequestOutcome(change="None")
-    )
+    added = {"uid": written.metadata.uid, "outcome": RequestOutcome(change="None")}
+    expected = with_(status, **added, observed_generation=None)  # It removes the CRD's default.
+    assert with_(written.status, conditions=tuple(own)) == expected
 
 
 # --- Writing --------------------------------------------------------------------------------------
