@@ -132,12 +132,10 @@ def test_accounts_pods_and_the_service_can_be_customized_and_the_crds_left_out(h
 
 def test_the_defaults_of_0_2_0_give_the_same_objects(helm: Helm, tmp_path: Path) -> None:
     """`helm upgrade --reuse-values` uses the defaults of the installed chart instead of ours."""
-    promised = yaml.safe_load(
-        (CHART.parents[1] / "tests/compat/promises/0.2.0/chart.yaml").read_bytes()
-    )
+    stored = Path(__file__).with_name("values-of-0.2.0.yaml")
     reused = shutil.copytree(CHART, tmp_path / "reused")
-    (reused / "values.yaml").write_text(yaml.safe_dump(promised["defaults"]), "utf-8")
-    resources = promised["defaults"]["operator"]["resources"]  # The memory limit was lower.
+    shutil.copy(stored, reused / "values.yaml")
+    resources = yaml.safe_load(stored.read_bytes())["operator"]["resources"]  # They were lower.
     values = {"server": {"enabled": True}, "operator": {"resources": resources}}
     text = helm.run("template", "countersign", str(reused), *NAMESPACE, values=values).stdout
     assert parsed(text) == helm.template(values=values)
