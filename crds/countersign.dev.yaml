@@ -4932,8 +4932,7 @@ spec:
                           minimum: 0
                         worseSeries:
                           type: object
-                          description: That number for the series with the highest, by a digest of their
-                            labels.
+                          description: That count for each of the worst series, by a digest of its labels.
                           maxProperties: 16
                           additionalProperties:
                             type: integer

@@ -6512,8 +6512,8 @@ spec:
                         worseSeries:
                           additionalProperties:
                             type: integer
-                          description: That number for the series with the highest,
-                            by a digest of their labels.
+                          description: That count for each of the worst series, by
+                            a digest of its labels.
                           maxProperties: 16
                           type: object
                       required:

@@ -54,7 +54,7 @@ class CheckProgress(Model):
     )
     worse_series: dict[str, int] | None = Field(
         default=None,
-        description="That number for the series with the highest, by a digest of their labels.",
+        description="That count for each of the worst series, by a digest of its labels.",
         max_length=_MOST_SERIES,
     )
     baseline: str | None = Field(

@@ -13,12 +13,9 @@ from countersign.operations.model.change import Change
 from countersign.operations.model.outcome import Progress
 from countersign.operations.objects.backends import new_backends
 
-_MOST_READS = 64
-"""A manifest can name thousands of Services, and each costs an API request."""
-
 
 async def failure_of_cron_job(api: Api, cron_job: JsonObject) -> Progress | None:
-    """Return a failure if Jobs with the present template have failed, and none has succeeded.
+    """Return a failure if Jobs with the present template have failed, and no success is known.
 
     After a success, the template is not to blame for a failure. The result is also None if the Jobs
     may not be listed. Raises ``ApiError``.
@@ -41,9 +38,8 @@ async def failure_of_cron_job(api: Api, cron_job: JsonObject) -> Progress | None
         return None
     if any(has_condition(job, "Complete") for job in jobs):
         return None
-    return Progress(
-        "degraded", f"its Job {first['name']} has failed, and none like it has succeeded"
-    )
+    message = f"its Job {first['name']} has failed, and none like it is known to have succeeded"
+    return Progress("degraded", message)
 
 
 def _is_run_of(cron_job: JsonObject, job: JsonObject) -> bool:
@@ -53,20 +49,19 @@ def _is_run_of(cron_job: JsonObject, job: JsonObject) -> bool:
     return cron_job["metadata"]["uid"] in owners and part(job, "spec", "template", "spec") == wanted
 
 
-async def missing_backends(
-    api: Api, changes: Sequence[Change], route: JsonObject
-) -> list[tuple[str, str]]:
-    """Return those of ``new_backends`` that are known not to exist. Raises ``ApiError``."""
-    named = new_backends(changes, route)[:_MOST_READS]
-    return [service for service in named if await _is_missing(api, *service)]
+async def missing_backends(api: Api, changes: Sequence[Change], route: JsonObject) -> list[str]:
+    """Return those of ``new_backends`` that are known not to exist, as ``namespace/name``.
 
-
-async def _is_missing(api: Api, namespace: str, name: str) -> bool:
-    # Every executor role can list Services, but only one can get them.
-    found = api.select(ObjectPath("v1", "services", namespace), fields=f"metadata.name={name}")
+    One list answers for all of them, however many a manifest names. Raises ``ApiError``.
+    """
+    namespace, missing = name_of(route)[0], new_backends(changes, route)
+    if not missing:
+        return []
     try:
-        return not [service async for service in found]
+        async for service in api.select(ObjectPath("v1", "services", namespace)):
+            missing.discard(name_of(service)[1])
     except ApiError as error:
-        if error.code not in (HTTPStatus.FORBIDDEN, HTTPStatus.BAD_REQUEST):
+        if error.code != HTTPStatus.FORBIDDEN:
             raise
-        return False
+        return []
+    return [f"{namespace}/{name}" for name in sorted(missing)]

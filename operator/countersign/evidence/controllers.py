@@ -93,7 +93,7 @@ async def _bad_news(api: Api, plan: Plan, step: PlanStep, live: JsonObject) -> P
         # The controller of another custom resource can create the Service a little later.
         others = (other for other in plan.steps if other.operation.one.group_kind not in ROUTES)
         may_appear = any(other.changes and is_custom(other) for other in others)
-        message = f"it sends traffic to Service {'/'.join(missing[0])}, which does not exist"
+        message = f"it sends traffic to Service {missing[0]}, which does not exist"
         return Progress("underway" if may_appear else "degraded", message)
     is_changed = bool(step.changes) and not is_new
     return failed_phase(live, is_changed=is_changed) or lack_of_readiness(live, is_new=is_new)

@@ -63,11 +63,6 @@ class Ending(NamedTuple):
     seconds: int = 0
     fails: bool = False
 
-    @property
-    def is_late(self):
-        """Whether the request stops waiting while its Job runs, and so never sees the result."""
-        return self.what == "Job" and self.seconds == LATE_JOB
-
 
 class Url(NamedTuple):
     errors: float = 0

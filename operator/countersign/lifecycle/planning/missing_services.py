@@ -17,7 +17,7 @@ async def missing_services(api: Api, drafts: Sequence[Drafted]) -> list[Notice]:
     Raises ``ApiError`` if a retry may help.
     """
     created = {
-        (draft.target.namespace, draft.target.name)
+        f"{draft.target.namespace}/{draft.target.name}"
         for operation, draft in drafts
         if operation.one.group_kind == "Service" and not operation.is_deletion
     }
@@ -26,8 +26,8 @@ async def missing_services(api: Api, drafts: Sequence[Drafted]) -> list[Notice]:
         if operation.one.group_kind not in ROUTES or draft.after is None:
             continue
         route = draft.target.described
-        for namespace, name in await missing_backends(api, draft.changes, draft.after):
-            if (namespace, name) not in created:
-                text = f"{route} will send traffic to Service {namespace}/{name}"
+        for service in await missing_backends(api, draft.changes, draft.after):
+            if service not in created:
+                text = f"{route} will send traffic to Service {service}"
                 warnings.append(Notice.of(MISSING_SERVICE, f"{text}, which does not exist.", route))
     return warnings

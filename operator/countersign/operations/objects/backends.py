@@ -19,8 +19,8 @@ _INVENTED = "use-annotation"
 """With this port, AWS's load balancer controller takes the name for an action in an annotation."""
 
 
-def new_backends(changes: Sequence[Change], route: JsonObject) -> list[tuple[str, str]]:
-    """Return the namespace and name of each Service that some changes have added to a route.
+def new_backends(changes: Sequence[Change], route: JsonObject) -> set[str]:
+    """Return the names of the Services in its own namespace that changes have added to a route.
 
     ``route`` is the object after the changes. A Service that only moves within a list is not new.
     """
@@ -28,11 +28,8 @@ def new_backends(changes: Sequence[Change], route: JsonObject) -> list[tuple[str
     # The name of a list's element is part of the path, and no value.
     written.update(key for change in changes if change.after for key in keys_of(change.field))
     namespace = part(route, "metadata").get("namespace")
-    services = (
-        (str(backend.get("namespace", namespace)), str(backend.get("name")))
-        for backend in _backends(route)
-    )
-    return sorted({service for service in services if service[1] in written})
+    own = (each for each in _backends(route) if each.get("namespace") in (None, namespace))
+    return {name for backend in own if (name := str(backend.get("name"))) in written}
 
 
 def _backends(route: JsonObject) -> Iterator[JsonObject]:

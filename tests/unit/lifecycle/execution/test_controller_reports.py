@@ -426,3 +426,17 @@ async def test_a_cancellation_only_ends_the_wait():
     harness.request = harness.request.model_copy(update={"spec": spec})
     assert harness.phase == "Succeeded"
     assert "so the controller continues" in harness.result.caveats[-1]
+
+
+@pytest.mark.parametrize(
+    ("written", "stays"),
+    [({"every": "2160h0m0s"}, True), ({"every": "1h0m0s"}, False)],
+    ids=["the same values", "another value"],
+)
+@in_virtual_time
+async def test_a_controller_that_writes_values_back_in_its_own_form_reverts_nothing(written, stays):
+    harness = await approved("database", {"every": "2160h", "tags": []}, url=True)
+    reports(harness, 0)
+    harness.later(0.5, lambda live: live.update(spec={"release": 1, **written}), harness.target)
+    await harness.reconcile()
+    assert (outcome_of(harness.request).change == "Applied") == stays, harness.message

@@ -136,6 +136,17 @@ async def test_a_route_that_newly_names_a_missing_service_is_failing(before, fil
     assert ("Service shop/wbe, which does not exist" in harness.message) == is_missing
 
 
+@in_virtual_time
+async def test_the_number_of_backends_does_not_change_the_number_of_reads():
+    async def reads(count):
+        harness = harness_with(operation=apply(ingress(*(f"s{at}" for at in range(count)))))
+        await harness.reconcile()
+        assert "Service shop/s0, which" in harness.request.status.plan.all_notices[0].text
+        return len(harness.cluster.calls)
+
+    assert await reads(1) == await reads(100)
+
+
 # --- Phases, deletions and suspended Jobs ---------------------------------------------------------
 
 RESTORE = named("Restore", "example.com/v1", spec={"backup": "nightly"})
