@@ -49,6 +49,7 @@ from tests.support.services import databases
 from tests.support.services.shop_page import ShopPage, shop_page
 
 EXPIRING = (
+    "copies",
     *("held", "held-client-side", "waits", "checks", "tests", "url-waits", "reviews", "later"),
     "memory",
 )
