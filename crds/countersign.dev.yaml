@@ -57,9 +57,6 @@ spec:
               rule: oldSelf.hasValue() || ([has(self.action), has(self.operation), has(self.steps)].exists_one(each,
                 each))
               optionalOldSelf: true
-            - message: observeFor requires rollbackOnFailure.
-              rule: oldSelf.hasValue() || (!has(self.observeFor) || (has(self.rollbackOnFailure) && self.rollbackOnFailure))
-              optionalOldSelf: true
             - message: A hold that was ended cannot be resumed; create a new request.
               rule: '!has(oldSelf.holdEnded) || has(self.holdEnded)'
             - message: A review cannot be removed.
@@ -1798,15 +1795,17 @@ spec:
                 type: boolean
                 description: If true, the plan includes the undo of each step that has one. A failed step
                   or check, or a workload that is worse than before or keeps restarting, runs them in
-                  reverse order without another approval.
+                  reverse order without another approval. If absent, the plan has a rollback only if that
+                  is complete and known to be safe, and otherwise says why not. If false, it has none,
+                  unless a policy requires one.
                 x-kubernetes-validations:
                 - message: spec.rollbackOnFailure cannot be changed after creation; create a new request.
                   rule: self == oldSelf
               observeFor:
                 type: string
-                description: 'With rollbackOnFailure: how long to observe the changed workloads after
-                  the last step. The request stays Executing until then. The default is 2m, and the maximum
-                  is 1h.'
+                description: How long to observe the affected workloads and the checked URLs after the
+                  last step. The request stays Executing until then. The default is 2m, and the maximum
+                  is 1h.
                 pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                 maxLength: 32
                 x-kubernetes-validations:
@@ -2120,16 +2119,18 @@ spec:
                   rule: self == oldSelf
               cancelled:
                 type: boolean
-                description: Set to true to cancel a pending request or to stop a running one. Changes
-                  that were already made stay, unless you set rollBack, or you proposed the request and
-                  a policy requires its rollback. It cannot be set back to false.
+                description: Set to true to cancel a pending request, or to start no further step of a
+                  running one. If the plan has a rollback, the changes so far are still observed, and
+                  rolled back on harm. They are rolled back immediately if you proposed the request and
+                  a policy requires that. It cannot be set back to false.
                 default: false
                 x-kubernetes-validations:
                 - message: spec.cancelled cannot be set back to false; create a new request.
                   rule: self || !oldSelf
               cancelledBy:
                 type: string
-                description: The user who canceled the request. Kubernetes 1.36 and later fill it in.
+                description: The user who canceled the request, which Kubernetes 1.36 and later fill in.
+                  If you set rollBack or keep afterward, replace it with your own name.
                 maxLength: 512
               cancelComment:
                 type: string
@@ -2141,13 +2142,14 @@ spec:
                   optionalOldSelf: true
               rollBack:
                 type: boolean
-                description: Set to true in the same update as cancelled to run the approved rollback.
+                description: Set to true, with cancelled or after it, to run the approved rollback now.
                   The plan must have one.
               keep:
                 type: boolean
-                description: Set to true in the same update as cancelled to end the observation of a healthy
-                  change as a success that is not verified. Only an approver of the request's risk can
-                  set it, and not together with rollBack.
+                description: Set to true, with cancelled or after it, to end the request now and leave
+                  its changes in place. That also stops a running rollback. A complete and healthy change
+                  then succeeds without being verified. Only an approver of the request's risk can set
+                  it.
               signatures:
                 type: array
                 description: 'Approvals and denials, with one entry per approver. You can add, change
@@ -4120,6 +4122,11 @@ spec:
                             the new probes of its pods do, if that is more than five minutes. Not part
                             of the digest.
                           minimum: 1
+                        removesPassword:
+                          type: boolean
+                          description: True if it removes a password from a ConfigMap. Its old values
+                            are then saved only for a rollback, and deleted when the request ends. Not
+                            part of the digest.
                         needsEarlierStep:
                           type: boolean
                           description: True if the API server rejected the dry run for a reason that an
@@ -4448,6 +4455,30 @@ spec:
                     description: True if the risk is critical only because the pod of a command has read-only
                       mounts of its node. A policy's approvedCommands then still apply. Not part of the
                       digest.
+                  noRollback:
+                    type: object
+                    description: Why the plan lacks the default rollback, unless the request has turned
+                      that off. Not part of the digest.
+                    properties:
+                      reason:
+                        type: string
+                        description: For example NothingWatched, Program, Deletion, StoredData or NoReverse.
+                          Accept other values too.
+                        maxLength: 63
+                      step:
+                        type: integer
+                        description: The index of the step that rules it out, if one does.
+                        minimum: 0
+                      detail:
+                        type: string
+                        description: The warning or the error that planning the rollback has met.
+                        maxLength: 256
+                    required:
+                    - reason
+                  oneAction:
+                    type: boolean
+                    description: True if its steps are the objects of one action, although it has the
+                      default rollback. Not part of the digest.
                   plannedAt:
                     type: string
                     description: When the plan was made. Not part of the digest.
@@ -4467,6 +4498,10 @@ spec:
                         type: boolean
                         description: True if a policy requires the rollback. It then also runs if the
                           requester cancels the request.
+                      rollbackByDefault:
+                        type: boolean
+                        description: True if neither the request nor a policy has asked for the rollback.
+                          It then runs in fewer cases.
                       verify:
                         type: boolean
                         description: True if the steps are verified although spec.verify.enabled is false,
@@ -6512,8 +6547,8 @@ spec:
                 format: date
               undo:
                 type: object
-                description: The operation that reverts a single action, if there is one. Absent if the
-                  plan has steps or safeguards. For its fields, see spec.operation.
+                description: The operation that reverts a plan with one step, if there is one. Absent
+                  if it needs the saved values of a ConfigMap. For its fields, see spec.operation.
                 properties:
                   type:
                     type: string

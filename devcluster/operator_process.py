@@ -33,8 +33,9 @@ class OperatorProcess(Process):
         settings = {
             "KUBECONFIG": str(kubeconfig),
             "COUNTERSIGN_PROBE_PORT": str(self.probe_port),
-            # Simulated pods never fail, and the check would delay trust by minutes.
+            # Simulated pods never fail, and these would delay each result and its trust by minutes.
             "COUNTERSIGN_CHECK_HELPED": "false",
+            "COUNTERSIGN_OBSERVE_SECONDS": os.environ.get("COUNTERSIGN_OBSERVE_SECONDS", "0"),
             "PYTHONUNBUFFERED": "1",
         }
         super().__init__(

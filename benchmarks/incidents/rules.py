@@ -35,11 +35,9 @@ def request_spec(incident: Incident, commands: Sequence[str]) -> JsonObject:
     spec: JsonObject = {
         "steps": [{"action": command} for command in commands],
         "verify": {"timeout": f"{VERIFY_TIMEOUT}s"},
+        "rollbackOnFailure": incident.has_rollback,
     }
-    if incident.has_rollback:
-        spec["rollbackOnFailure"] = True
-        spec["observeFor"] = f"{OBSERVE_FOR}s"
-    return spec
+    return spec | {"observeFor": f"{OBSERVE_FOR if incident.has_rollback else 0}s"}
 
 
 def recorded_after(incident: Incident) -> int:
@@ -160,8 +158,8 @@ def _eviction_stops(record: Record, incident: Eviction) -> str | None:
 def _rollback_is_prompt(record: Record) -> str | None:
     if record.rolled_back is None:
         return "a harmful repair was not rolled back"
-    # A known limit: a database with a wrong probe looks as if it were loading its data.
-    may_load = record.incident.kind == "StatefulSet" and record.incident.new_fault == "probe"
+    # A known limit: a pod with a wrong probe looks as if it were migrating or loading its data.
+    may_load = record.incident.new_fault == "probe"
     if (delay := record.delay) is not None and delay > PROMPT + VERIFY_TIMEOUT * may_load:
         return f"the rollback started {delay} s after the harm was plain"
     return None

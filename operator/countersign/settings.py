@@ -73,6 +73,8 @@ class Settings(EnvironmentSettings):
     """Whether to check later that changes to workloads and repairs of incidents helped."""
     revert_check_seconds: float = Field(default=300.0, gt=0)
     """The time between a success and the check whether it lasted and helped."""
+    observe_seconds: int = Field(default=120, ge=0, le=3600)
+    """How long a change is observed, unless its request or a policy names a period."""
     revert_watch_seconds: float = Field(default=20.0, ge=0)
     """If a controller may overwrite a change, the request watches it this long before it ends."""
     keep_old_values_seconds: int = Field(default=7 * 86_400, ge=0, le=366 * 86_400)

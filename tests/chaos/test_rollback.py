@@ -18,7 +18,7 @@ from tests.support.cluster.results import health_and_change
 from tests.support.cluster.steps import states, steps
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
-from tests.support.network.effect_proxy import EffectProxy, is_effect, of
+from tests.support.network.effect_proxy import EffectProxy, is_write, of
 from tests.support.objects.workloads import config_map, workload
 
 pytestmark = pytest.mark.timeout(900)  # The first test sets up all requests.
@@ -40,7 +40,7 @@ POINTS = [
 
 def is_at(what, effects, asked) -> bool:
     if what in WRITES:
-        return is_effect(asked) and effects == WRITES.index(what)
+        return is_write(asked) and effects == WRITES.index(what)
     is_status = asked.method == "PATCH" and asked.path.endswith("/status")
     progress = json.loads(asked.body)["status"].get("progress", {}) if is_status else {}
     return any(what in entry for entry in progress.get(RECORDS[what]) or ())
@@ -62,7 +62,7 @@ def planned(cluster, stack) -> Team:
 def crashed(cluster):
     """The proxy, and the namespace for each point after the crash. The next operator runs."""
     with ExitStack() as stack:
-        proxy = stack.enter_context(EffectProxy(cluster))
+        proxy = stack.enter_context(EffectProxy(cluster, is_write))
         direct = cluster.service_account_kubeconfig("countersign-system", "countersign-operator")
         env = {**ENV, "KUBECONFIG": str(proxy.kubeconfig(direct))}
         operator = cluster.start_operator(name="rollback", env=env)

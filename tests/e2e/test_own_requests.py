@@ -229,7 +229,7 @@ def test_the_requester_can_neither_keep_the_change_nor_avoid_its_rollback(night)
         return night.engineer.merge("ApprovalRequest", team.namespace, "r", change)
 
     review(team, team.by("alice")).refused("cannot be reviewed yet", 422)
-    cancel(keep=True).refused("cannot end it as a success")
+    cancel(keep=True).refused("cannot turn off its checks")
     cancel().accepted()
     status = team.ended("r")
     assert (status["outcome"]["change"], status["review"]["state"]) == ("RolledBack", "Open")

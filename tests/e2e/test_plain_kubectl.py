@@ -77,7 +77,7 @@ def test_a_request_that_was_applied_again_is_approved_without_a_warning(applied:
 def test_an_action_to_which_a_policy_has_added_a_rollback_can_be_undone(web: Team) -> None:
     apply_policy(web, rollbackOnFailure=True, observeFor="1s")
     status = web.executed("fix", action="kubectl scale deployment/web --replicas=2")
-    assert "undo" not in status
+    assert status["undo"] == status["plan"]["steps"][-1]["undo"]
     undo = web.executed("undo", undoes="fix", operation=status["plan"]["steps"][-1]["undo"])
     assert undo["phase"] == "Succeeded", undo["message"]
     assert web.get("Deployment", "web")["spec"]["replicas"] == 1

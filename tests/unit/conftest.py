@@ -49,3 +49,8 @@ def form(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> str
     """Run a test with the action of its harness in ``spec.action``, and in ``spec.steps``."""
     monkeypatch.setattr("tests.support.harnesses.reconciler.ReconcilerHarness.form", request.param)
     return request.param
+
+
+@pytest.fixture
+def opted_out(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("tests.support.harnesses.reconciler.ReconcilerHarness.opts_out", True)

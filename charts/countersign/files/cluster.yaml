@@ -1276,18 +1276,20 @@ spec:
                   rule: oldSelf.hasValue() || (!self.matches('[\\p{Cc}\\p{Zl}\\p{Zp}\\x{200b}\\x{200e}\\x{200f}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]'))
               cancelled:
                 default: false
-                description: Set to true to cancel a pending request or to stop a
-                  running one. Changes that were already made stay, unless you set
-                  rollBack, or you proposed the request and a policy requires its
-                  rollback. It cannot be set back to false.
+                description: Set to true to cancel a pending request, or to start
+                  no further step of a running one. If the plan has a rollback, the
+                  changes so far are still observed, and rolled back on harm. They
+                  are rolled back immediately if you proposed the request and a policy
+                  requires that. It cannot be set back to false.
                 type: boolean
                 x-kubernetes-validations:
                 - message: spec.cancelled cannot be set back to false; create a new
                     request.
                   rule: self || !oldSelf
               cancelledBy:
-                description: The user who canceled the request. Kubernetes 1.36 and
-                  later fill it in.
+                description: The user who canceled the request, which Kubernetes 1.36
+                  and later fill in. If you set rollBack or keep afterward, replace
+                  it with your own name.
                 maxLength: 512
                 type: string
               confidence:
@@ -1388,10 +1390,10 @@ spec:
                     a new request.
                   rule: self == oldSelf
               keep:
-                description: Set to true in the same update as cancelled to end the
-                  observation of a healthy change as a success that is not verified.
-                  Only an approver of the request's risk can set it, and not together
-                  with rollBack.
+                description: Set to true, with cancelled or after it, to end the request
+                  now and leave its changes in place. That also stops a running rollback.
+                  A complete and healthy change then succeeds without being verified.
+                  Only an approver of the request's risk can set it.
                 type: boolean
               leftOut:
                 description: The lines of a pasted text that became neither a step
@@ -1484,9 +1486,9 @@ spec:
                     a new request.
                   rule: self == oldSelf
               observeFor:
-                description: 'With rollbackOnFailure: how long to observe the changed
-                  workloads after the last step. The request stays Executing until
-                  then. The default is 2m, and the maximum is 1h.'
+                description: How long to observe the affected workloads and the checked
+                  URLs after the last step. The request stays Executing until then.
+                  The default is 2m, and the maximum is 1h.
                 maxLength: 32
                 pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                 type: string
@@ -2519,14 +2521,16 @@ spec:
                     a new request.
                   rule: self == oldSelf
               rollBack:
-                description: Set to true in the same update as cancelled to run the
-                  approved rollback. The plan must have one.
+                description: Set to true, with cancelled or after it, to run the approved
+                  rollback now. The plan must have one.
                 type: boolean
               rollbackOnFailure:
                 description: If true, the plan includes the undo of each step that
                   has one. A failed step or check, or a workload that is worse than
                   before or keeps restarting, runs them in reverse order without another
-                  approval.
+                  approval. If absent, the plan has a rollback only if that is complete
+                  and known to be safe, and otherwise says why not. If false, it has
+                  none, unless a policy requires one.
                 type: boolean
                 x-kubernetes-validations:
                 - message: spec.rollbackOnFailure cannot be changed after creation;
@@ -3582,10 +3586,6 @@ spec:
               optionalOldSelf: true
               rule: oldSelf.hasValue() || ([has(self.action), has(self.operation),
                 has(self.steps)].exists_one(each, each))
-            - message: observeFor requires rollbackOnFailure.
-              optionalOldSelf: true
-              rule: oldSelf.hasValue() || (!has(self.observeFor) || (has(self.rollbackOnFailure)
-                && self.rollbackOnFailure))
             - message: A hold that was ended cannot be resumed; create a new request.
               rule: '!has(oldSelf.holdEnded) || has(self.holdEnded)'
             - message: A review cannot be removed.
@@ -4497,6 +4497,28 @@ spec:
                     description: The number of warnings that did not fit into notices.
                     minimum: 1
                     type: integer
+                  noRollback:
+                    description: Why the plan lacks the default rollback, unless the
+                      request has turned that off. Not part of the digest.
+                    properties:
+                      detail:
+                        description: The warning or the error that planning the rollback
+                          has met.
+                        maxLength: 256
+                        type: string
+                      reason:
+                        description: For example NothingWatched, Program, Deletion,
+                          StoredData or NoReverse. Accept other values too.
+                        maxLength: 63
+                        type: string
+                      step:
+                        description: The index of the step that rules it out, if one
+                          does.
+                        minimum: 0
+                        type: integer
+                    required:
+                    - reason
+                    type: object
                   notes:
                     description: Which actions of the request are left out, and why.
                       Not part of the digest.
@@ -4536,6 +4558,10 @@ spec:
                       type: object
                     maxItems: 16
                     type: array
+                  oneAction:
+                    description: True if its steps are the objects of one action,
+                      although it has the default rollback. Not part of the digest.
+                    type: boolean
                   plannedAt:
                     description: When the plan was made. Not part of the digest.
                     format: date-time
@@ -4636,6 +4662,10 @@ spec:
                       rollback:
                         description: True if a failure triggers the rollback of the
                           steps that have one.
+                        type: boolean
+                      rollbackByDefault:
+                        description: True if neither the request nor a policy has
+                          asked for the rollback. It then runs in fewer cases.
                         type: boolean
                       rollbackRequired:
                         description: True if a policy requires the rollback. It then
@@ -5504,6 +5534,11 @@ spec:
                           description: 'For a workload or a ConfigMap: whether its
                             pods have access to their node. Absent if that is unknown.
                             Not part of the digest.'
+                          type: boolean
+                        removesPassword:
+                          description: True if it removes a password from a ConfigMap.
+                            Its old values are then saved only for a rollback, and
+                            deleted when the request ends. Not part of the digest.
                           type: boolean
                         replacesStuckPods:
                           description: The pods of this StatefulSet that the step
@@ -7968,9 +8003,9 @@ spec:
                 maxLength: 64
                 type: string
               undo:
-                description: The operation that reverts a single action, if there
-                  is one. Absent if the plan has steps or safeguards. For its fields,
-                  see spec.operation.
+                description: The operation that reverts a plan with one step, if there
+                  is one. Absent if it needs the saved values of a ConfigMap. For
+                  its fields, see spec.operation.
                 properties:
                   annotate:
                     properties:
@@ -11984,20 +12019,23 @@ spec:
       - approvalrequests
       scope: Namespaced
   validations:
-  - expression: oldObject != null && object.spec.?cancelled.orValue(false) && !oldObject.spec.?cancelled.orValue(false)
-    message: spec.keep can be set only together with spec.cancelled, and cannot be
-      changed.
+  - expression: oldObject != null && object.spec.?keep.orValue(false) && object.spec.?cancelled.orValue(false)
+      && (!oldObject.spec.?cancelled.orValue(false) || oldObject.?status.?phase.orValue('')
+      in ['Approved', 'Executing'])
+    message: spec.keep can be set only with spec.cancelled, or after it while the
+      request runs. It cannot be changed.
     reason: Forbidden
-  - expression: '!object.spec.?rollBack.orValue(false)'
+  - expression: '!object.spec.?rollBack.orValue(false) || oldObject != null && oldObject.spec.?rollBack.orValue(false)'
     message: spec.keep and spec.rollBack cannot be combined.
     reason: Forbidden
   - expression: '!(dyn(variables).caller in [object.spec.?requestedBy.orValue(''''),
       object.spec.?submittedBy.orValue('''')])'
     messageExpression: dyn(variables).caller + ' proposed this request and cannot
-      end it as a success. Ask an approver to keep it.'
+      turn off its checks. Ask an approver to keep it.'
     reason: Forbidden
   - expression: has(request.userInfo.uid) || !dyn(variables).caller.startsWith('system:serviceaccount:')
-    message: Agents cannot end a request as a success. Ask an approver to keep it.
+    message: Agents cannot turn off the checks of a request. Ask an approver to keep
+      it.
     reason: Forbidden
   - expression: authorizer.group('countersign.dev').resource('approvalrequests').subresource(dyn(variables).risk)
       .namespace(object.metadata.namespace).name(object.metadata.name).check('approve').allowed()
@@ -12745,10 +12783,10 @@ spec:
       + dyn(variables).risk + ''" in API group "countersign.dev" '' + ''in the namespace
       "'' + object.metadata.namespace + ''". Omit breakGlass to give a regular approval.'''
     reason: Forbidden
-  - expression: '!dyn(variables).cancels || dyn(variables).caller in [dyn(variables).requester,
-      dyn(variables).submitter] || dyn(variables).mayApprove || dyn(variables).runs
-      && (dyn(variables).mayApproveLow || dyn(variables).mayApproveMedium || dyn(variables).mayApproveHigh
-      || dyn(variables).mayApproveCritical)'
+  - expression: '!(dyn(variables).cancels || dyn(variables).decidesLater) || dyn(variables).caller
+      in [dyn(variables).requester, dyn(variables).submitter] || dyn(variables).mayApprove
+      || dyn(variables).runs && (dyn(variables).mayApproveLow || dyn(variables).mayApproveMedium
+      || dyn(variables).mayApproveHigh || dyn(variables).mayApproveCritical)'
     messageExpression: '''Only '' + dyn(variables).requester + '', who proposed this
       request, and '' + (dyn(variables).runs ? ''users who may approve requests in
       namespace '' + object.metadata.namespace + '' can stop it'' : ''users who may
@@ -12756,14 +12794,21 @@ spec:
       == '''' ? '''' : '': '' + dyn(variables).whoCan) + ''.'''
     reason: Forbidden
   - expression: dyn(variables).cancellation == dyn(variables).cancellationBefore ||
-      dyn(variables).cancels && dyn(variables).cancellation[0] in ['', string(dyn(variables).caller)]
+      dyn(variables).decidesLater || dyn(variables).cancels && dyn(variables).cancellation[0]
+      in ['', string(dyn(variables).caller)]
     message: spec.cancelledBy and spec.cancelComment can be set only together with
       spec.cancelled, and cannot be changed. Omit spec.cancelledBy, or set it to your
       own user name.
     reason: Forbidden
+  - expression: '!dyn(variables).decidesLater || dyn(variables).cancellation[0] ==
+      dyn(variables).caller'
+    messageExpression: '''The request is canceled already. To decide on its changes,
+      add "cancelledBy: '' + dyn(variables).caller + ''".'''
+    reason: Forbidden
   - expression: dyn(variables).rollsBack == dyn(variables).rolledBackBefore || dyn(variables).cancels
-    message: spec.rollBack can be set only together with spec.cancelled, and cannot
-      be changed.
+      || dyn(variables).rollsBack && dyn(variables).decidesLater
+    message: spec.rollBack can be set only with spec.cancelled, or after it while
+      the request runs and is not kept. It cannot be changed.
     reason: Forbidden
   - expression: '!dyn(variables).rollsBack || dyn(variables).rolledBackBefore || oldObject
       == null || has(oldObject.status) && has(oldObject.status.plan) && oldObject.status.plan.steps.exists(step,
@@ -12891,6 +12936,10 @@ spec:
   - expression: oldObject != null && has(oldObject.status) && has(oldObject.status.phase)
       && oldObject.status.phase in ['Approved', 'Executing']
     name: runs
+  - expression: dyn(variables).runs && oldObject.spec.?cancelled.orValue(false) &&
+      !oldObject.spec.?keep.orValue(false) && (object.spec.?keep.orValue(false) ||
+      dyn(variables).rollsBack && !dyn(variables).rolledBackBefore)
+    name: decidesLater
   - expression: authorizer.group('countersign.dev').resource('approvalrequests').subresource('low')
       .namespace(object.metadata.namespace).name(object.metadata.name).check('approve').allowed()
     name: mayApproveLow

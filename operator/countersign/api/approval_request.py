@@ -32,6 +32,7 @@ from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.reverse.dependencies import is_created, restarts, reversible
 from countersign.schema.models import Model, rule, schema
 from countersign.schema.resources import permission_to_approve
+from countersign.timing.stopping import Response
 
 
 def _add_rules(json_schema: dict[str, Any]) -> None:
@@ -249,22 +250,22 @@ class ApprovalRequest(Model):
         """The error of the hold's follow-up task, while the operator retries it; else None."""
         return self.status.tasks[HOLD].message if HOLD in pending(self.status.tasks) else None
 
-    def rolls_back_if_canceled_by(self, user: str | None) -> bool:
-        """Whether a policy would make this user's cancellation run the rollback.
+    def response_if_canceled_by(self, user: str | None) -> Response:
+        """Return what this user's plain cancellation would do with the changes so far.
 
         A cancellation without a user name is treated as the requester's.
         """
         if (plan := self.status.plan) is None or not plan.has_rollback:
-            return False
+            return "leave"
         is_requester = not user or self.is_proposed_by(user)
         cause = Cause.CANCELED_BY_REQUESTER if is_requester else Cause.STOPPED
-        return response_to(cause, plan.safeguards) == "roll back"
+        return response_to(cause, plan)
 
     @property
     def can_roll_back(self) -> bool:
         """Whether the request is running, and a cancellation can still start its rollback."""
-        is_running = self.phase in MOVING and not self.spec.cancelled
-        return is_running and not self.is_rolling_back and self.has_rollback_left
+        is_open = self.phase in MOVING and self.response_to_cancellation in (None, "observe")
+        return is_open and not self.is_rolling_back and self.has_rollback_left
 
     @property
     def has_rollback_left(self) -> bool:
@@ -336,12 +337,15 @@ class ApprovalRequest(Model):
         return next(filter(None, (workload.trouble for workload in self.status.workloads)), None)
 
     @property
-    def cancel_rolls_back(self) -> bool:
-        """Whether the request is canceled, and that cancellation calls for its rollback."""
+    def response_to_cancellation(self) -> Response | None:
+        """What the request's cancellation does with its changes; None if it is not canceled."""
         spec = self.spec
-        return spec.cancelled and (
-            bool(spec.roll_back) or self.rolls_back_if_canceled_by(spec.cancelled_by)
-        )
+        if not spec.cancelled:
+            return None
+        # Admission rejects that too, but a requester must never escape a rollback.
+        if spec.keep and spec.cancelled_by and not self.is_proposed_by(spec.cancelled_by):
+            return "leave"
+        return "roll back" if spec.roll_back else self.response_if_canceled_by(spec.cancelled_by)
 
     @property
     def is_single_action(self) -> bool:
@@ -413,6 +417,12 @@ class ApprovalRequest(Model):
     def left_to_undo(self) -> tuple[Step, ...]:
         """The steps that can be undone, and that no request has undone yet."""
         return tuple(step for step in self.undoable_steps if step.state != "Undone")
+
+    @property
+    def has_lost_old_values(self) -> bool:
+        """Whether its undo needs ConfigMap values that have expired, or that were not kept."""
+        steps = self.left_to_undo or self.undoable_steps
+        return self.has_expired_undo or any(step.lacks_copy for step in steps)
 
     @property
     def has_expired_undo(self) -> bool:

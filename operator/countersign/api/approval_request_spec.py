@@ -14,7 +14,12 @@ from countersign.api.signature import MAX_SIGNATURES, USER_NAME_LIMIT, Signature
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.risk import Risk
-from countersign.operations.model.safeguards import NO_SAFEGUARDS, Safeguards, rollback_after
+from countersign.operations.model.safeguards import (
+    NO_SAFEGUARDS,
+    OBSERVE_SECONDS,
+    Safeguards,
+    rollback_after,
+)
 from countersign.operations.objects.secrets import LONGEST_NAME
 from countersign.schema.models import (
     ONE_LINE,
@@ -236,16 +241,12 @@ def _add_rules(json_schema: dict[str, Any]) -> None:
         "[has(self.action), has(self.operation), has(self.steps)].exists_one(each, each)",
         "Set exactly one of action, operation and steps.",
     )
-    observed = rule(
-        "!has(self.observeFor) || (has(self.rollbackOnFailure) && self.rollbackOnFailure)",
-        "observeFor requires rollbackOnFailure.",
-    )
     one_way = rule(
         "!has(oldSelf.holdEnded) || has(self.holdEnded)",
         "A hold that was ended cannot be resumed; create a new request.",
     )
     reviewed = rule("!has(oldSelf.review) || has(self.review)", "A review cannot be removed.")
-    rules = [one_action, observed, one_way, reviewed, no_other_fields]
+    rules = [one_action, one_way, reviewed, no_other_fields]
     json_schema.update(schema(validations=rules))
 
 
@@ -293,11 +294,13 @@ class ApprovalRequestSpec(Model):
         default=None,
         description="If true, the plan includes the undo of each step that has one. A failed step "
         "or check, or a workload that is worse than before or keeps restarting, runs them in "
-        "reverse order without another approval.",
+        "reverse order without another approval. If absent, the plan has a rollback only if that "
+        "is complete and known to be safe, and otherwise says why not. If false, it has none, "
+        "unless a policy requires one.",
     )
     observe_for: Duration | None = Field(
         default=None,
-        description="With rollbackOnFailure: how long to observe the changed workloads after the "
+        description="How long to observe the affected workloads and the checked URLs after the "
         "last step. The request stays Executing until then. The default is 2m, and the maximum is "
         "1h.",
         json_schema_extra=AT_MOST_AN_HOUR,
@@ -458,13 +461,15 @@ class ApprovalRequestSpec(Model):
     )
     cancelled: bool = Field(
         default=False,
-        description="Set to true to cancel a pending request or to stop a running one. Changes "
-        "that were already made stay, unless you set rollBack, or you proposed the request and a "
-        "policy requires its rollback. It cannot be set back to false.",
+        description="Set to true to cancel a pending request, or to start no further step of a "
+        "running one. If the plan has a rollback, the changes so far are still observed, and "
+        "rolled back on harm. They are rolled back immediately if you proposed the request and a "
+        "policy requires that. It cannot be set back to false.",
     )
     cancelled_by: str | None = Field(
         default=None,
-        description="The user who canceled the request. Kubernetes 1.36 and later fill it in.",
+        description="The user who canceled the request, which Kubernetes 1.36 and later fill in. "
+        "If you set rollBack or keep afterward, replace it with your own name.",
         max_length=USER_NAME_LIMIT,
     )
     cancel_comment: str | None = Field(
@@ -476,14 +481,14 @@ class ApprovalRequestSpec(Model):
     )
     roll_back: bool | None = Field(
         default=None,
-        description="Set to true in the same update as cancelled to run the approved rollback. "
+        description="Set to true, with cancelled or after it, to run the approved rollback now. "
         "The plan must have one.",
     )
     keep: bool | None = Field(
         default=None,
-        description="Set to true in the same update as cancelled to end the observation of a "
-        "healthy change as a success that is not verified. Only an approver of the request's risk "
-        "can set it, and not together with rollBack.",
+        description="Set to true, with cancelled or after it, to end the request now and leave "
+        "its changes in place. That also stops a running rollback. A complete and healthy change "
+        "then succeeds without being verified. Only an approver of the request's risk can set it.",
     )
     signatures: tuple[Signature, ...] = Field(
         default=(),
@@ -510,10 +515,11 @@ class ApprovalRequestSpec(Model):
         """The request's steps. A lone ``action`` or ``operation`` is returned as one step."""
         return self.steps or (RequestStep(action=self.action, operation=self.operation),)
 
-    @property
-    def safeguards(self) -> Safeguards:
-        """The safeguards that the requester asks for."""
-        own = rollback_after(self.observe_for) if self.rollback_on_failure else NO_SAFEGUARDS
+    def safeguards(self, observe_seconds: int = OBSERVE_SECONDS) -> Safeguards:
+        """The rollback and the hold that the requester asks for, given the default period."""
+        own = NO_SAFEGUARDS
+        if self.rollback_on_failure:
+            own = rollback_after(self.observe_for, observe_seconds)
         if self.hold is None:
             return own
         return own.model_copy(update={"hold_seconds": int(self.hold.total_seconds())})

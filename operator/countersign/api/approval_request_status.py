@@ -315,8 +315,8 @@ class ApprovalRequestStatus(Model):
     )
     undo: Operation | None = Field(
         default=None,
-        description="The operation that reverts a single action, if there is one. Absent if the "
-        "plan has steps or safeguards.",
+        description="The operation that reverts a plan with one step, if there is one. Absent if "
+        "it needs the saved values of a ConfigMap.",
     )
     undone_operation: str | None = Field(
         default=None,

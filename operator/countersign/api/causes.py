@@ -8,18 +8,17 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from enum import StrEnum
-from typing import Literal
 
 from pydantic import Field
 
 from countersign.api.conditions import STOPPED
 from countersign.errors import OUTCOME_UNKNOWN
-from countersign.operations.model.plan import VALUE_LIMIT
-from countersign.operations.model.safeguards import Safeguards
+from countersign.operations.model.plan import VALUE_LIMIT, Plan
 from countersign.operations.model.workloads import FAULT_LIMIT
 from countersign.schema.models import Model
 from countersign.schema.notices import Diagnosis, Notice
 from countersign.text.untrusted import clip
+from countersign.timing.stopping import Response
 
 
 class Cause(StrEnum):
@@ -83,9 +82,6 @@ REASONS: dict[str, tuple[Cause, ...]] = {
 """The causes that each reason of a condition stands for. A failed action has its error's reason."""
 _REASON_OF = {cause: reason for reason, causes in REASONS.items() for cause in causes}
 
-Response = Literal["roll back", "observe", "leave"]
-"""To ``observe`` is to finish the approved observation and checks, and to roll back on harm."""
-
 _RESPONSES: dict[Cause, tuple[Response, Response]] = {
     # With an optional rollback, and with one that a policy requires. Any other cause is harm.
     Cause.COMMAND_UNKNOWN: ("observe", "observe"),
@@ -95,22 +91,24 @@ _RESPONSES: dict[Cause, tuple[Response, Response]] = {
     Cause.LATER_REQUEST: ("observe", "observe"),
     Cause.UNTESTED: ("observe", "roll back"),
     Cause.INTERNAL_ERROR: ("observe", "roll back"),
-    Cause.CANCELED_BY_REQUESTER: ("leave", "roll back"),
-    Cause.STOPPED: ("leave", "leave"),
+    Cause.CANCELED_BY_REQUESTER: ("observe", "roll back"),
+    Cause.STOPPED: ("observe", "observe"),
     Cause.ROLLBACK_REQUESTED: ("roll back", "roll back"),
 }
 
 
-def response_to(cause: Cause, safeguards: Safeguards) -> Response:
+def response_to(cause: Cause, plan: Plan) -> Response:
     """Decide whether a failure rolls back, is observed first, or leaves its changes in place.
 
     The answer depends on the cause, and on whether the approved plan has an optional or a required
     rollback.
     """
-    if not safeguards.rollback:
+    if not plan.safeguards.rollback:
         return "leave"
     optional, required = _RESPONSES.get(cause, ("roll back", "roll back"))
-    return required if safeguards.rollback_required else optional
+    response = required if plan.safeguards.rollback_required else optional
+    is_left = cause in CANCELLATIONS and not plan.observes_after_cancellation
+    return "leave" if is_left and response == "observe" else response
 
 
 def cause_of_error(reason: str) -> Cause:
@@ -220,9 +218,9 @@ class Problem:
         """
         return self.cause not in _RESPONSES and not self.is_harmless
 
-    def response(self, safeguards: Safeguards) -> Response:
+    def response(self, plan: Plan) -> Response:
         """Decide like ``response_to``, but never roll back a change for a harmless problem."""
-        return "observe" if self.is_harmless else response_to(self.cause, safeguards)
+        return "observe" if self.is_harmless else response_to(self.cause, plan)
 
     @property
     def failure(self) -> Failure:

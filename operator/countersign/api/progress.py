@@ -377,7 +377,9 @@ class ExecutionProgress(Model):
         """
         failure = self.failure
         is_stopped = failure is not None and failure.may_be(Cause.STOPPED) and not failure.roll_back
-        return is_stopped and self.observed_since is not None and not self.overwritten
+        were_steps_complete = failure is not None and failure.step is None
+        is_observed = self.observed_since is not None and were_steps_complete
+        return is_stopped and is_observed and not self.overwritten
 
     @property
     def changes_stay_on_purpose(self) -> bool:

@@ -55,6 +55,11 @@ class Step:
         return self.planned.undo is not None and self.planned.undo.values_from is not None
 
     @property
+    def lacks_copy(self) -> bool:
+        """Whether its old values could not be saved, or were deleted because of a password."""
+        return self.saves_old_values and not (self.forward and self.forward.copy_uid)
+
+    @property
     def is_restored_by_others(self) -> bool:
         """Whether the step's rollback had nothing to do, as another writer had reverted it."""
         is_reverted = self.forward is not None and bool(self.forward.overwritten)

@@ -19,7 +19,6 @@ DEPENDS_ON = {
     "--anyway": ("--playbook",),
     "--as-group": ("--as",),
     "--for": ("--wait",),
-    "--observe-for": ("--rollback-on-failure",),
     "--recursive": ("--file",),
     "--save": ("--agent",),
     "--step": ("--playbook",),

@@ -35,13 +35,13 @@ from countersign.cluster.interface import JsonObject, PatchType
 from countersign.errors import ApiError
 from countersign.incidents.links import QUALIFIED_NAME, locate_incident
 from countersign.operations.model.operation import Operation
+from countersign.operations.model.safeguards import rollback_after
 from countersign.operations.model.wait import Wait
 from countersign.parsing import Foreign, Rejection
 from countersign.parsing.request_secrets import secret_problem
 from countersign.schema.resources import API_VERSION, KIND
 from countersign.text.suggestions import suggested
 from countersign.text.untrusted import clip, one_line
-from countersign.view.offers import can_finish_early
 
 _MAX_PREFIX = 48
 """Leaves space for suffixes, which names of other objects add to that of the request."""
@@ -53,6 +53,8 @@ _TERMS = {
     "risk_level",
     "retry",
     "verify",
+    "rollback_on_failure",
+    "hold",
     "undoes",  # A policy can approve an undo without approvers.
 }
 """When, how and as whom the action is approved and run. The other fields give the reason."""
@@ -176,13 +178,14 @@ def may_run(item: JsonObject) -> bool:
 
 
 def _same_terms(*specs: JsonObject) -> bool:
-    """Whether two requests have the same ``_TERMS`` and safeguards, perhaps by default."""
+    """Whether two requests have the same ``_TERMS`` and observation period, perhaps by default."""
     try:
         first, second = (ApprovalRequestSpec.model_validate(each) for each in specs)
     except ValidationError:
         return False
     is_same = first.model_dump(include=_TERMS) == second.model_dump(include=_TERMS)
-    return is_same and first.safeguards == second.safeguards
+    periods = {rollback_after(each.observe_for) for each in (first, second)}
+    return is_same and len(periods) == 1
 
 
 def operations_of(spec: JsonObject, namespace: str) -> list[Operation | Wait] | None:
@@ -251,20 +254,22 @@ async def cancel(
 ) -> JsonObject:
     """Cancel a request, or stop its execution. Returns it.
 
-    With ``roll_back``, the operator then runs the approved rollback. With ``keep``, it ends the
-    observation of a healthy change as a success.
+    With ``roll_back``, the operator then runs the approved rollback. With ``keep``, it leaves
+    the changes in place. Both also work after a plain cancellation.
     """
     spec: JsonObject = {"cancelled": True} | ({"rollBack": True} if roll_back else {})
     if comment is not None:
         spec["cancelComment"] = one_line(comment)
     if keep and roll_back:
         raise ClientError("A change cannot be both kept and rolled back. Choose one.")
-    if keep:
-        request, person = await gather(client.request(name), client.who())
-        _check_can_finish_early(request)
-        spec |= {"keep": True, "cancelledBy": person.name}
-    elif roll_back:
-        _check_can_roll_back(await client.request(name))
+    if keep or roll_back:
+        request = await client.request(name)
+        (_check_can_keep if keep else _check_can_roll_back)(request)
+        spec |= {"keep": True} if keep else {}
+        if keep or request.spec.cancelled:
+            spec["cancelledBy"] = (await client.who()).name
+        if request.spec.cancelled:  # The earlier comment may be another user's.
+            spec.setdefault("cancelComment", None)
     else:
         spec |= await _canceling_user(client, name)
     try:
@@ -282,30 +287,19 @@ async def _canceling_user(client: Client, name: str) -> JsonObject:
     """The user's name, if the rollback depends on it. Kubernetes before 1.36 does not add it."""
     with suppress(ApiError, ClientError):  # Nothing must keep a request from being stopped.
         request = await client.request(name)
-        if request.rolls_back_if_canceled_by(None) and not request.spec.cancelled:
+        if request.response_if_canceled_by(None) == "roll back" and not request.spec.cancelled:
             return {"cancelledBy": (await client.who()).name}
     return {}
 
 
-def _check_can_finish_early(request: ApprovalRequest) -> None:
-    """Raise ``ClientError`` unless ``cancel --keep`` would end the request as a success.
-
-    Otherwise, the cancellation would fail the request, and skip or interrupt its rollback.
-    """
-    if request.is_rolling_back:
-        raise ClientError(f"{request.key} is rolling back. Nothing was done.")
-    if request.phase not in MOVING or request.spec.cancelled:
-        raise ClientError(f"{request.key} is not being observed. Nothing was done.")
-    if not can_finish_early(request):
-        raise ClientError(
-            "Only a complete and healthy change can be kept. Nothing was done. To stop it without "
-            f"a rollback: {command_on(request, 'cancel')}"
-        )
+def _check_can_keep(request: ApprovalRequest) -> None:
+    if request.phase not in MOVING or request.response_to_cancellation == "leave":
+        raise ClientError(f"{request.key} is not running. Nothing was done.")
 
 
 def _check_can_roll_back(request: ApprovalRequest) -> None:
     undo = command_on(request, "undo")
-    if request.phase.terminal or request.spec.cancelled:
+    if request.phase.terminal or request.response_to_cancellation not in (None, "observe"):
         state = request.phase if request.phase.terminal else "already being stopped"
         raise ClientError(f"{request.key} is {state}. To reverse what it leaves applied: {undo}")
     if not request.has_rollback_left:

@@ -69,6 +69,8 @@ class Period:
     has_rollback: bool = False
     is_required: bool = False
     """Whether a policy requires the rollback."""
+    is_careful: bool = False
+    """Whether a new pod that runs gets the whole ``limit``, even during an outage."""
 
 
 @dataclass(frozen=True)
@@ -92,6 +94,8 @@ class Comparison:
     """Whether any pod is known to have run the change."""
     is_mostly_ready: bool = False
     """Whether its only fault is that pods crash after they have been ready for a long time."""
+    has_serving_old_pods: bool = False
+    """Whether pods without the change serve, which shows that going back would work."""
 
 
 def compare(
@@ -140,7 +144,8 @@ def compare(
     is_mostly_ready = _crashes_only_late(snapshot)
     if not period.is_running:
         record = with_starting_pods(record, count.available, is_tried=is_tried)
-    return Comparison(result, message, record, is_open, may_improve, is_tried, is_mostly_ready)
+    flags = is_open, may_improve, is_tried, is_mostly_ready, count.serving_old_pods > 0
+    return Comparison(result, message, record, *flags)
 
 
 def needed_pods(expected: int, *, has_unready_pod: bool, is_required: bool) -> int:
@@ -249,7 +254,7 @@ class _Count:
         """Return how long a pod may take to become ready before it counts as failing.
 
         That is normally the verification timeout. If most pods are down and the plan has a
-        rollback, it is only what the pod's probes allow, or what the old pods needed.
+        rollback, it can be only what the pod's probes allow, or what the old pods needed.
         """
         period, has_fault = self.period, pod.name in self.snapshot.faults
         if has_fault and not has_started_since(pod, period.began):
@@ -266,7 +271,9 @@ class _Count:
                 return timedelta() if has_fault else limit
             is_stateful = self.change.workload.kind == "StatefulSet"
             has_own_data = is_stateful or pod.spec.references("PersistentVolumeClaim")
-            limit = _LOADING if has_own_data else timedelta()
+            may_be_migrating = period.is_careful and not pod_state.crashes(pod)
+            if not may_be_migrating:
+                limit = _LOADING if has_own_data else timedelta()
         return max(limit, budget, usual_startup(self.baseline))
 
     @cached_property
@@ -448,8 +455,12 @@ class _Count:
         if (baseline := self.baseline) is None:
             return False
         planned = self.snapshot.desired if self.change.resizes else baseline.desired
-        recovered = sum(pod.name not in self.changed for pod in self.snapshot.serving)
-        return recovered <= baseline.ready < min(pods, planned)
+        return self.serving_old_pods <= baseline.ready < min(pods, planned)
+
+    @property
+    def serving_old_pods(self) -> int:
+        """How many pods serve that lack the change."""
+        return sum(pod.name not in self.changed for pod in self.snapshot.serving)
 
     @property
     def gain(self) -> Gain | None:

@@ -122,6 +122,8 @@ class _Reader:
             found.add(unmeasured)
         if self._has_blind_spot:
             found.add(Health.UNKNOWN)
+        if self.progress.outages and self.progress.failure and not self.progress.rolled_back:
+            found.add(Health.FAILING)  # Only the loss of an affected workload fails a request.
         if self._is_progressing(found, is_worse=readings.is_worse):
             return Health.PROGRESSING
         if Health.FAILING in found:

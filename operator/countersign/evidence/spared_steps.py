@@ -24,16 +24,16 @@ from countersign.operations.reverse.dependencies import with_needed
 class SparedSteps:
     """Judges one poll of all changed workloads after a failure. Start at ``improvements``.
 
-    ``applied`` are the steps in effect, and ``timed_out`` is the workload whose rollout has timed
-    out, if any. A gain is a lasting rise in serving pods. It is earned if neither changed probes,
-    added replicas nor starting pods can explain it.
+    ``applied`` are the steps in effect, and ``blamed`` is the workload whose timeout or pods have
+    failed the request, if any. A gain is a lasting rise in serving pods. It is earned if neither
+    changed probes, added replicas nor starting pods can explain it.
     """
 
     plan: Plan
     applied: tuple[int, ...]
     changes: Sequence[ChangedWorkload]
     evidence: Evidence
-    timed_out: Workload | None
+    blamed: Workload | None
     command_may_still_run: bool = False
     needs_earned_gain: bool = False
     """Whether only the steps of an earned gain can stay."""
@@ -70,8 +70,8 @@ class SparedSteps:
     def is_open(self) -> bool:
         """Whether another poll may spare more steps.
 
-        That is so if a failing workload can still become better, or if a shortage of pods may end
-        that would cost another workload its gain.
+        That is so if a failing workload can still become better, if a shortage of pods may end that
+        would cost another workload its gain, or if the rollout of a bystander is incomplete.
         """
         comparisons = self.evidence.comparisons
         has_gain = any(map(self._gain, comparisons))
@@ -80,6 +80,9 @@ class SparedSteps:
             if comparison.may_improve and needs_repair:
                 return True
             if has_gain and comparison.record.short_since:
+                return True
+            is_rolling_out = comparison.result == "partial" and not comparison.record.trouble
+            if is_rolling_out and self._is_bystander(change):
                 return True
         return False
 
@@ -101,7 +104,12 @@ class SparedSteps:
                 # stuck.
                 steps -= {*change.indexes}.difference(gain.steps)
             is_spared = self._may_stay(change) and not steps & harmful
-            if gain and is_spared and not self.needs_earned_gain:
+            if self._is_bystander(change) and comparison.result == "whole" and not steps & harmful:
+                # The other steps, such as one on its Ingress, may belong to its new version.
+                is_spared, steps = True, self._reversible({*self.applied} - harmful) - harmful
+            elif is_spared and self._was_down(change) and not gain:
+                steps |= self._reversible({*self.applied} - self._steps_of_others(change)) - harmful
+            elif gain and is_spared and not self.needs_earned_gain:
                 # It is unknown which of the earlier steps the repair depends on.
                 earlier = {at for at in self.applied if at < max(gain.steps, default=0)}
                 steps |= self._reversible(earlier) - harmful
@@ -158,11 +166,40 @@ class SparedSteps:
         comparison, gain = self.evidence.comparisons[change], self._gain(change)
         if self.needs_earned_gain:
             return gain is not None and gain.earned
+        if self._was_down(change):
+            return True
         # If the rollback cannot wait, pods count that have only just become ready.
         is_early = self.is_urgent and comparison.may_improve and comparison.record.ready > 0
         is_in_doubt = is_early or comparison.is_mostly_ready or not comparison.is_tried
         is_failing = comparison.record.lacked_pods or comparison.result == "down"
         return gain is not None or (is_failing and is_in_doubt)
+
+    def _was_down(self, change: ChangedWorkload) -> bool:
+        """Whether a workload is spared because no pod was serving or starting before the request.
+
+        It cannot get worse, and its change may only need more time. That ends if its old pods
+        recover.
+        """
+        comparison = self.evidence.comparisons[change]
+        baseline = comparison.record.baseline
+        if not (baseline and self.plan.has_careful_rollback) or comparison.has_serving_old_pods:
+            return False
+        return not (baseline.ready or baseline.starting or baseline.was_stopped)
+
+    def _steps_of_others(self, change: ChangedWorkload) -> set[int]:
+        return {at for other in self.changes if other != change for at in self._steps_of(other)}
+
+    def _is_bystander(self, change: ChangedWorkload) -> bool:
+        """Whether the default rollback is due to another workload than this changed one.
+
+        Once all its pods are ready, it keeps its change, as it would with kubectl. That change may
+        have ended an outage that pods do not show.
+        """
+        if not self.plan.safeguards.rollback_by_default or self.needs_earned_gain:
+            return False
+        if not change.writes or change.is_only("Traffic") or self._has_failed(change):
+            return False
+        return any(map(self._has_failed, self.evidence.comparisons))
 
     def _gain(self, change: ChangedWorkload) -> Gain | None:
         """Return a workload's lasting rise in serving pods; None if it has none that counts.
@@ -175,9 +212,9 @@ class SparedSteps:
         return None if was_stopped and not self._has_failed(change) else record.gain
 
     def _has_failed(self, change: ChangedWorkload) -> bool:
-        """Whether a workload is worse than before, or its rollout has timed out."""
+        """Whether a workload is worse than before, or has failed the request."""
         is_worse = self.evidence.comparisons[change].result == "worse"
-        return is_worse or change.workload == self.timed_out
+        return is_worse or change.workload == self.blamed
 
     def _is_harmed(self, change: ChangedWorkload) -> bool:
         """Whether a workload has lost pods, was healthy and has failed, or cannot be read."""

@@ -44,6 +44,7 @@ from countersign.network.prometheus import Prometheus
 from countersign.network.url_rounds import UrlRounds
 from countersign.notifications.events import warnings_since
 from countersign.operations.model.checks import Page, PlannedUrlCheck
+from countersign.operations.model.safeguards import OBSERVE_SECONDS
 from countersign.parsing.request_secrets import public_text
 from countersign.policy.decision import Done, Execute, Record, Reject
 from countersign.telemetry.logs import hiding
@@ -102,6 +103,7 @@ class Reconciler:
         parallel: int = 32,
         is_writer: IsWriter | None = None,
         keep_old_values: int = 0,
+        observe: int = OBSERVE_SECONDS,
         revert_watch: float = 20.0,
         prometheus: Prometheus | None = None,
         url_rounds: Callable[..., UrlRounds] = UrlRounds,
@@ -109,6 +111,7 @@ class Reconciler:
         """Create the reconciler. ``parallel`` limits how many changes are made concurrently.
 
         ``keep_old_values``: seconds for which new plans keep copies of ConfigMaps; 0 for no limit.
+        ``observe``: seconds to observe a change, unless its request or a policy names a period.
         ``revert_watch``: seconds to keep watching a change that a controller may overwrite.
         """
         self._status_writer = status_writer
@@ -124,6 +127,7 @@ class Reconciler:
             rounds_of=rounds_of,
             has_prometheus=prometheus is not None,
             keep_old_values=keep_old_values,
+            observe=observe,
         )
         others = OtherRequests(cluster, requests)
         self._approval = ApprovalStage(cluster, planner, decider, others, outbox, meter, clock)
@@ -145,14 +149,14 @@ class Reconciler:
             ),
         )
 
-    async def reconcile(self, request: ApprovalRequest) -> Reconciled:
-        """Make the next transition of a request, unless that is to execute it.
+    async def reconcile(self, request: ApprovalRequest, stop: Stop | None = None) -> Reconciled:
+        """Make the next transition of a request. To execute it takes a ``stop``, or a cancellation.
 
         Raises ``ApiError`` if a decision could not be written, with code 409 if the request has
         changed since it was read.
         """
         with _logging_about(request):
-            return await self._advance(request, None)
+            return await self._advance(request, stop)
 
     async def execute(self, request: ApprovalRequest, stop: Stop) -> Reconciled:
         """Make one attempt to execute an approved request. It ends early when ``stop`` is set."""

@@ -2274,20 +2274,23 @@ spec:
       - approvalrequests
       scope: Namespaced
   validations:
-  - expression: oldObject != null && object.spec.?cancelled.orValue(false) && !oldObject.spec.?cancelled.orValue(false)
-    message: spec.keep can be set only together with spec.cancelled, and cannot be
-      changed.
+  - expression: oldObject != null && object.spec.?keep.orValue(false) && object.spec.?cancelled.orValue(false)
+      && (!oldObject.spec.?cancelled.orValue(false) || oldObject.?status.?phase.orValue('')
+      in ['Approved', 'Executing'])
+    message: spec.keep can be set only with spec.cancelled, or after it while the
+      request runs. It cannot be changed.
     reason: Forbidden
-  - expression: '!object.spec.?rollBack.orValue(false)'
+  - expression: '!object.spec.?rollBack.orValue(false) || oldObject != null && oldObject.spec.?rollBack.orValue(false)'
     message: spec.keep and spec.rollBack cannot be combined.
     reason: Forbidden
   - expression: '!(dyn(variables).caller in [object.spec.?requestedBy.orValue(''''),
       object.spec.?submittedBy.orValue('''')])'
     messageExpression: dyn(variables).caller + ' proposed this request and cannot
-      end it as a success. Ask an approver to keep it.'
+      turn off its checks. Ask an approver to keep it.'
     reason: Forbidden
   - expression: has(request.userInfo.uid) || !dyn(variables).caller.startsWith('system:serviceaccount:')
-    message: Agents cannot end a request as a success. Ask an approver to keep it.
+    message: Agents cannot turn off the checks of a request. Ask an approver to keep
+      it.
     reason: Forbidden
   - expression: authorizer.group('countersign.dev').resource('approvalrequests').subresource(dyn(variables).risk)
       .namespace(object.metadata.namespace).name(object.metadata.name).check('approve').allowed()
@@ -3027,10 +3030,10 @@ spec:
       + dyn(variables).risk + ''" in API group "countersign.dev" '' + ''in the namespace
       "'' + object.metadata.namespace + ''". Omit breakGlass to give a regular approval.'''
     reason: Forbidden
-  - expression: '!dyn(variables).cancels || dyn(variables).caller in [dyn(variables).requester,
-      dyn(variables).submitter] || dyn(variables).mayApprove || dyn(variables).runs
-      && (dyn(variables).mayApproveLow || dyn(variables).mayApproveMedium || dyn(variables).mayApproveHigh
-      || dyn(variables).mayApproveCritical)'
+  - expression: '!(dyn(variables).cancels || dyn(variables).decidesLater) || dyn(variables).caller
+      in [dyn(variables).requester, dyn(variables).submitter] || dyn(variables).mayApprove
+      || dyn(variables).runs && (dyn(variables).mayApproveLow || dyn(variables).mayApproveMedium
+      || dyn(variables).mayApproveHigh || dyn(variables).mayApproveCritical)'
     messageExpression: '''Only '' + dyn(variables).requester + '', who proposed this
       request, and '' + (dyn(variables).runs ? ''users who may approve requests in
       namespace '' + object.metadata.namespace + '' can stop it'' : ''users who may
@@ -3038,14 +3041,21 @@ spec:
       == '''' ? '''' : '': '' + dyn(variables).whoCan) + ''.'''
     reason: Forbidden
   - expression: dyn(variables).cancellation == dyn(variables).cancellationBefore ||
-      dyn(variables).cancels && dyn(variables).cancellation[0] in ['', string(dyn(variables).caller)]
+      dyn(variables).decidesLater || dyn(variables).cancels && dyn(variables).cancellation[0]
+      in ['', string(dyn(variables).caller)]
     message: spec.cancelledBy and spec.cancelComment can be set only together with
       spec.cancelled, and cannot be changed. Omit spec.cancelledBy, or set it to your
       own user name.
     reason: Forbidden
+  - expression: '!dyn(variables).decidesLater || dyn(variables).cancellation[0] ==
+      dyn(variables).caller'
+    messageExpression: '''The request is canceled already. To decide on its changes,
+      add "cancelledBy: '' + dyn(variables).caller + ''".'''
+    reason: Forbidden
   - expression: dyn(variables).rollsBack == dyn(variables).rolledBackBefore || dyn(variables).cancels
-    message: spec.rollBack can be set only together with spec.cancelled, and cannot
-      be changed.
+      || dyn(variables).rollsBack && dyn(variables).decidesLater
+    message: spec.rollBack can be set only with spec.cancelled, or after it while
+      the request runs and is not kept. It cannot be changed.
     reason: Forbidden
   - expression: '!dyn(variables).rollsBack || dyn(variables).rolledBackBefore || oldObject
       == null || has(oldObject.status) && has(oldObject.status.plan) && oldObject.status.plan.steps.exists(step,
@@ -3173,6 +3183,10 @@ spec:
   - expression: oldObject != null && has(oldObject.status) && has(oldObject.status.phase)
       && oldObject.status.phase in ['Approved', 'Executing']
     name: runs
+  - expression: dyn(variables).runs && oldObject.spec.?cancelled.orValue(false) &&
+      !oldObject.spec.?keep.orValue(false) && (object.spec.?keep.orValue(false) ||
+      dyn(variables).rollsBack && !dyn(variables).rolledBackBefore)
+    name: decidesLater
   - expression: authorizer.group('countersign.dev').resource('approvalrequests').subresource('low')
       .namespace(object.metadata.namespace).name(object.metadata.name).check('approve').allowed()
     name: mayApproveLow

@@ -45,16 +45,16 @@ Where = Annotated[
     Field(description="The namespace of the objects to change. Defaults to your namespace."),
 ]
 Rollback = Annotated[
-    bool,
-    Field(description="Have the rollback approved with the change. It runs if the change fails."),
+    bool | None,
+    Field(description="Whether a failure rolls the change back. By default, if that is safe."),
 ]
 Observation = Annotated[
     int | None,
     Field(
         ge=0,
         le=3600,
-        description="With rollback_on_failure: how long to watch for crash loops and lost "
-        "availability after the last step. Defaults to 120.",
+        description="How long to watch for crash loops and lost availability after the last step. "
+        "Defaults to 120.",
     ),
 ]
 VerifyTimeout = Annotated[
@@ -81,13 +81,10 @@ WithoutPlan = Annotated[
 ]
 
 
-def _safeguards(observe_seconds: int | None, *, rollback: bool) -> JsonObject:
-    """Return the spec's fields for the rollback and the observation. Raises ``ClientError``."""
-    if observe_seconds is None:
-        return {"rollbackOnFailure": rollback or None}
-    if not rollback:
-        raise ClientError("Nothing was done: observe_seconds requires rollback_on_failure.")
-    return {"rollbackOnFailure": True, "observeFor": f"{observe_seconds}s"}
+def _safeguards(observe_seconds: int | None, *, rollback: bool | None) -> JsonObject:
+    """Return the spec's fields for the rollback and the observation."""
+    period = None if observe_seconds is None else f"{observe_seconds}s"
+    return {"rollbackOnFailure": rollback, "observeFor": period}
 
 
 def _common_fields(
@@ -176,7 +173,7 @@ class RequestTools(Tools):
         ] = None,
         namespace: Where = "",
         *,
-        rollback_on_failure: Rollback = False,
+        rollback_on_failure: Rollback = None,
         observe_seconds: Observation = None,
         verify_timeout_seconds: VerifyTimeout = None,
         hold_minutes: Hold = None,
@@ -227,7 +224,7 @@ class RequestTools(Tools):
         namespace: Where = "",
         *,
         links: Links = (),
-        rollback_on_failure: Rollback = False,
+        rollback_on_failure: Rollback = None,
         observe_seconds: Observation = None,
         verify_timeout_seconds: VerifyTimeout = None,
         hold_minutes: Hold = None,

@@ -173,10 +173,14 @@ def _requirements(found: Assessment) -> dict[str, object]:
 
 def described_safeguards(safeguards: Safeguards, *, has_rollback: bool) -> Iterator[str]:
     """The rollback and each check, in a few words each."""
-    if safeguards.rollback:
+    if safeguards.rollback or safeguards.observe_seconds:
         period = format_duration(timedelta(seconds=safeguards.observe_seconds or 0))
         observation = f"an observation period of {period}"
-        yield f"a rollback on failure, with {observation}" if has_rollback else observation
+        yield (
+            f"a rollback on failure, with {observation}"
+            if safeguards.rollback and has_rollback
+            else observation
+        )
     for each in safeguards.checks:
         duration = format_duration(timedelta(seconds=each.duration_seconds))
         yield f"check {each.label}: {each.threshold} for {duration}"

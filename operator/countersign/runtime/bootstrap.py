@@ -107,6 +107,7 @@ async def assemble(settings: Settings) -> Parts:
         parallel=settings.parallel,
         is_writer=protection.is_writer,
         keep_old_values=settings.keep_old_values_seconds,
+        observe=settings.observe_seconds,
         revert_watch=settings.revert_watch_seconds,
         prometheus=settings.prometheus,
     )

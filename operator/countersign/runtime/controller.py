@@ -168,10 +168,15 @@ class RequestController:
         self.requeue(self._policy_cache.add_request(request))
         self.unanswered.update(request)
         stop = interruption(request)
-        if request.phase in MOVING and not entry.backing_off and (stop is None or stop.rolls_back):
+        has_work_left = stop is None or not stop.of_rollback.is_set()
+        if request.phase in MOVING and not entry.backing_off and has_work_left:
             entry.hand_over(request)
             return None
-        result = await self._reconciler.reconcile(request)
+        entry.stop = stop  # A later decision has to reach the attempt that winds the request up.
+        try:
+            result = await self._reconciler.reconcile(request, stop)
+        finally:
+            entry.stop = None
         if entry.accept(request, result):
             self._queue.add(entry.uid)
             return None

@@ -5,12 +5,14 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Coroutine
 from functools import cached_property
-from typing import Any, TypeVar
+from typing import Any, Literal, TypeVar
 
 from countersign.errors import CountersignError
 from countersign.text.untrusted import clip
 
 T = TypeVar("T")
+Response = Literal["roll back", "observe", "leave"]
+"""What becomes of unfinished work. To ``observe`` it is to roll it back only on harm."""
 _REASON_LIMIT = 300
 """Characters. A long comment must not displace the text that follows it."""
 
@@ -33,20 +35,33 @@ class Stop(asyncio.Event):
         """Set while the work only watches a result, so that another process can take it over."""
 
     @cached_property
+    def of_observation(self) -> Stop:
+        """The stop for observing what the work has done."""
+        return self._later_stop()
+
+    @cached_property
     def of_rollback(self) -> Stop:
         """The stop for rolling back what the work has done."""
+        return self._later_stop()
+
+    def _later_stop(self) -> Stop:
         stop = Stop()
         stop.only_watching = self.only_watching
         return stop
 
     @property
     def rolls_back(self) -> bool:
-        """Whether the work has to stop, but its rollback may still run."""
-        return self.is_set() and not self.of_rollback.is_set()
+        """Whether the work and its observation have to stop, so that the rollback runs now."""
+        return self.of_observation.is_set() and not self.of_rollback.is_set()
 
-    def because(self, reason: str, *, roll_back: bool = False) -> None:
-        """Set the signal with a reason. It also stops a rollback, unless one is asked for."""
-        for stop in (self,) if roll_back else (self, self.of_rollback):
+    def because(self, reason: str, response: Response = "leave") -> None:
+        """Set the signal with a reason, and the later ones that the ``response`` does not need."""
+        stopped = {
+            "observe": (self,),
+            "roll back": (self, self.of_observation),
+            "leave": (self, self.of_observation, self.of_rollback),
+        }
+        for stop in stopped[response]:
             stop.reason = clip(reason, _REASON_LIMIT)
             stop.set()
 

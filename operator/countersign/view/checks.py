@@ -11,7 +11,11 @@ from countersign.api.duration import format_duration
 from countersign.evidence.readings import readings_of
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
-from countersign.operations.impact.affected_workloads import checks_only_readiness
+from countersign.operations.impact.affected_workloads import (
+    checks_only_readiness,
+    has_something_to_observe,
+)
+from countersign.operations.impact.controlled_objects import can_have_report
 from countersign.operations.model.checks import PlannedCheck
 from countersign.operations.model.plan import Plan
 from countersign.text.untrusted import escape, one_line
@@ -46,14 +50,9 @@ def checks_section(request: ApprovalRequest, language: Language) -> Section | No
 
 
 def checked_summary(request: ApprovalRequest, plan: Plan, language: Language) -> Phrase | None:
-    """Return the sentence that names the URLs of a plan, or says that its rollback has none."""
+    """Return the sentence that names the URLs of a plan, or else what watches its change."""
     if not (names := dict.fromkeys(check.name for check in plan.safeguards.url_checks)):
-        is_limited = plan.has_rollback and checks_only_readiness(plan)
-        return (
-            Phrase("Checks only readiness.")
-            if is_limited and request.verification.enabled
-            else None
-        )
+        return _without_urls(plan) if request.verification.enabled else None
     text = Phrase("Checks the URL {names}.", "Checks the URLs {names}.")
     if request.spec.undoes and plan.has_rollback and not request.has_planned_downtime:
         text = Phrase(
@@ -61,6 +60,20 @@ def checked_summary(request: ApprovalRequest, plan: Plan, language: Language) ->
             "Checks the URLs {names}, and rolls this undo back if one gets worse.",
         )
     return text.of(count=len(names), names=language.listed(names))
+
+
+def _without_urls(plan: Plan) -> Phrase | None:
+    if checks_only_readiness(plan):
+        seconds = plan.safeguards.observe_seconds
+        if plan.has_rollback or not seconds:
+            return Phrase("Checks only readiness.") if plan.has_rollback else None
+        period = format_duration(timedelta(seconds=seconds))
+        return Phrase("Checks only readiness, for {period}.").of(period=period)
+    shows_result = (s.runs_program or s.waits or can_have_report(s) for s in plan.steps)
+    is_watched = has_something_to_observe(plan) or any(shows_result)
+    return (
+        Phrase("Nothing watches this change.") if plan.changes_anything and not is_watched else None
+    )
 
 
 def urls_section(request: ApprovalRequest, language: Language) -> Section | None:

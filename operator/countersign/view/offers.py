@@ -85,7 +85,7 @@ def _offers(request: ApprovalRequest, may: Permissions) -> Iterator[Offer]:
         yield APPROVE_OWN
     if may.review and request.awaits_review:
         yield from (ACCEPT, OBJECT)
-    if is_open and request.phase in MOVING:
+    if request.phase in MOVING and request.response_to_cancellation in (None, "observe"):
         yield from _ways_to_stop(request, may) if may.cancel else ()
     elif is_open and may.approve and _awaits_approval(request):
         yield APPROVE
@@ -107,21 +107,26 @@ def _ways_to_stop(request: ApprovalRequest, may: Permissions) -> Iterator[Offer]
 
     All of them cancel the request. Stopping a rollback would leave a harmful change in place.
     """
-    must_roll_back = may.user is not None and request.rolls_back_if_canceled_by(may.user)
-    if not (request.is_rolling_back or must_roll_back):
+    response, is_canceled = request.response_if_canceled_by(may.user), request.spec.cancelled
+    plan = request.status.plan
+    if may.user is None and response == "roll back":  # The reader may be an approver.
+        response = "observe" if plan and plan.observes_after_cancellation else "leave"
+    if response == "leave" and not request.is_rolling_back:
         yield KEEP if may.keep and _is_worth_keeping(request) else STOP
+    elif response == "observe" and not request.is_rolling_back:
+        has_failed = request.progress is not None and request.progress.failure is not None
+        if not (is_canceled or has_failed or request.is_observed):  # Else no step is left to stop.
+            yield STOP
+        elif may.keep and outcome_of(request).health != Health.FAILING:
+            yield KEEP
     if request.can_roll_back:
         yield CALL_OFF if request.status.waiting_for_request else ROLL_BACK
 
 
-def can_finish_early(request: ApprovalRequest) -> bool:
-    """Whether the operator would end the request as a success if an approver kept it now."""
-    return request.is_observed and not readings_of(request).signs_of_harm
-
-
 def _is_worth_keeping(request: ApprovalRequest) -> bool:
-    """Whether to offer to keep a request. While something is failing, it would be no success."""
-    return can_finish_early(request) and outcome_of(request).health != Health.FAILING
+    """Whether the operator would end the request as a success if an approver kept it now."""
+    is_harmless = request.is_observed and not readings_of(request).signs_of_harm
+    return is_harmless and outcome_of(request).health != Health.FAILING
 
 
 def _is_worth_undoing(request: ApprovalRequest) -> bool:
@@ -131,4 +136,4 @@ def _is_worth_undoing(request: ApprovalRequest) -> bool:
     if request.phase is Phase.FAILED and all(step.operation.restores_revision for step in applied):
         return False  # The undo of ``rollout undo`` would restore the broken revision.
     is_reverted = request.status.condition(ConditionType.REVERTED) is not None
-    return bool(applied) and not (is_reverted or request.has_expired_undo)
+    return bool(applied) and not (is_reverted or request.has_lost_old_values)

@@ -86,7 +86,7 @@ def view_of(
         dangers=worst,
         outages=outages(plan, language),
         consequences=others,
-        rollback=language.word(rollback_summary(plan)) if plan.changes_anything else "",
+        rollback=language.word(rollback_summary(plan, language)) if plan.changes_anything else "",
         checked=language.word(checked) if checked else "",
         net_change=net,
         steps=steps,
@@ -139,6 +139,8 @@ def _unhealthy(request: ApprovalRequest, plan: Plan, language: Language) -> Iter
         text = Phrase("Unhealthy when planned: {state}")
         if workload.name in untouched:
             text = Phrase("Unhealthy when planned: {state} The request does not change its pods.")
+        elif plan.has_careful_rollback and not workload.ready:
+            text = Phrase("Unhealthy when planned: {state} Staying down causes no rollback.")
         elif plan.has_rollback:
             text = Phrase("Unhealthy when planned: {state} A rollback would return to that state.")
         yield text.of(state=state)
@@ -170,6 +172,11 @@ def _warnings(plan: Plan, radius: MeasuredRadius, language: Language) -> Iterato
             "Violates the PodDisruptionBudgets {names}.",
         ).of(count=len(budgets), names=language.listed(budgets))
     yield from _restart_warnings(plan, language)
+    if names := [step.target.name for step in plan.steps if step.removes_password]:
+        yield Phrase(
+            "Removes a password from {names}. Its old values are not kept after the request, so "
+            "it cannot be undone."
+        ).of(names=language.listed(dict.fromkeys(names)))
     if mounting := _observed_too_briefly(plan):
         yield Phrase(
             "The pods of {names} can need {delay} to see a change to a mounted file, which is "
@@ -238,7 +245,8 @@ def _undo(request: ApprovalRequest, plan: Plan) -> tuple[bool | None, Phrase | N
     if not any(plan.steps[index].operation.leaves_a_change for index in applied):
         return None, None
     outlook = undo_outlook(plan, applied)
-    if outlook.extent == "none" or request.has_expired_undo:
+    drops_values = any(plan.steps[index].removes_password for index in applied)
+    if outlook.extent == "none" or drops_values or request.has_lost_old_values:
         return False, Phrase("Countersign cannot undo it.")
     if outlook.extent == "all":
         if any(step.is_test for step in plan.steps):

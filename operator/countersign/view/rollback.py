@@ -13,9 +13,11 @@ from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.affected_workloads import all_affected, workloads_of
 from countersign.operations.impact.controlled_objects import only_reports_failure
+from countersign.operations.model.no_rollback import Obstacle
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.safeguards import OBSERVE_SECONDS
 from countersign.operations.reverse.outlook import undo_outlook
+from countersign.schema.notices import with_period
 from countersign.view.model import Section
 
 _OUTCOMES: dict[RollbackOutcome, Phrase] = {
@@ -48,6 +50,21 @@ _LASTING = {
     "blocked": Phrase("Cannot be rolled back once step {later} has run."),
     "needed": Phrase("Stays if a step that needs it stays."),
 }
+_OBSTACLES: dict[str, Phrase] = {
+    Obstacle.NOT_VERIFIED: Phrase("verification is off"),
+    Obstacle.UNDO: Phrase("it is itself a way back"),
+    Obstacle.PROGRAM: Phrase("what a Job or a command does cannot be reversed"),
+    Obstacle.DELETION: Phrase("a deletion cannot be fully reversed"),
+    Obstacle.NODE: Phrase("it changes a node"),
+    Obstacle.CUSTOM_KIND: Phrase("going back is not known to be safe for a custom resource"),
+    Obstacle.STORED_DATA: Phrase("the new image may upgrade stored data"),
+    Obstacle.STOP: Phrase("what it stops should not start again by itself"),
+    Obstacle.NO_REVERSE: Phrase("the change cannot be fully reversed"),
+    Obstacle.UNOBSERVED: Phrase("not all affected workloads can be observed"),
+    Obstacle.HIGHER_RISK: Phrase("going back would have a higher risk"),
+    Obstacle.POLICY: Phrase("other policies would apply to it"),
+}
+"""The others have a detail, or are told by the sentence that nothing watches the change."""
 _ROUTINE = {
     phrase.text
     for phrase in (
@@ -57,16 +74,36 @@ _ROUTINE = {
 }
 
 
-def rollback_summary(plan: Plan) -> Phrase:
+def rollback_summary(plan: Plan, language: Language) -> Phrase:
     """Return the sentence on whether a failure rolls the request back, fully or in part."""
     if not plan.has_rollback:
-        return Phrase("No automatic rollback.")
+        return _why_none(plan, language)
     limited = (plan.steps[index] for index, _ in _limits(plan, set(range(len(plan.steps)))))
-    if any(map(only_reports_failure, plan.steps)) and not workloads_of(plan):
+    is_partial = any(step.operation.leaves_a_change for step in limited)  # A restart leaves none.
+    are_checks_enough = plan.safeguards.has_checks and not any(
+        map(only_reports_failure, plan.steps)
+    )
+    if not (workloads_of(plan) or are_checks_enough):
+        if is_partial:
+            return Phrase("Rolls back only if a step or a check fails, and only in part.")
         return Phrase("Rolls back only if a step or a check fails.")
-    if any(step.operation.leaves_a_change for step in limited):  # A restart leaves none.
+    if is_partial:
         return Phrase("Rolls back on failure, but only in part.")
     return Phrase("Rolls back on failure.")
+
+
+def _why_none(plan: Plan, language: Language) -> Phrase:
+    """Say that the plan has no rollback, and why it lacks the default one."""
+    obstacle = plan.no_rollback
+    if obstacle is not None and obstacle.detail:
+        text = Phrase("No automatic rollback, because it could not be planned in full: {reason}")
+        return text.of(reason=language.translate(with_period(obstacle.detail)))
+    if obstacle is None or (why := _OBSTACLES.get(obstacle.reason)) is None:
+        return Phrase("No automatic rollback.")
+    if obstacle.step is not None and len(plan.steps) > 1:
+        text = Phrase("No automatic rollback, because {reason} (step {number}).")
+        return text.of(reason=why, number=obstacle.step + 1)
+    return Phrase("No automatic rollback, because {reason}.").of(reason=why)
 
 
 def rollback_limits(request: ApprovalRequest) -> dict[int, Phrase]:
@@ -84,7 +121,7 @@ def rollback_limits(request: ApprovalRequest) -> dict[int, Phrase]:
 
 def rollback_section(request: ApprovalRequest, language: Language) -> Section | None:
     plan, progress = request.status.plan, request.progress
-    if plan is None or request.is_single_action or not plan.changes_anything:
+    if plan is None or not plan.changes_anything:
         return None
     phrases = tuple(_lines(request, plan, language))
     lines = tuple(map(language.word, phrases))
@@ -110,7 +147,8 @@ def _kept_values_note(request: ApprovalRequest, plan: Plan, language: Language) 
     names = dict.fromkeys(
         step.planned.target.name
         for step in request.steps
-        if step.saves_old_values and (not has_ended or (step.forward and step.forward.copy_uid))
+        if step.saves_old_values
+        and not (step.lacks_copy if has_ended else step.planned.removes_password)
     )
     if not names:
         return
@@ -141,7 +179,7 @@ def _kept_values_note(request: ApprovalRequest, plan: Plan, language: Language) 
 def _lines(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator[Phrase]:
     progress, has_ended = request.progress, request.phase.terminal
     if not plan.safeguards.rollback:
-        if len(plan.steps) > 1 and not has_ended:
+        if plan.is_ordered and not has_ended:
             yield _NONE
     elif progress is not None and progress.failure is not None:
         yield _after(request, progress.failure, progress)

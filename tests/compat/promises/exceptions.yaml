@@ -4,3 +4,4 @@
 "conditions items fields type choices was": Helm and Flux need the conditions Ready, Reconciling and Stalled.
 "fields until choices was": A check that objects exist was stored as a condition that no object has.
 "Client members pages parameters": The field selectors are positional. The manual does not show this method.
+"fields rollback_on_failure type was 'boolean', is 'boolean or null'": Without a value, the default rollback applies.

@@ -152,7 +152,7 @@ class TestCanceling:
     def test_a_rollback_requires_a_cancellation_and_a_plan_that_has_one(
         self, planned: Request
     ) -> None:
-        assert "only together with" in forbidden(planned.merge("agent", {"rollBack": True}))
+        assert "only with spec.cancelled" in forbidden(planned.merge("agent", {"rollBack": True}))
         answer = planned.merge("agent", {"cancelled": True, "rollBack": True})
         assert "has no rollback" in forbidden(answer)
 

@@ -110,8 +110,9 @@ def test_a_dry_run_reveals_no_value_that_the_requester_may_not_read(
     status = web.ended("look")
     assert status["phase"] == "Succeeded", status["message"]
     assert "hunter2" not in json.dumps(status)
-    assert '"undo"' not in json.dumps(status)
-    assert status["plan"]["summary"].endswith("; this cannot be undone")
+    undo = status["plan"]["steps"][0].get("undo")
+    assert undo is None or "valuesFrom" in undo["patch"]
+    assert status["plan"]["summary"].endswith("; this cannot be undone") == (undo is None)
 
 
 @pytest.mark.parametrize(

@@ -16,7 +16,7 @@ from countersign.client import waiting
 from countersign.client.installation import inventory
 from devcluster import OperatorProcess
 from tests.support.cluster.plugin import People
-from tests.support.cluster.policies import apply_policy, delete_policies, verdict
+from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 
@@ -60,26 +60,6 @@ def test_a_healthy_installation_is_reported_in_a_few_lines(people: People) -> No
     found = people.run("admin", "status", "-o", "json").json
     assert found["healthy"]
     assert found["approvers"]["critical"] == ["group sre-leads"]
-
-
-def test_status_and_setup_show_the_policy_that_turns_on_the_rollback(people: People) -> None:
-    team, setup = people.team, ("admin", "setup", "--allow", "restart")
-    advice = f"No policy requires a rollback in namespace {team.namespace}, so a failed change"
-    apply_policy(team, comment=True)
-    said = people.run("admin", "status")
-    assert (said.status, advice in said.out) == (Exit.DONE, True)
-    assert people.run("admin", "status", "-o", "json").json["withoutRollback"] == [team.namespace]
-    policy = said.out.partition("apply such a policy:\n")[2]
-    assert policy in people.run(*setup).err.partition(advice)[2]
-    assert advice not in people.run("admin", "status", "--as", "nobody").out  # That is unknown.
-
-    team.kubectl("apply", "-f", "-", input=policy)
-    verdict(team, f"{team.namespace}-rollback")
-    assert advice not in people.run("admin", "status").out + people.run(*setup).err
-    team.deploy("guarded")
-    team.propose("scale", action="kubectl scale deployment/guarded --replicas=4")
-    status = team.planned("scale")
-    assert (status["phase"], status["plan"]["safeguards"]["rollbackRequired"]) == ("Pending", True)
 
 
 def test_a_user_with_fewer_permissions_sees_what_is_missing(people: People) -> None:

@@ -114,7 +114,7 @@ def test_the_pods_that_use_a_config_map_are_observed(team):
     web["spec"]["template"]["spec"]["volumes"] = [{"name": "c", "configMap": {"name": "settings"}}]
     team.add(config_map(), web)
     patch = """patch configmap/settings -p '{"data": {"new": "1"}}'"""
-    team.propose("repair", **kubectl(patch, rollbackOnFailure=True))
+    team.propose("repair", **kubectl(patch, observeFor="2m"))
     team.planned("repair")
     team.approve("repair")
     team.when("repair", lambda status: status.get("progress", {}).get("observedSince"))

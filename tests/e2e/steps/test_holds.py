@@ -48,7 +48,7 @@ def test_a_hold_is_planned_only_where_it_can_work(team: Team) -> None:
         assert status["phase"] == "Failed"
         assert "requires Kubernetes 1.36 or later" in status["message"]
         return
-    assert status["plan"]["safeguards"] == {"holdSeconds": 4 * 3600}
+    assert status["plan"]["safeguards"]["holdSeconds"] == 4 * 3600
     assert status["plan"]["summary"].startswith("With a hold of 4h: Scale")
     assert not status["plan"].get("warnings")
     team.propose("plain", action=scale(3))

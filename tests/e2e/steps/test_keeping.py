@@ -38,7 +38,7 @@ def test_an_approver_keeps_a_healthy_change_and_the_pipeline_continues(web):
     people = People(web)
     assert "cancel fix" in people.run("alice", "show", "fix").out.partition("To keep it now")[2]
     assert "To keep it now" not in people.run("agent", "show", "fix").out
-    assert "cannot end it as a success" in people.run("agent", "cancel", "fix", "--keep").err
+    assert "cannot turn off its checks" in people.run("agent", "cancel", "fix", "--keep").err
 
     left = people.typed("agent", "wait", "fix", keys="\x03", after=" more.", width=200)
     watched = " ".join(without_colours(left.out).split())
@@ -62,7 +62,7 @@ def test_an_approver_keeps_a_healthy_change_and_the_pipeline_continues(web):
 def test_admission_rejects_every_other_way_to_set_the_field(web):
     observe(web)
     alice, admin, keep = web.by("alice"), web.by("admin"), {"cancelled": True, "keep": True}
-    patch(web, alice, keep=True).refused("only together with spec.cancelled")
+    patch(web, alice, keep=True).refused("only with spec.cancelled")
     patch(web, alice, **keep, rollBack=True).refused("cannot be combined")
     patch(web, alice, **keep, cancelledBy="").refused("requires your name")
 
@@ -73,19 +73,44 @@ def test_admission_rejects_every_other_way_to_set_the_field(web):
     agent = admin.acting_as(f"system:serviceaccount:{web.namespace}:bot", "system:masters")
     patch(web, agent, **keep).refused("Agents cannot")
 
-    patch(web, alice, cancelled=True).accepted()
-    patch(web, alice, keep=True).refused("only together with spec.cancelled")
+    # A plain cancellation does not make any of that easier.
+    patch(web, admin.acting_as("lou"), cancelled=True, cancelledBy="lou").accepted()
+    patch(web, admin.acting_as("lou"), keep=True).refused("countersign-approver-medium")
+    patch(web, web.by("agent"), keep=True, cancelledBy="agent").refused("proposed this request")
+    patch(web, alice, keep=True).refused("cancelledBy")
+    patch(web, web.by("agent"), cancelledBy="agent").refused("cannot be changed")
+    patch(web, web.by("agent"), rollBack=True, cancelledBy="alice").refused("cancelledBy: agent")
+    grant(web.cluster, web.namespace, "eve", "approvalrequests", "get,patch")
+    patch(web, admin.acting_as("eve"), rollBack=True, cancelledBy="eve").refused("can stop it")
+    assert web.request("fix")["status"]["phase"] == "Executing"
+
+    patch(web, alice, keep=True, cancelledBy="alice").accepted()
+    patch(web, web.by("bob"), rollBack=True, cancelledBy="bob").refused("spec.")
     assert web.ended("fix")["phase"] == "Failed"
+    assert env_of(web.get("Deployment", "web")) == {"QUEUE": "orders"}
 
 
-def test_the_plugin_does_not_give_up_the_rollback_of_an_unfinished_change(web):
-    web.propose("fix", **steps(UNSCHEDULABLE, rollbackOnFailure=True))
+def test_the_default_rollback_can_still_be_started_after_a_plain_cancellation(web):
+    web.propose("fix", action=QUEUE, observeFor="1h")
     web.planned("fix")
     web.approve("fix")
-    web.when("fix", lambda status: status["phase"] == "Executing")
-    said = People(web).run("alice", "cancel", "fix", "--keep")
-    assert "Only a complete and healthy change can be kept" in said.err
-    assert not web.request("fix")["spec"]["cancelled"]
+    web.when("fix", lambda status: status.get("progress", {}).get("observedSince"))
+    people = People(web)
+    assert "still observed" in people.run("alice", "cancel", "fix").out
+    web.when("fix", lambda status: "It is still observed" in status["message"])
+    assert people.run("bob", "cancel", "fix", "--roll-back").status == 0
+    assert web.ended("fix")["outcome"]["change"] == "RolledBack"
+    assert env_of(web.get("Deployment", "web")) == {}
+
+
+def test_keeping_an_unfinished_change_is_no_success(web):
+    web.propose("fix", action=UNSCHEDULABLE)
+    web.planned("fix")
+    web.approve("fix")
+    web.when("fix", lambda status: status.get("outcome", {}).get("change") == "Applied")
+    assert People(web).run("alice", "cancel", "fix", "--keep").status == 0
+    status = web.ended("fix")
+    assert (status["phase"], status["outcome"]["change"]) == ("Failed", "Applied")
 
 
 @pytest.mark.parametrize("proposer", ["requestedBy", "submittedBy"])
@@ -100,6 +125,6 @@ def test_a_user_who_may_approve_cannot_keep_what_they_proposed(web, proposer):
 def test_only_a_canceled_request_can_be_created_with_the_field(web):
     agent = web.by("agent")
     running = request_object("fix", **OBSERVED, keep=True)
-    agent.create(running, web.namespace).refused("only together with spec.cancelled")
+    agent.create(running, web.namespace).refused("only with spec.cancelled")
     web.propose("copy", **OBSERVED, keep=True, cancelled=True)
     assert web.ended("copy")["phase"] == "Cancelled"

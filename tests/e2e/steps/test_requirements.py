@@ -110,8 +110,7 @@ def test_steps_and_safeguards_cannot_be_changed_added_or_removed(web: Team) -> N
     for wrong in (
         steps(SCALE, action=SCALE),
         steps(*[SCALE] * 11),
-        steps(SCALE, observeFor="1m"),
-        {"action": SCALE, "observeFor": "1m"},
+        steps(SCALE, observeFor="2h"),
     ):
         assert web.by("agent").create(request_object("wrong", **wrong), web.namespace).code == 422
 

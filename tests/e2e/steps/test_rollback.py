@@ -153,10 +153,15 @@ def test_a_step_does_not_start_if_another_config_map_has_the_name_of_its_copy(te
     assert settings(team) == {"pool": OLD}
 
 
-def test_no_copy_is_made_without_a_rollback(team):
+def test_a_plain_change_to_a_config_map_can_be_undone(team):
     team.create(config_map(pool=OLD))
-    assert "undo" not in planned_steps(team.executed("fix", **steps(CONFIGURE)))[0]
-    assert not copies(team)
+    status = team.executed("fix", action=CONFIGURE)
+    assert OLD not in json.dumps(status)
+    assert People(team).run("agent", "undo", "fix", "--name", "undo").status == 0
+    team.planned("undo")
+    team.approve("undo")
+    assert team.ended("undo")["phase"] == "Succeeded"
+    assert team.get("ConfigMap", "settings")["data"] == {"pool": OLD}
 
 
 def test_the_plan_names_what_a_missing_permission_prevents(cluster, operator):
@@ -267,7 +272,7 @@ def test_the_stuck_pod_of_a_stateful_set_is_deleted_as_planned(team):
 @pytest.mark.oldest
 def test_the_api_server_accepts_roll_back_only_with_a_cancellation_and_a_rollback(team):
     team.add(workload("Deployment"))
-    team.propose("without", **steps(QUEUE))
+    team.propose("without", **steps(QUEUE, rollbackOnFailure=False))
     team.planned("without")
     observed(team, **steps(QUEUE))
 
@@ -276,10 +281,11 @@ def test_the_api_server_accepts_roll_back_only_with_a_cancellation_and_a_rollbac
 
     patch("without", cancelled=True, rollBack=True).refused("has no rollback")
     assert "has no rollback" in People(team).run("agent", "cancel", "without", "--roll-back").err
-    patch("fix", rollBack=True).refused("only together with spec.cancelled")
+    patch("fix", rollBack=True).refused("only with spec.cancelled")
     patch("fix", cancelled=True).accepted()
-    patch("fix", rollBack=True).refused("only together with spec.cancelled")
-    assert not team.ended("fix")["progress"].get("rollback")
+    patch("fix", rollBack=True, cancelledBy="agent").accepted()
+    patch("fix", rollBack=False).refused("cannot be changed")
+    assert team.ended("fix")["progress"]["rollback"]
 
 
 @pytest.mark.core
@@ -291,6 +297,9 @@ def test_the_requester_cannot_avoid_a_required_rollback_by_canceling(team, user,
     status = observed(team, action=QUEUE, rollbackOnFailure=None, observeFor=None)
     assert status["plan"]["safeguards"]["rollbackRequired"]
     assert People(team).run(user, "cancel", "fix").status == 0
+    if stays:
+        team.when("fix", lambda status: "It is still observed" in status["message"])
+        assert People(team).run(user, "cancel", "fix", "--keep").status == 0
     team.ended("fix")
     delete_policies(team)
     assert bool(env_of(team.get("Deployment", "web"))) == stays

@@ -69,7 +69,7 @@ def test_change_a_config_map_and_restart(web: Team) -> None:
 
 
 def test_a_failure_stops_the_rest(web: Team) -> None:
-    status = web.executed("fix", **steps(QUEUE, FAILS, UP))
+    status = web.executed("fix", **steps(QUEUE, FAILS, UP, rollbackOnFailure=False))
     assert status["phase"] == "Failed"
     assert states(status) == [(0, "Succeeded"), (1, "Failed")]
     assert (spec(web)["replicas"], env(web)) == (1, {"QUEUE": "orders"})
@@ -98,7 +98,7 @@ def test_a_failure_rolls_back_without_a_second_approval(web: Team) -> None:
 def test_a_rollback_leaves_a_later_change_alone(web: Team) -> None:
     """The revert of the first step triggers the rollback."""
     image = "kubectl set image deployment/web main=example/web:2"
-    observed(web, "fix", **steps(UP, QUEUE, image, rollbackOnFailure=True))
+    observed(web, "fix", **steps(UP, QUEUE, image, observeFor="2m"))
     web.kubectl("set", "env", "deployment/web", "QUEUE=mine")
     web.kubectl("scale", "deployment/web", "--replicas=1")
     status = web.ended("fix")
@@ -143,14 +143,6 @@ def test_an_autoscaler_or_a_later_release_triggers_no_rollback(team: Team) -> No
         assert not is_rolled_out(live)
 
 
-def test_canceling_does_not_roll_back(web: Team) -> None:
-    observed(web, "fix", **steps(UP, rollbackOnFailure=True))
-    web.patch("ApprovalRequest", "fix", {"spec": {"cancelled": True}})
-    status = web.ended("fix")
-    assert (status["phase"], states(status, "rollback")) == ("Failed", [])
-    assert spec(web)["replicas"] == 2
-
-
 def test_a_later_step_that_is_stale_needs_a_new_approval_before_anything_runs(web: Team) -> None:
     web.deploy("db", replicas=1)
     web.propose("fix", **steps(QUEUE, "kubectl scale deployment/db --replicas=2"))
@@ -183,7 +175,7 @@ def test_steps_that_cannot_be_planned_are_rejected(web: Team) -> None:
 def test_a_policy_adds_the_rollback_also_to_a_plan_that_is_waiting(web: Team) -> None:
     web.propose("fix", action=FAILS)
     first = web.planned("fix")["plan"]
-    assert "safeguards" not in first
+    assert "rollbackRequired" not in first["safeguards"]
     apply_policy(web, rollbackOnFailure=True, observeFor="1s")
     plan = web.planned("fix", revision=2)["plan"]
     assert plan["safeguards"] == {"rollback": True, "rollbackRequired": True, "observeSeconds": 1}

@@ -88,7 +88,11 @@ class IncidentCluster:
 
     @property
     def live(self):
-        return self._cluster.objects[self.path]
+        """The workload. Once it is deleted, it wants no pods, as if they were collected."""
+        if self.path in self._cluster.objects:
+            self._last_live = self._cluster.objects[self.path]
+            return self._last_live
+        return self._last_live | {"spec": self._last_live["spec"] | {"replicas": 0}}
 
     @property
     def settings(self):
@@ -181,7 +185,7 @@ class IncidentCluster:
             self._store(pod)
         status = {"observedGeneration": self.live["metadata"]["generation"]}
         status |= self._controller.status(self._revisions[-1])
-        if status != self.live["status"]:
+        if status != self.live["status"] and self.path in self._cluster.objects:
             self._cluster.change(self.path, lambda stored: stored.update(status=status))
         self._measure()
         asyncio.get_running_loop().call_later(1, self._tick)
@@ -240,9 +244,10 @@ class IncidentCluster:
         name = name or f"{self.name}-{revision}-{next(self._numbers)}"
         pod = Pod(name, self._templates[revision], revision, slot, self._now)
         pod.behavior = self._behave(pod)
-        pod.is_mounted = all(  # Only the workload's ConfigMap can be mounted.
+        pod.is_mounted = all(  # Of the ConfigMaps, only the workload's own can be mounted.
             volume.get("configMap", {}).get("name") == self._settings.name
             for volume in pod.template["spec"].get("volumes") or ()
+            if "persistentVolumeClaim" not in volume
         )
         self.pods.append(pod)
         return True

@@ -148,7 +148,7 @@ class IncidentHarness(ReconcilerHarness):
                 await attempt
         stop = Stop()
         if canceled_at is not None:
-            cancel = partial(stop.because, "cancelled", roll_back=True)
+            cancel = partial(stop.because, "cancelled", "roll back")
             asyncio.get_running_loop().call_later(canceled_at, cancel)
         while not self.phase.terminal:
             await self.reconciler.execute(self.request, stop)

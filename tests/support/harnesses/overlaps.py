@@ -27,7 +27,8 @@ class Attempt:
     canceled_after: int | None = None
     cancel_rolls_back: bool = True
     observe_for: str | None = None
-    has_rollback: bool = True
+    has_rollback: bool | None = True
+    """None leaves it to the default."""
     requester: str = "agent"
 
 
@@ -81,14 +82,20 @@ class ConcurrentRequests:
         stop = Stop()
         if attempt.canceled_after is not None:
             asyncio.get_running_loop().call_later(
-                attempt.canceled_after,
-                lambda: stop.because("canceled", roll_back=attempt.cancel_rolls_back),
+                attempt.canceled_after, self._cancel, harness, attempt, stop
             )
         while not harness.phase.terminal:
             await self._is_up.wait()
             harness.reconciler = self.base.reconciler
             await self._advance(harness, stop)
         self.ended_at[name] = now()
+
+    @staticmethod
+    def _cancel(harness, attempt, stop):
+        """Cancel as an approver, and ask for the rollback only if the plan has one."""
+        response = harness.request.response_if_canceled_by("alice")
+        is_asked = attempt.cancel_rolls_back and harness.request.has_rollback_left
+        stop.because("canceled", "roll back" if is_asked else response)
 
     async def _advance(self, harness, stop):
         if harness.phase not in MOVING:  # A stale plan is approved again.

@@ -33,6 +33,7 @@ from countersign.operations.model.change import Change
 from countersign.operations.model.operation import OPERATIONS, Draft, Operation
 from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.planned_change import PlannedChange
+from countersign.operations.model.safeguards import OBSERVE_SECONDS
 from countersign.operations.model.target import Target
 from countersign.runtime.controller import RequestController
 from countersign.stores.records import KnowledgeEntry
@@ -51,6 +52,8 @@ SCALE = "kubectl scale deployment/web --replicas=5"
 SWEEP = 60.0
 UNWATCHED: dict[str, Any] = {"action": SCALE, "verify": {"enabled": False}}
 Form = Literal["action", "steps"]
+without_safeguards = pytest.mark.usefixtures("opted_out")
+"""For a test of what happens if a request has turned the default rollback and observation off."""
 single_action = pytest.mark.parametrize("form", ["action"], indirect=True)
 """For a test of what only a single action does, because its status has no record of the steps."""
 
@@ -77,6 +80,8 @@ class ReconcilerHarness:
 
     form: ClassVar[Form] = "action"
     """Where the request has its action. The fixture ``form`` runs a test with each."""
+    opts_out: ClassVar[bool] = False
+    """Whether a request without a rollback turns the defaults off. See ``without_safeguards``."""
 
     def __init__(
         self,
@@ -90,7 +95,7 @@ class ReconcilerHarness:
         journal: list[str] | None = None,
         **spec: Any,
     ) -> None:
-        self._request = of or in_form(request(**spec), self.form)
+        self._request = self._as_proposed(of or in_form(request(**spec), self.form))
         self.journal: list[str] = journal if journal is not None else []
         self.cluster = FakeApiServer(self.journal)
         self.path = self.cluster.put(workload())
@@ -122,7 +127,13 @@ class ReconcilerHarness:
     @request.setter
     def request(self, request: ApprovalRequest) -> None:
         """Write the request as another client."""
-        self._request = self.status_writer.put(request)
+        self._request = self.status_writer.put(self._as_proposed(request))
+
+    def _as_proposed(self, of: ApprovalRequest) -> ApprovalRequest:
+        if not self.opts_out or of.spec.rollback_on_failure:
+            return of
+        off = {"rollback_on_failure": False, "observe_for": of.spec.observe_for or timedelta()}
+        return of.model_copy(update={"spec": of.spec.model_copy(update=off)})
 
     def started(self, notifier: Notifier | None = None) -> Reconciler:
         """The reconciler of a new process."""
@@ -150,6 +161,8 @@ class ReconcilerHarness:
             self.incident_repository,  # type: ignore[arg-type]
             parallel=self._parallel,
             keep_old_values=3600,
+            # A clock that does not follow the event loop would never reach the end of a period.
+            observe=OBSERVE_SECONDS if isinstance(self.clock, LoopClock) else 0,
             is_writer=self._is_writer,
             prometheus=self.prometheus,
             url_rounds=self.url_rounds,

@@ -161,7 +161,11 @@ def _harness(timeline):
     harness.propose(
         commands,
         rollbackOnFailure=bool(timeline.rollback),
-        observeFor=timeline.observe and f"{timeline.observe}s",
+        observeFor=f"{timeline.observe}s"
+        if timeline.observe
+        else None
+        if timeline.rollback
+        else "0s",
         verify={"timeout": f"{timeline.timeout}s"} if timeline.timeout else {},
     )
     require = {"rollbackOnFailure": True} if timeline.rollback == "required" else {}

@@ -41,6 +41,11 @@ def is_command(asked: Asked) -> bool:
 
 
 def is_effect(asked: Asked) -> bool:
+    """A write that an action asks for, unlike the copy of a ConfigMap's old values."""
+    return is_write(asked) and not (asked.method == "POST" and b'"values.json"' in asked.body)
+
+
+def is_write(asked: Asked) -> bool:
     """A write in a namespace of a test that is neither a dry run nor the operator's own, or a command."""
     if namespace_of(asked) is None or any(part in asked.path for part in _OWN):
         return False
@@ -120,8 +125,9 @@ class CountingExchange(Exchange):
 class EffectProxy(FaultProxy):
     """Counts effects, by namespace, that the server has executed."""
 
-    def __init__(self, cluster: Cluster) -> None:
+    def __init__(self, cluster: Cluster, counted: Fits = is_effect) -> None:
         super().__init__(cluster)
+        self._counted = counted
         self.effects: Counter[str] = Counter()
         self._holds: list[Hold] = []
         self._kept: set[asyncio.Task[web.Response]] = set()
@@ -142,7 +148,7 @@ class EffectProxy(FaultProxy):
         namespace = namespace_of(asked)
         if (
             namespace is not None
-            and is_effect(asked)
+            and self._counted(asked)
             and code < web.HTTPMultipleChoices.status_code
         ):
             self.effects[namespace] += 1

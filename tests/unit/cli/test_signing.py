@@ -191,7 +191,7 @@ def test_a_signature_is_withdrawn(api: StoringApi, capsys: pytest.CaptureFixture
         ("Cancelled", "shop/scale-web is cancelled.\n", ""),
         (
             "Executing",
-            "shop/scale-web is being stopped.\n",
+            "shop/scale-web is being stopped, and its changes stay in place.\n",
             "To see what it has done: kubectl countersign wait scale-web -n shop\n",
         ),
     ],

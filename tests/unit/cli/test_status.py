@@ -69,20 +69,6 @@ ONLY_WARNS = """
 Namespace test only warns of direct changes. To reject them, set the chart value
 protection.mode to refuse, or run protect without --warn.
 """
-NO_ROLLBACK = """
-No policy requires a rollback in namespace team-00, team-01, team-02, team-03,
-team-04, team-05, team-06, team-07, team-08, team-09 and 1 more, so a failed
-change stays, unless its request has rollbackOnFailure. To roll back by default,
-apply such a policy:
-  apiVersion: countersign.dev/v1alpha1
-  kind: ApprovalPolicy
-  metadata: {name: team-00-rollback}
-  spec:
-    match:
-      namespaceSelector:
-        matchLabels: {kubernetes.io/metadata.name: "team-00"}
-    require: {rollbackOnFailure: true}
-"""
 IDLE = """\
 ! No operator has run yet: requests are not planned, approved or executed.
   kubectl get pods -n countersign-system
@@ -101,7 +87,7 @@ def test_problems_come_first_and_make_status_1(
 ) -> None:
     assert at_terminal("status") == (
         Exit.DONE,
-        f"No problems found.\n{KNOWN}{ONLY_WARNS}{NO_ROLLBACK}",
+        f"No problems found.\n{KNOWN}{ONLY_WARNS}",
     )
     cluster.refuses = (f"{GROUP}/approvalpolicies",)
     unseen = "You may not read ApprovalPolicies.\n"

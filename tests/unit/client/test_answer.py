@@ -33,6 +33,7 @@ from countersign.client.releases.leftovers import last_release
 from countersign.client.releases.restarts import Restarts
 from countersign.client.releases.runs import Run
 from tests.support.cases.objects import apply
+from tests.support.harnesses.reconciler import without_safeguards
 from tests.support.harnesses.releases import Files, Releases
 from tests.support.harnesses.timelines import Workload
 from tests.support.objects.builders import after
@@ -189,6 +190,7 @@ async def test_the_answer_follows_from_the_earlier_requests(events, files, expec
         (3600, Goal.END, Pass),
     ],
 )
+@without_safeguards
 @in_virtual_time
 async def test_a_failure_that_is_in_place_counts_for_an_hour(seconds, goal, expected):
     shop = Releases(FIRST)
@@ -293,6 +295,7 @@ async def test_the_deletion_of_an_object_before_its_file_is_no_other_content():
 
 
 @pytest.mark.parametrize("installed", [FIRST, MOUNTED], ids=["variables", "folder"])
+@without_safeguards
 @in_virtual_time
 async def test_a_restart_that_a_failure_has_skipped_is_added_until_it_has_run(installed):
     shop = Releases(installed)
@@ -307,6 +310,7 @@ async def test_a_restart_that_a_failure_has_skipped_is_added_until_it_has_run(in
     assert type(answer_for(shop.situation(run, await shop.plan_again(body), own))) is Pass
 
 
+@without_safeguards
 @in_virtual_time
 async def test_pods_that_have_outlasted_a_bad_rollout_get_a_restart_of_their_own():
     shop = Releases(FIRST)

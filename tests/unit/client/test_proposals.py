@@ -406,12 +406,11 @@ def test_what_cannot_be_undone_is_rejected(past: Any, says: str) -> None:
 @for_each(
     ("phase", "error"),
     [
-        ("Pending", "is not being observed"),
-        ("Succeeded", "is not being observed"),
-        ("Executing", "Only a complete and healthy change can be kept.*countersign cancel"),
+        ("Pending", "is not running"),
+        ("Succeeded", "is not running"),
     ],
 )
-async def test_a_request_that_is_not_observed_is_not_canceled_in_order_to_keep_it(
+async def test_a_request_that_is_not_running_is_not_canceled_in_order_to_keep_it(
     phase: str, error: str
 ) -> None:
     def answer(call: Call) -> dict[str, Any]:

@@ -17,6 +17,7 @@ from countersign.view.result.build import result_of
 from countersign.view.state import label_of
 from tests.support.fakes.api_server import unavailable
 from tests.support.harnesses.incidents import IncidentHarness, incident
+from tests.support.harnesses.reconciler import without_safeguards
 from tests.support.harnesses.terminals import plain
 from tests.support.virtual_time import in_virtual_time
 
@@ -69,11 +70,11 @@ async def test_a_back_off_from_before_the_change_is_waited_for():
 
 
 @in_virtual_time
-async def test_a_value_that_does_not_help_is_rolled_back_once_each_container_has_read_it():
+async def test_a_value_that_does_not_help_fails_once_each_container_has_read_it():
     harness = await IncidentHarness(
         incident(state="down", fault="config"), OTHER_SETTING
     ).repaired()
-    assert label_of(harness.request) == "Failed, rolled back"
+    assert label_of(harness.request) == "Failed, change kept"
     assert harness.result.state == "web is still down."
     assert harness.counts() == ("0/3 (exit code 2)", None, "0/3 (exit code 2)")
     assert harness.record.ended == 75  # The end of the observation.
@@ -166,6 +167,7 @@ async def test_without_a_baseline_the_rollback_runs():
     assert harness.request.rollback_outcome is not None
 
 
+@without_safeguards
 @in_virtual_time
 async def test_a_baseline_is_not_taken_after_an_earlier_attempt_has_made_the_change():
     harness = IncidentHarness(incident(), **SINGLE | {"action": TYPO})
@@ -186,7 +188,6 @@ async def test_a_baseline_is_not_taken_after_an_earlier_attempt_has_made_the_cha
         ("recreate", "image", 40),
         ("recreate", "config", 40),
         ("recreate", "scheduling", 40),
-        ("recreate", "probe", 50),
         ("statefulset", "image", 40),
         ("rolling", "flapping", 70),
     ],
@@ -390,7 +391,7 @@ async def test_the_plan_says_why_a_workload_is_unhealthy_and_states_the_rule(com
     view = view_of(harness.request)
     assert view.warnings[0] == (
         "Unhealthy when planned: Deployment shop/web has 0 of 3 pods ready (crashing: OOMKilled). "
-        "A rollback would return to that state."
+        "Staying down causes no rollback."
     )
     rule = "Keeps a change that gives a workload more ready pods."
     assert rule in view.sections[0].lines

@@ -85,7 +85,7 @@ async def test_a_kept_repair_whose_pods_are_lost_again_needs_attention():
 @in_virtual_time
 async def test_pods_that_flap_instead_of_crashing_are_no_repair_even_if_they_are_ready_now():
     harness = await run(Workload(2, CRASHING, Behavior(flaps_every=20), age=690))
-    assert (harness.verdict, harness.request.status.outcome.health) == (ROLLED_BACK, "Failing")
+    assert (harness.verdict, harness.request.status.outcome.health) == (KEPT, "Failing")
     assert "2 of 2 pods ready" in harness.message
     assert "None has been ready for long." in harness.message
 

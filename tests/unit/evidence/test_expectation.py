@@ -12,7 +12,7 @@ from countersign.cluster.interface import CommandResult, JsonObject
 from countersign.operations.bases.stamp import STAMP
 from countersign.schema.models import format_seconds
 from tests.support.harnesses.operation import pod
-from tests.support.harnesses.reconciler import SCALE, ReconcilerHarness
+from tests.support.harnesses.reconciler import SCALE, ReconcilerHarness, without_safeguards
 from tests.support.objects.builders import UID, after, roll_out, workload
 from tests.support.virtual_time import LoopClock, in_virtual_time
 
@@ -51,6 +51,7 @@ def sets(manager: str = "", **spec: object) -> Edit:
 
 
 @pytest.mark.parametrize("action", [IMAGE, RESTART, SCALE, PATCH])
+@without_safeguards
 @in_virtual_time
 async def test_a_change_that_is_reverted_while_it_is_verified_is_a_failure(action: str) -> None:
     harness = await approved(action)
@@ -61,6 +62,7 @@ async def test_a_change_that_is_reverted_while_it_is_verified_is_a_failure(actio
 
 
 @pytest.mark.parametrize("action", [IMAGE, RESTART, SCALE, PATCH])
+@without_safeguards
 @in_virtual_time
 async def test_a_stamp_without_the_planned_values_is_not_a_success(action: str) -> None:
     """An earlier process made the change and it was reverted, or a user wrote the stamp."""
@@ -138,6 +140,7 @@ async def test_a_kind_without_conventions_is_applied_but_not_verified() -> None:
 @pytest.mark.parametrize(
     ("seconds", "verified", "end"), [(10, "False/Degraded", 11), (60, "True/Done", 21)]
 )
+@without_safeguards
 @in_virtual_time
 async def test_a_change_that_a_controller_may_revert_is_watched_for_some_seconds(
     seconds: int, verified: str, end: int
@@ -182,6 +185,7 @@ def replica(name: str, image: str, restarts: int | None, *, created: int = 1) ->
     return made
 
 
+@without_safeguards
 @in_virtual_time
 async def test_a_crash_loop_of_new_pods_does_not_wait_for_the_timeout() -> None:
     old = [replica(f"old-{each}", "web:1", None, created=-60) for each in range(3)]
@@ -201,6 +205,7 @@ async def test_a_crash_loop_of_new_pods_does_not_wait_for_the_timeout() -> None:
     [(SCALE, "web:1", 9, -60), (IMAGE, "web:1", 9, 1), (IMAGE, "web:2", 2, 1)],
     ids=["an old pod", "the old template", "few restarts"],
 )
+@without_safeguards
 @in_virtual_time
 async def test_other_crashes_do_not_end_the_verification(
     action: str, image: str, restarts: int, created: int

@@ -16,6 +16,7 @@ from countersign.view.request import view_of
 from countersign.view.state import label_of
 from tests.support.fakes.api_server import forbidden
 from tests.support.harnesses.incidents import IncidentHarness, incident
+from tests.support.harnesses.reconciler import without_safeguards
 from tests.support.objects.builders import policy, under
 from tests.support.objects.workloads import autoscaler, config_map
 from tests.support.virtual_time import in_virtual_time
@@ -204,7 +205,7 @@ async def test_approvals_and_policies_cover_the_deletion_of_a_stuck_pod():
     harness = await stuck(action="kubectl rollout undo statefulset/web", **single).repaired()
     plan = harness.request.status.plan
     [step] = plan.steps
-    assert (harness.phase, step.format, step.replaces_stuck_pods) == ("Succeeded", 8, ("web-2",))
+    assert (harness.phase, step.format, step.replaces_stuck_pods) == ("Succeeded", 9, ("web-2",))
     assert "Deletes pod web-2" in view_of(harness.request).consequences
     assert ("DeletePod",) in [view.operations for view in facts_of(harness.request, plan).views]
     other = step.model_copy(update={"replaces_stuck_pods": ("web-0",)})
@@ -307,6 +308,7 @@ def test_a_current_error_outweighs_ready(type_, status, reason, generation, is_e
 
 @pytest.mark.parametrize("command", [DRAIN, "kubectl delete pod <pod-0>"])
 @pytest.mark.parametrize(("kind", "seconds", "least"), [("rolling", 40, 40), ("worker", 0, 5)])
+@without_safeguards
 @in_virtual_time
 async def test_a_replacement_counts_only_once_it_has_stayed_ready(command, kind, seconds, least):
     harness = IncidentHarness(incident(kind, has_rollback=False), command)

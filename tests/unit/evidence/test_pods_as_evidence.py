@@ -13,7 +13,7 @@ from countersign.view.request import view_of
 from countersign.view.result.message import result_text
 from tests.support.fakes.api_server import forbidden
 from tests.support.fakes.pod_controller import PodController
-from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.harnesses.reconciler import ReconcilerHarness, without_safeguards
 from tests.support.objects.builders import after, policy, roll_out, under, workload
 from tests.support.objects.interrupted_requests import config_map
 from tests.support.virtual_time import LoopClock, in_virtual_time
@@ -136,6 +136,7 @@ async def test_a_template_that_no_pod_runs_is_not_verified():
     ("value", "verified", "says"),
     [("old", "False/Degraded", "was changed back"), ("third", None, "was changed again")],
 )
+@without_safeguards
 @in_virtual_time
 async def test_an_earlier_step_is_looked_at_again_after_the_last_one(value, verified, says):
     harness, pods = proposed("label deployment/other tier=new --overwrite", ENV)
@@ -300,6 +301,7 @@ async def test_a_pod_that_is_being_evicted_is_not_evidence():
     assert pods.container["env"][0]["value"] == "new"
 
 
+@without_safeguards
 @in_virtual_time
 async def test_a_crash_loop_after_an_earlier_step_fails_a_request_without_an_observation():
     harness, pods = proposed(ENV, "scale deployment/other --replicas=4")

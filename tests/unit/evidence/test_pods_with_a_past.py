@@ -19,6 +19,7 @@ from countersign.view.state import label_of
 from tests.support.fakes.incident_pods import Run, stamp
 from tests.support.for_each import for_each
 from tests.support.harnesses.incidents import IncidentHarness, incident
+from tests.support.objects.builders import policy, under
 from tests.support.virtual_time import START, in_virtual_time
 
 DAY = 86_400
@@ -144,6 +145,8 @@ def briefly_unready(pod):
 @in_virtual_time
 async def test_the_past_of_serving_pods_does_not_delay_a_rollback(past, command):
     harness = IncidentHarness(incident(), command)
+    # An optional rollback gives a pod that runs the whole timeout.
+    harness.policies.circumstances = under(policy(rollbackOnFailure=True))
     await harness.break_it()
     for own in harness.workload.pods:
         past(own)

@@ -201,7 +201,7 @@ async def test_a_second_request_is_not_excused_by_the_outage_of_the_first(timeli
     failed_before_first = first.request.progress.url_checks[0].baseline.failures
     was_down = url.baseline.failures and (has_first_ended or failed_before_first)
     assert second.verdict == ROLLED_BACK or was_down or url.started_during, second.message
-    assert bool(url.started_during) == ("waiting two minutes" in second.message)
+    assert bool(url.started_during) == ("can hide new harm" in second.message)
     # If the second request may have made the URL worse, the first one keeps an earned gain.
     [own] = first.request.progress.url_checks
     is_spared = own.other_request and first.request.progress.spared_steps

@@ -18,7 +18,12 @@ from countersign.view.result.build import result_of
 from tests.support.fakes.api_server import unavailable
 from tests.support.for_each import for_each
 from tests.support.harnesses.operation import node, pod
-from tests.support.harnesses.reconciler import SCALE, ReconcilerHarness, approved_harness
+from tests.support.harnesses.reconciler import (
+    SCALE,
+    ReconcilerHarness,
+    approved_harness,
+    without_safeguards,
+)
 from tests.support.objects.builders import after, roll_out, with_status, workload
 from tests.support.objects.rollout_history import replica
 from tests.support.virtual_time import LoopClock, in_virtual_time, settle
@@ -31,6 +36,7 @@ def degrade(live: JsonObject) -> None:
     ]
 
 
+@without_safeguards
 @in_virtual_time
 async def test_a_rollout_is_watched_until_it_is_complete() -> None:
     harness = await approved_harness()
@@ -56,6 +62,7 @@ async def test_a_complete_rollout_needs_no_watch() -> None:
 
 
 @pytest.mark.parametrize("replicas", [3, 5], ids=["nothing to change", "a change"])
+@without_safeguards
 @in_virtual_time
 async def test_a_long_verification_writes_the_phase_executing_once(replicas: int) -> None:
     harness = await approved_harness(action=f"kubectl scale deployment/web --replicas={replicas}")
@@ -70,6 +77,7 @@ async def test_a_long_verification_writes_the_phase_executing_once(replicas: int
     ]  # fmt: skip
 
 
+@without_safeguards
 @in_virtual_time
 async def test_the_status_reports_why_there_is_no_progress() -> None:
     harness = await approved_harness()
@@ -95,6 +103,7 @@ async def test_the_status_reports_why_there_is_no_progress() -> None:
     assert harness.cluster.count("select") == 1 + 2 * 3  # The Events, and the other workloads.
 
 
+@without_safeguards
 @in_virtual_time
 async def test_progress_that_cannot_be_written_does_not_affect_the_verification() -> None:
     harness = await approved_harness()
@@ -111,6 +120,7 @@ async def test_progress_that_cannot_be_written_does_not_affect_the_verification(
     assert (harness.phase, harness.condition("Verified")) == (Phase.SUCCEEDED, "True/Done")
 
 
+@without_safeguards
 @in_virtual_time
 async def test_a_verification_that_times_out_is_a_failure() -> None:
     harness = await approved_harness(verify={"timeout": "2m"})
@@ -171,6 +181,7 @@ async def test_a_drain_that_times_out_reports_what_it_has_seen_and_what_stays(
 
 
 @pytest.mark.slow
+@without_safeguards
 @in_virtual_time
 async def test_a_statefulset_that_waits_for_broken_pods_reports_which_to_delete() -> None:
     harness = ReconcilerHarness(action="kubectl scale statefulset/db --replicas=5")
@@ -186,6 +197,7 @@ async def test_a_statefulset_that_waits_for_broken_pods_reports_which_to_delete(
     assert f"delete them: {proposal}" in harness.message
 
 
+@without_safeguards
 @in_virtual_time
 async def test_a_degraded_rollout_is_a_failure() -> None:
     harness = await approved_harness()
@@ -206,6 +218,7 @@ async def test_a_degraded_rollout_is_a_failure() -> None:
         ({"imagePullPolicy": "Always"}, "True/Done"),
     ],
 )
+@without_safeguards
 async def test_a_rollout_counts_only_if_it_has_what_was_approved(
     changed: JsonObject, ended: str
 ) -> None:
@@ -265,6 +278,7 @@ async def test_a_target_that_is_deleted_between_two_watches_is_a_failure() -> No
     assert harness.condition("Verified") == "False/Degraded"
 
 
+@without_safeguards
 @in_virtual_time
 async def test_a_watch_that_ends_is_continued() -> None:
     harness = await approved_harness()
@@ -283,6 +297,7 @@ async def test_a_watch_that_ends_is_continued() -> None:
     assert harness.clock.now() <= after(32)
 
 
+@without_safeguards
 @in_virtual_time
 async def test_a_watch_that_fails_is_retried_until_the_timeout() -> None:
     harness = await approved_harness(verify={"timeout": "1m"})
@@ -313,6 +328,7 @@ def break_silently(harness: ReconcilerHarness) -> None:
     harness.cluster.watch = silence  # type: ignore[assignment,method-assign]
 
 
+@without_safeguards
 @in_virtual_time
 async def test_a_silent_watch_is_replaced_by_a_read() -> None:
     harness = await approved_harness()
@@ -323,6 +339,7 @@ async def test_a_silent_watch_is_replaced_by_a_read() -> None:
     assert harness.clock.now() <= after(60)
 
 
+@without_safeguards
 @in_virtual_time
 async def test_a_silent_watch_ends_with_the_timeout() -> None:
     harness = await approved_harness(verify={"timeout": "2m"})
@@ -337,6 +354,7 @@ async def test_a_silent_watch_ends_with_the_timeout() -> None:
     [(roll_out, "True/Done"), (degrade, "False/Degraded"), (lambda _: None, "False/Timeout")],
     ids=["good", "bad", "neither"],
 )
+@without_safeguards
 @in_virtual_time
 async def test_the_target_is_read_once_more_after_the_timeout(
     how: Callable[[JsonObject], None], verified: str
@@ -349,6 +367,7 @@ async def test_the_target_is_read_once_more_after_the_timeout(
     assert harness.clock.now() == after(10)
 
 
+@without_safeguards
 @in_virtual_time
 async def test_a_failed_last_read_counts_as_a_timeout() -> None:
     harness = await approved_harness(verify={"timeout": "10s"})

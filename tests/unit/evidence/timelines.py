@@ -93,8 +93,8 @@ TIMELINES = [
                       Behavior(ready_after=0, crashes_after=5), age=40, probes=NO_PROBE),
              rollback=None),
     Timeline("two pods still run out of memory", ROLLS_BACK,
-             Workload(2, OUT_OF_MEMORY, OUT_OF_MEMORY), within=70),
-    Timeline("three pods still run out of memory", ROLLS_BACK,
+             Workload(2, OUT_OF_MEMORY, OUT_OF_MEMORY), within=70, rollback="required"),
+    Timeline("three pods still run out of memory", FAILS_AND_STAYS,
              Workload(3, OUT_OF_MEMORY, OUT_OF_MEMORY)),
     Timeline("a worker without probes still exits after 10 s", FAILS_AND_STAYS,
              Workload(2, Behavior(ready_after=0, crashes_after=10),
@@ -284,7 +284,7 @@ TIMELINES = [
              Workload(2, OK, CRASHING, change="ConfigMap"), may_help=False),
     Timeline("pods in a long back-off read a corrected ConfigMap", SUCCEEDS,
              Workload(3, CRASHING, OK, change="ConfigMap", age=640)),
-    Timeline("crashing pods read a ConfigMap that is still wrong", ROLLS_BACK,
+    Timeline("crashing pods read a ConfigMap that is still wrong", FAILS_AND_STAYS,
              Workload(3, CRASHING, CRASHING, change="ConfigMap", age=40)),
     Timeline("a mounted file makes all pods unready after 74 s", ROLLS_BACK,
              Workload(3, OK, Behavior(unready=((74, inf),)), change="mounted file"), within=130),
@@ -436,10 +436,6 @@ WRONG = {
         KEPT, "The workload has been better, and that is remembered."),
     "a dependency is away after a release of ready pods": (
         ROLLED_BACK, "A dependency that fails during the observation looks like harm."),
-    "the operator is down during the whole gain": (
-        ROLLED_BACK, "No operator has seen the gain."),
-    "repaired pods crash four times until their database is up": (
-        ROLLED_BACK, "Three restarts of a new pod fail the request."),
     "a release with more replicas crashes three of five pods late": (
         KEPT, "The added pods have served for 30 seconds, so the workload has been better."),
     "a database returns during a useless release": (
@@ -450,6 +446,8 @@ WRONG = {
         f"{VERIFIED}, helped", "Ready pods can answer with errors. Yes has no proof here."),
     "a reloader starts pods that are never ready": (
         UNVERIFIED, "The old pods still serve, and no step waits for the reloader's rollout."),
+    "Recreate with pods that are never ready": (
+        LATE, "Only a required rollback does not wait for a pod that may be migrating."),
     "an init container waits forever": (
         LATE, "It looks like a migration until the timeout."),
     "a pod that was once unready is replaced by one that is never ready": (

@@ -59,7 +59,6 @@ async def test_an_agent_proposes_steps_with_their_rollback() -> None:
     last = {"type": "UncordonNode", "target": {"kind": "Node", "name": "a"}}
     call = {"action": [" && ".join(texts), last], "reason": "Stuck.", "observe_seconds": 0}
     async with connected(*NOTHING_LIKE_IT, item()) as (agent, server):
-        assert "requires rollback_on_failure" in await agent.refused("propose_action", **call)
         assert "is empty" in await agent.refused("propose_action", action=[], reason="?")
         await agent.call(
             "propose_action", **call, rollback_on_failure=True, verify_timeout_seconds=900

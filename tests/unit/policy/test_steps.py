@@ -152,4 +152,4 @@ def test_only_a_named_approver_cancels_without_a_required_rollback(user, rolls_b
     required = {"safeguards": Safeguards(rollback=True, rollback_required=True)}
     canceled = request(requestedBy="agent", cancelled=True, cancelledBy=user)
     status = canceled.status.model_copy(update={"plan": plan.model_copy(update=required)})
-    assert canceled.with_status(status).cancel_rolls_back == rolls_back
+    assert (canceled.with_status(status).response_to_cancellation == "roll back") == rolls_back

@@ -20,7 +20,7 @@ from tests.support.fakes.api_server import forbidden, unavailable
 from tests.support.fakes.api_server.clients import body_of
 from tests.support.fakes.pod_controller import PodController
 from tests.support.fakes.reconciler_parts import FakeNotifier
-from tests.support.harnesses.reconciler import SWEEP, UNWATCHED, OperatorHarness
+from tests.support.harnesses.reconciler import SWEEP, UNWATCHED, OperatorHarness, without_safeguards
 from tests.support.objects.builders import UID, after, policy_body, request, roll_out, with_status
 from tests.support.virtual_time import in_virtual_time, settle
 
@@ -556,6 +556,7 @@ async def test_executions_finish_before_the_process_ends() -> None:
     assert harness.phase is Phase.SUCCEEDED
 
 
+@without_safeguards
 @in_virtual_time
 async def test_a_rollout_that_is_only_watched_is_left_to_the_next_leader() -> None:
     harness = OperatorHarness(action="kubectl scale deployment/web --replicas=5")

@@ -44,7 +44,7 @@ async def test_an_observed_change_can_be_kept_or_rolled_back_now(roll_back, imag
     )
     spec = harness.request.spec.model_copy(update={"cancelled": True, "roll_back": roll_back})
     harness.request = harness.request.model_copy(update={"spec": spec})
-    await asyncio.sleep(30)
+    await asyncio.sleep(30 if roll_back else 120)
     request = harness.request
     assert (pods.container["image"], request.progress.changes_stay_on_purpose) == (
         image,

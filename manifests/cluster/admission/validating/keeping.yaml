@@ -1,4 +1,5 @@
-# spec.keep ends a request as Succeeded before its checks are complete, so it takes what an approval takes.
+# spec.keep turns off a request's rollback, and can end it as Succeeded before its checks are complete. So it takes
+# what an approval takes.
 # countersign-signatures checks the rest of the cancellation, including the name in spec.cancelledBy.
 #
 # The operator trusts the field only if this policy and its binding are older than the request.
@@ -34,21 +35,24 @@ spec:
     expression: "oldObject == null ? 'critical' : oldObject.?status.?riskLevel.orValue('critical')"
   validations:
   - expression: >-
-      oldObject != null && object.spec.?cancelled.orValue(false) && !oldObject.spec.?cancelled.orValue(false)
+      oldObject != null && object.spec.?keep.orValue(false) && object.spec.?cancelled.orValue(false) &&
+      (!oldObject.spec.?cancelled.orValue(false) || oldObject.?status.?phase.orValue('') in ['Approved', 'Executing'])
     reason: Forbidden
-    message: spec.keep can be set only together with spec.cancelled, and cannot be changed.
-  - expression: "!object.spec.?rollBack.orValue(false)"
+    message: spec.keep can be set only with spec.cancelled, or after it while the request runs. It cannot be changed.
+  # It can stop a rollback that an earlier update has asked for.
+  - expression: >-
+      !object.spec.?rollBack.orValue(false) || oldObject != null && oldObject.spec.?rollBack.orValue(false)
     reason: Forbidden
     message: spec.keep and spec.rollBack cannot be combined.
   - expression: >-
       !(dyn(variables).caller in [object.spec.?requestedBy.orValue(''), object.spec.?submittedBy.orValue('')])
     reason: Forbidden
     messageExpression: >-
-      dyn(variables).caller + ' proposed this request and cannot end it as a success. Ask an approver to keep it.'
+      dyn(variables).caller + ' proposed this request and cannot turn off its checks. Ask an approver to keep it.'
   # Only an impersonated service account has no UID.
   - expression: has(request.userInfo.uid) || !dyn(variables).caller.startsWith('system:serviceaccount:')
     reason: Forbidden
-    message: Agents cannot end a request as a success. Ask an approver to keep it.
+    message: Agents cannot turn off the checks of a request. Ask an approver to keep it.
   - expression: >-
       authorizer.group('countersign.dev').resource('approvalrequests').subresource(dyn(variables).risk)
       .namespace(object.metadata.namespace).name(object.metadata.name).check('approve').allowed()

@@ -161,6 +161,11 @@ spec:
     expression: >-
       oldObject != null && has(oldObject.status) && has(oldObject.status.phase) &&
       oldObject.status.phase in ['Approved', 'Executing']
+  # After a plain cancellation, a user can still ask for the rollback, or keep the changes. Keeping is final.
+  - name: decidesLater
+    expression: >-
+      dyn(variables).runs && oldObject.spec.?cancelled.orValue(false) && !oldObject.spec.?keep.orValue(false) &&
+      (object.spec.?keep.orValue(false) || dyn(variables).rollsBack && !dyn(variables).rolledBackBefore)
   - name: mayApproveLow
     expression: >-
       authorizer.group('countersign.dev').resource('approvalrequests').subresource('low')
@@ -362,7 +367,8 @@ spec:
       + '" cannot break-glass resource "approvalrequests/' + dyn(variables).risk + '" in API group "countersign.dev" '
       + 'in the namespace "' + object.metadata.namespace + '". Omit breakGlass to give a regular approval.'
   - expression: >-
-      !dyn(variables).cancels || dyn(variables).caller in [dyn(variables).requester, dyn(variables).submitter] ||
+      !(dyn(variables).cancels || dyn(variables).decidesLater) ||
+      dyn(variables).caller in [dyn(variables).requester, dyn(variables).submitter] ||
       dyn(variables).mayApprove || dyn(variables).runs && (dyn(variables).mayApproveLow ||
       dyn(variables).mayApproveMedium || dyn(variables).mayApproveHigh || dyn(variables).mayApproveCritical)
     reason: Forbidden
@@ -372,15 +378,23 @@ spec:
       : 'users who may approve ' + dyn(variables).risk + ' risk there can cancel it') +
       (dyn(variables).whoCan == '' ? '' : ': ' + dyn(variables).whoCan) + '.'
   - expression: >-
-      dyn(variables).cancellation == dyn(variables).cancellationBefore ||
+      dyn(variables).cancellation == dyn(variables).cancellationBefore || dyn(variables).decidesLater ||
       dyn(variables).cancels && dyn(variables).cancellation[0] in ['', string(dyn(variables).caller)]
     reason: Forbidden
     message: >-
       spec.cancelledBy and spec.cancelComment can be set only together with spec.cancelled, and cannot be changed.
       Omit spec.cancelledBy, or set it to your own user name.
-  - expression: dyn(variables).rollsBack == dyn(variables).rolledBackBefore || dyn(variables).cancels
+  - expression: "!dyn(variables).decidesLater || dyn(variables).cancellation[0] == dyn(variables).caller"
     reason: Forbidden
-    message: spec.rollBack can be set only together with spec.cancelled, and cannot be changed.
+    messageExpression: >-
+      'The request is canceled already. To decide on its changes, add "cancelledBy: ' + dyn(variables).caller + '".'
+  - expression: >-
+      dyn(variables).rollsBack == dyn(variables).rolledBackBefore ||
+      dyn(variables).cancels || dyn(variables).rollsBack && dyn(variables).decidesLater
+    reason: Forbidden
+    message: >-
+      spec.rollBack can be set only with spec.cancelled, or after it while the request runs and is not kept. It
+      cannot be changed.
   - expression: >-
       !dyn(variables).rollsBack || dyn(variables).rolledBackBefore || oldObject == null ||
       has(oldObject.status) && has(oldObject.status.plan) &&

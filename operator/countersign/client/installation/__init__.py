@@ -41,11 +41,6 @@ class Installation(LeanModel):
     protected: dict[str, tuple[str, ...]] = Field(
         default={}, description="Namespaces that are protected: refuse, warn or audit."
     )
-    without_rollback: tuple[str, ...] = Field(
-        default=(),
-        description="Those of the namespaces in which no policy requires a rollback. A failed "
-        "change stays there, unless its request has rollbackOnFailure.",
-    )
     admission: Literal["installed", "incomplete", "unknown"] = Field(
         default="unknown", description="The state of the admission policies and their bindings."
     )
@@ -83,7 +78,6 @@ async def inspect(client: Client, operator_namespace: str) -> Installation:
         approvers=found.approvers.names,
         namespaces=found.accounts.executing if found.accounts is not None else (),
         protected=found.protected,
-        without_rollback=found.without_rollback,
         admission=_admission(found),
         storage=found.storage,
         missing_features=found.missing_features,

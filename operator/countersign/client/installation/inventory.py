@@ -21,7 +21,6 @@ from countersign.client.installation.enforcement import (
     missing_validation,
     read_admission,
 )
-from countersign.client.installation.rollback_default import without_rollback
 from countersign.client.installation.storage import Storage, read_storage
 from countersign.client.installation.thresholds import (
     RequiredGroups,
@@ -112,7 +111,6 @@ class Inventory:
     operator: Operator
     manifests: str | None
     policies: Sequence[ParsedPolicy]
-    without_rollback: tuple[str, ...]
     namespaces: NamespaceLabels
     accounts: Accounts | None
     approvers: ApproverBindings
@@ -168,7 +166,6 @@ async def read_inventory(client: Client, operator_namespace: str) -> Inventory:
         operator=operator,
         manifests=manifests,
         policies=policies or (),
-        without_rollback=() if policies is None else without_rollback(policies, namespaces, in_use),
         namespaces=namespaces,
         accounts=accounts,
         approvers=approvers,

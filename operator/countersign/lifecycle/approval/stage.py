@@ -15,7 +15,7 @@ from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode, Approvers
 from countersign.cluster.interface import Cluster
-from countersign.errors import ApiError, CountersignError, RejectedError, StaleError
+from countersign.errors import ApiError, CountersignError, RejectedError, StaleError, is_transient
 from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.approval.decider import Decider
 from countersign.lifecycle.approval.other_requests import OtherRequests
@@ -29,9 +29,11 @@ from countersign.lifecycle.planning.self_protection import (
     remaining_steps,
 )
 from countersign.lifecycle.ports import Followups
+from countersign.operations.model.no_rollback import DETAIL_LIMIT, NoRollback, Obstacle
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.risk import Risk
+from countersign.operations.model.safeguards import DEFAULT_ROLLBACK
 from countersign.policy.approval_policy import earliest
 from countersign.policy.assessment import Assessment, PolicyContext, assess
 from countersign.policy.decide import decide, suspension, waits_for_approvers
@@ -45,8 +47,10 @@ from countersign.policy.decision import (
     Reject,
     Wait,
 )
+from countersign.policy.facts import facts_of
 from countersign.policy.requirements.exemptions import NotCompared
 from countersign.telemetry.metrics import PrometheusMeter
+from countersign.text.untrusted import clip
 from countersign.timing.clock import Clock
 from countersign.timing.stopping import Stop, StoppedError, unless_stopped
 
@@ -201,14 +205,44 @@ class ApprovalStage:
 
         A rollback can raise the risk, and so bring in other policies.
         """
-        safeguards = request.spec.safeguards
+        safeguards = request.spec.safeguards(self._planner.observe_seconds)
         while True:
             plan, risk = await self._planner.plan(request, wanted, revision, now, safeguards)
             context = await self._decider.context(request, plan)
             found = assess(request, plan, context, now, risk)
             if found.safeguards == plan.safeguards:
-                return plan, risk, context
+                break
             safeguards = found.safeguards
+        is_undecided = request.spec.rollback_on_failure is None and not safeguards.rollback
+        if is_undecided and plan.no_rollback is None:
+            plan = await self._with_default_rollback(found, wanted)
+        return self._planner.with_observation(request, plan), risk, context
+
+    async def _with_default_rollback(self, found: Assessment, wanted: list[Wanted]) -> Plan:
+        """Plan again with a rollback, or return the assessed plan with the reason against that.
+
+        The default must not change whether, or by whom, a request can be approved.
+        """
+        request, plain, now = found.request, found.plan, found.now
+        safeguards = plain.safeguards.combined(DEFAULT_ROLLBACK)
+        obstacle: NoRollback | None
+        try:
+            plan, risk = await self._planner.plan(request, wanted, plain.revision, now, safeguards)
+        except (ApiError, RejectedError) as error:
+            if is_transient(error):
+                raise
+            detail = clip(str(error), DETAIL_LIMIT)
+            obstacle = NoRollback(reason=Obstacle.NOT_PLANNED, detail=detail)
+        else:
+            obstacle = plan.no_rollback
+            if obstacle is None and risk != found.facts.risk:
+                obstacle = NoRollback(reason=Obstacle.HIGHER_RISK)
+            policies = found.context.matching(facts_of(request, plan, risk))
+            if obstacle is None and policies != found.policies:
+                obstacle = NoRollback(reason=Obstacle.POLICY)
+            if obstacle is None:
+                return plan
+        return plain.model_copy(update={"no_rollback": obstacle})
 
     async def _wait(self, request: ApprovalRequest, wait: Wait, now: datetime) -> Transition:
         """Return the transition for a request that stays pending, and when to decide again.

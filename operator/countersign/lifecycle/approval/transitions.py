@@ -131,7 +131,7 @@ def planned(
     draft.add_event("plan", "warning" if warning else "success", "Planned", summary, role="planner")
     draft.fields |= _assessed_fields(assessment) | {
         "plan": plan,
-        "undo": plan.steps[0].undo if len(plan.steps) == 1 and not plan.is_sequence else None,
+        "undo": _complete_undo(plan),
         "operation": plan.type,
         "target": _target_column(*_changed_targets(plan)),
         "risk_level": risk,
@@ -141,6 +141,12 @@ def planned(
     }
     advice = "" if plan.changes_anything else _NO_CHANGE_NOW
     return draft.done(f"{summary.removesuffix('.')}.{advice} {waits}")
+
+
+def _complete_undo(plan: Plan) -> Operation | None:
+    """Return the undo of a plan with one step, unless it needs a copy that does not exist yet."""
+    undo = plan.steps[0].undo if len(plan.steps) == 1 else None
+    return None if undo is None or undo.values_from else undo
 
 
 def deciding(planned: ApprovalRequest, plan: Plan, now: datetime) -> ApprovalRequestStatus:

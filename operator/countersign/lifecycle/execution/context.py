@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property
 
+from countersign.api.progress import ExecutionProgress
 from countersign.api.url_progress import Doubts, Round
 from countersign.cluster.interface import Cluster
 from countersign.cluster.metadata import Workload
@@ -137,7 +138,22 @@ class Execution:
         """Finds the requests that have overwritten this one's steps, and caches what it reads."""
         return LaterRequests(self.sources.requests)
 
+    @property
+    def present_stop(self) -> Stop:
+        """The signal that interrupts what the attempt does now."""
+        return stop_of(self.journal.progress, self.stop)
+
     async def report(self, message: str) -> None:
         """Write what the attempt is waiting for. After that, another process can take it over."""
         if await self.journal.report(message):
             self.stop.only_watching.set()
+
+
+def stop_of(progress: ExecutionProgress | None, stop: Stop) -> Stop:
+    """Return the signal for the steps or, after a failure, for its observation or its rollback.
+
+    A cancellation stops the steps, but must not turn off what guards those that have run.
+    """
+    if progress is None or progress.failure is None:
+        return stop
+    return stop.of_observation if progress.failure.observe else stop.of_rollback

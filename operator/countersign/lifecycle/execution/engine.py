@@ -17,7 +17,6 @@ import structlog
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import cancelled
 from countersign.api.causes import Cause, Problem
-from countersign.api.progress import ExecutionProgress
 from countersign.api.status import Attempt
 from countersign.cluster.interface import Cluster
 from countersign.errors import ApiError, CountersignError, StaleError, is_transient
@@ -41,7 +40,7 @@ from countersign.lifecycle.execution.actions import (
     StepRef,
     Verify,
 )
-from countersign.lifecycle.execution.context import CheckSources, Execution
+from countersign.lifecycle.execution.context import CheckSources, Execution, stop_of
 from countersign.lifecycle.execution.ending import ending_of
 from countersign.lifecycle.execution.journal import Journal, TakenOverError
 from countersign.lifecycle.execution.later_request_wait import (
@@ -65,6 +64,7 @@ from countersign.lifecycle.execution.observation.url_checks import check_urls_at
 from countersign.lifecycle.execution.rollback.helm_fields import release_helm_fields
 from countersign.lifecycle.execution.rollback.partial_rollback import choose_spared_steps
 from countersign.lifecycle.execution.rollback.recovery import recover
+from countersign.lifecycle.execution.steps.old_values import delete_saved_passwords
 from countersign.lifecycle.execution.steps.step_failures import RetryError
 from countersign.lifecycle.execution.steps.step_runner import StepRunner, SuspendedError
 from countersign.lifecycle.execution.steps.waits import run_check, run_wait
@@ -173,6 +173,7 @@ class Engine:
             note_restored_request(execution)
             await record_lost_neighbors(execution)
             await check_urls_at_the_end(execution)
+            await delete_saved_passwords(execution)
         except HeldBackError as error:
             return self._hold_back(journal.request, error.decision)
         except StaleError as error:
@@ -188,7 +189,7 @@ class Engine:
         ending = ending_of(journal, attempt, warnings)
         await journal.checkpoint(ending.message)
         request = journal.current
-        if execution.stop.is_set() and not request.spec.cancelled:
+        if execution.stop.is_set():
             request = await self._with_latest_generation(request)
         return await self.finish(request, ending)
 
@@ -210,12 +211,14 @@ class Engine:
         while True:
             for test in finished_tests(journal.plan, journal.progress):
                 await runner(test).remove_test()
+            if stop.of_observation.is_set():
+                journal.end_observation()
             action = next_action(
                 journal.plan,
                 journal.progress,
                 journal.request.verification,
                 revert_watch=self._revert_watch,
-                is_stopped=_stop_of(journal.progress, stop).is_set(),
+                is_stopped=execution.present_stop.is_set(),
                 stay_up=stay_up_of(journal),
                 is_resumed=is_resumed,
                 is_rechecked=is_rechecked,
@@ -261,15 +264,13 @@ class Engine:
             case Observe():
                 await Observation(execution, action).run()
             case AwaitLaterRequests():
-                stop = _stop_of(execution.journal.progress, execution.stop)
-                await await_later_requests(execution, action, stop)
+                await await_later_requests(execution, action, execution.present_stop)
             case ChooseSparedSteps():
                 await choose_spared_steps(execution)
             case Recover():
                 await recover(execution)
             case Finish():
-                stop = _stop_of(execution.journal.progress, execution.stop)
-                await await_controllers(execution, stop)
+                await await_controllers(execution, execution.present_stop)
 
     async def finish(self, request: ApprovalRequest, ending: status.Ending) -> Transition:
         """Build the final status, write the knowledge entry, and post the Event of the result.
@@ -316,7 +317,7 @@ class Engine:
 
     async def _must_wait(self, request: ApprovalRequest, stop: Stop) -> bool:
         """Whether it is too early for an attempt: no retry is due, or a suspension still holds."""
-        due, stop = request.status.next_attempt_at, _stop_of(request.progress, stop)
+        due, stop = request.status.next_attempt_at, stop_of(request.progress, stop)
         if due is not None and due - self._clock.now() > _TIMER_TOLERANCE:
             return not stop.is_set()
         if request.suspension is None or stop.is_set():
@@ -377,14 +378,6 @@ async def _prepare_first_change(execution: Execution, step: StepRef) -> bool:
     return journal.progress.failure is None
 
 
-def _stop_of(progress: ExecutionProgress | None, stop: Stop) -> Stop:
-    """Return the signal that interrupts the present work: after a failure, the rollback's.
-
-    A cancellation with ``--roll-back`` stops the steps, but must not stop their rollback.
-    """
-    return stop.of_rollback if progress is not None and progress.failure is not None else stop
-
-
 def _record_bug(journal: Journal, action: Action, error: Exception) -> bool:
     """Record an unexpected exception in an action that only reads, so the rollback can follow.
 
@@ -435,12 +428,10 @@ def interruption(request: ApprovalRequest, stop: Stop | None = None) -> Stop | N
     """
     stop, spec = stop or Stop(), request.spec
     is_deleted = request.metadata.deletion_timestamp is not None
-    if spec.cancelled:
+    if response := request.response_to_cancellation:
+        stop.finished_early_by = spec.cancelled_by if spec.keep and response == "leave" else None
         reason = cancelled(spec.cancelled_by, spec.cancel_comment)
-        stop.finished_early_by = (
-            spec.cancelled_by if spec.keep and not request.cancel_rolls_back else None
-        )
-        stop.because(reason, roll_back=request.cancel_rolls_back and not is_deleted)
+        stop.because(reason, "leave" if is_deleted else response)
     elif is_deleted:
         stop.because("deleted")
     return stop if stop.is_set() else None

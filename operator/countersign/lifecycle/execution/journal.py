@@ -218,7 +218,7 @@ class Journal:
         The first failure stays the request's cause. A later one is recorded as observed harm, and
         can only start the rollback.
         """
-        response = problem.response(self.plan.safeguards)
+        response = problem.response(self.plan)
         failure = self.progress.failure or problem.failure
         if self.progress.failure is not None and problem.is_harm:
             failure = failure.model_copy(update={"harm": problem.failure.message})
@@ -243,6 +243,10 @@ class Journal:
         """Record that a step is about to start, unless its stamp will tell a later attempt."""
         if self.writes_ahead or not step.operation.repeatable:
             await self._write(message, is_start=True)
+
+    async def record(self, message: str) -> None:
+        """Write the journal now, because no stamp would tell a later attempt what it has."""
+        await self._write(message)
 
     async def checkpoint(self, message: str) -> None:
         """Write the journal, unless the next report or the final status is early enough."""

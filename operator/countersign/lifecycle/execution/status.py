@@ -244,7 +244,9 @@ def _retention_of_old_values(request: ApprovalRequest, now: datetime) -> OldValu
     It is also None if no step has saved any values.
     """
     seconds = request.status.plan.keeps_old_values_seconds if request.status.plan else None
-    if not seconds or not any(step.forward and step.saves_old_values for step in request.steps):
+    saving = (step for step in request.steps if step.forward and step.saves_old_values)
+    # After a crash, a copy can exist without a record.
+    if not seconds or all(step.planned.removes_password and step.lacks_copy for step in saving):
         return None
     return OldValuesStatus(state="Kept", until=now + timedelta(seconds=seconds))
 

@@ -118,7 +118,7 @@ class PlanBuilder:
         """
         if self._simulation is None:
             draft, assumed = await self._dry_run(request, operation)
-            rollback = await self._rollbacks.plan((), operation, draft, None)
+            rollback = await self._rollbacks.plan((), operation, draft, None, len(self._steps))
             self._steps.append(
                 _DraftedStep(operation, rollback, undone_operation, None, assumed, bool(assumed))
             )
@@ -144,7 +144,7 @@ class PlanBuilder:
             draft = replace(draft, state=None)
         not_validated = assumed or why_not_validated(earlier, draft)
         rollback = await self._rollbacks.plan(
-            earlier, operation, draft, _replacing_workload(operation, draft)
+            earlier, operation, draft, _replacing_workload(operation, draft), len(earlier)
         )
         self._simulation.next_step(is_lasting=not operation.is_test)
         self._steps.append(
@@ -214,6 +214,11 @@ class PlanBuilder:
         yield from replica_warnings(self.drafts)
         yield from self._repair_warnings()
 
+    @property
+    def rollback_warnings(self) -> list[Notice]:
+        """The warnings that the rollback is incomplete, or deletes data."""
+        return [warning for step in self._steps for warning in step.rollback.warnings]
+
     def _repair_warnings(self) -> Iterator[Notice]:
         """Yield a warning for each unavailable workload whose steps are verified together."""
         drafts = self.drafts
@@ -256,6 +261,7 @@ class PlanBuilder:
                 "workload": _replacing_workload(operation, draft),
                 "dangers": step.dangers(assessor),
                 "reaches_node": assessor.reaches_node(operation, draft),
+                "removes_password": rollback.removes_password or None,
                 "needs_earlier_step": step.needs_earlier_step or None,
             }
             if self._simulation is not None:

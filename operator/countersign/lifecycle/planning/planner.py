@@ -19,6 +19,7 @@ from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.lifecycle.planning.actions import in_action, parse_actions
 from countersign.lifecycle.planning.affected_workloads import with_affected
 from countersign.lifecycle.planning.config_map_users import with_config_map_users
+from countersign.lifecycle.planning.default_rollback import obstacle_to_rollback
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.lifecycle.planning.dry_runs import explained, split
 from countersign.lifecycle.planning.file_warnings import file_warnings
@@ -35,6 +36,10 @@ from countersign.lifecycle.planning.url_warnings import RoundsOf, url_warnings
 from countersign.lifecycle.planning.waits import WaitPlanner
 from countersign.lifecycle.planning.warning_order import with_notices
 from countersign.operations.impact import overwriting
+from countersign.operations.impact.affected_workloads import (
+    can_fail_after_a_change,
+    has_something_to_observe,
+)
 from countersign.operations.impact.assessment import Assessor
 from countersign.operations.impact.blast_radius import Impact, measure
 from countersign.operations.impact.duration import least_seconds
@@ -50,7 +55,12 @@ from countersign.operations.model.plan import (
     plan_digest,
 )
 from countersign.operations.model.risk import Reason, Risk, effective
-from countersign.operations.model.safeguards import NO_SAFEGUARDS, Safeguards
+from countersign.operations.model.safeguards import (
+    DEFAULT_ROLLBACK,
+    NO_SAFEGUARDS,
+    OBSERVE_SECONDS,
+    Safeguards,
+)
 from countersign.operations.model.wait import Wait, awaited
 from countersign.parsing.characters import look_alike
 from countersign.parsing.runbook import ReadOnly
@@ -80,7 +90,9 @@ class Planner:
         rounds_of: RoundsOf | None = None,
         has_prometheus: bool = True,
         keep_old_values: int = 0,
+        observe: int = OBSERVE_SECONDS,
     ) -> None:
+        self.observe_seconds = observe
         self._keep_old_values = keep_old_values
         self._other_holds = other_holds
         self._rounds_of = rounds_of
@@ -106,7 +118,10 @@ class Planner:
         """
         safeguards.ensure_fits()
         has_checks = any(isinstance(action.meaning, Wait) for action in parse_actions(request))
-        is_sequence |= bool(request.spec.steps) or has_checks or safeguards != NO_SAFEGUARDS
+        # The default rollback does not make the objects of one action build on each other.
+        chosen = NO_SAFEGUARDS if safeguards == DEFAULT_ROLLBACK else safeguards
+        is_one_action = not (request.spec.steps or has_checks or chosen != NO_SAFEGUARDS)
+        is_sequence |= not is_one_action or safeguards != NO_SAFEGUARDS
         api = self._cluster.acting_as(request.service_account)
         rollbacks = self._rollbacks(request, safeguards)
         builder = PlanBuilder(api, rollbacks, is_sequence=is_sequence)
@@ -141,11 +156,9 @@ class Planner:
         )
         _reject_look_alikes(change for _, draft in drafts for change in draft.changes)
         plan = Plan(
-            digest=plan_digest(steps, revision, safeguards if is_sequence else None),
+            digest=plan_digest(steps, revision),
             revision=revision,
-            summary=_with_hold_prefix(
-                _summary(steps, safeguards, is_sequence=is_sequence), safeguards
-            ),
+            summary="",
             steps=steps,
             blast_radius=impact.radius,
             managed_by=_distinct_and_clipped(each.manager for each in cautions),
@@ -153,6 +166,7 @@ class Planner:
             risk_reasons=reasons[:MAX_WARNINGS],
             critical_for_reading_files=_only_reads_files(request, assessor, builder) or None,
             keeps_old_values_seconds=await rollbacks.lifetime(steps, self._keep_old_values),
+            one_action=(is_one_action and safeguards.rollback_by_default) or None,
             planned_at=now,
             safeguards=safeguards,
         )
@@ -162,11 +176,30 @@ class Planner:
         if deletes_pods_later and not is_sequence:
             # No stamp shows such a deletion after a crash, so the journal has to be written ahead.
             return await self.plan(request, wanted, revision, now, safeguards, is_sequence=True)
+        if request.spec.rollback_on_failure is None and not _has_chosen_rollback(safeguards):
+            own = [draft for _, draft in drafts]
+            obstacle = obstacle_to_rollback(request, plan, own, builder.rollback_warnings)
+            plan = plan.model_copy(update={"no_rollback": obstacle})
         if request.spec.dry_run:
             async with self._measurements:
                 plan = await with_present_health(plan, api, drafts)
                 plan = await with_config_map_users(plan, self._cluster, request, drafts)
-        return _within_size_limit(plan), risk
+        return _within_size_limit(_sealed(plan)), risk
+
+    def with_observation(self, request: ApprovalRequest, plan: Plan) -> Plan:
+        """Return the plan with the observation that it gets even if no one has asked for one.
+
+        A period that a rollback has brought along stays, unless the requester wants a longer one.
+        """
+        own, planned = request.spec.observe_for, plan.safeguards.observe_seconds
+        is_verified = request.spec.verify.under(plan.safeguards).enabled
+        if not (is_verified and has_something_to_observe(plan)):
+            return plan
+        seconds = self.observe_seconds if planned is None else planned
+        if own is not None:
+            seconds = max(round(own.total_seconds()), planned or 0)
+        safeguards = plan.safeguards.model_copy(update={"observe_seconds": seconds})
+        return _sealed(plan.model_copy(update={"safeguards": safeguards}))
 
     def _rollbacks(self, request: ApprovalRequest, safeguards: Safeguards) -> RollbackPlanner:
         """Create the ``RollbackPlanner`` for a request with these safeguards."""
@@ -389,19 +422,30 @@ def _distinct_and_clipped(texts: Iterable[str]) -> tuple[str, ...]:
     return tuple(clip(each, VALUE_LIMIT) for each in dict.fromkeys(texts) if each)[:MAX_WARNINGS]
 
 
-def _summary(steps: tuple[PlanStep, ...], safeguards: Safeguards, *, is_sequence: bool) -> str:
+def _has_chosen_rollback(safeguards: Safeguards) -> bool:
+    return bool(safeguards.rollback and not safeguards.rollback_by_default)
+
+
+def _sealed(plan: Plan) -> Plan:
+    """Return the plan with the digest and the summary of its present steps and safeguards."""
+    approved = plan.safeguards if plan.is_sequence else None
+    digest = plan_digest(plan.steps, plan.revision, approved)
+    summary = _with_hold_prefix(_summary(plan), plan.safeguards)
+    return plan.model_copy(update={"digest": digest, "summary": summary})
+
+
+def _summary(plan: Plan) -> str:
     """Summarize a plan in one line, with its safeguards."""
-    if is_sequence:
-        text = "; ".join(step.summary for step in steps)
-        can_restore = any(step.rollback and not step.creates_job for step in steps)
-        end = "; rolls back on failure" if can_restore else ""
-        end += safeguards.checks_summary
-        return clip_before(text if len(steps) == 1 else f"{len(steps)} steps: {text}", end)
-    if len(steps) == 1:
-        return steps[0].summary
-    changing = sum(bool(step.changes) for step in steps)
-    count = f"{len(steps)}" if changing == len(steps) else f"{changing} of {len(steps)}"
-    return clip(f"{count} objects: " + "; ".join(step.summary for step in steps))
+    steps = plan.steps
+    text, changing = "; ".join(step.summary for step in steps), sum(bool(s.changes) for s in steps)
+    if plan.is_ordered:
+        text = f"{len(steps)} steps: {text}"
+    elif len(steps) > 1:
+        count = f"{len(steps)}" if changing == len(steps) else f"{changing} of {len(steps)}"
+        text = f"{count} objects: {text}"
+    can_restore = any(step.rollback and not step.creates_job for step in steps)
+    end = "; rolls back on failure" if can_restore and can_fail_after_a_change(plan) else ""
+    return clip_before(text, end + plan.safeguards.checks_summary)
 
 
 def _with_hold_prefix(summary: str, safeguards: Safeguards) -> str:

@@ -46,6 +46,7 @@ class StepRollback:
     assessed: list[Drafted] = field(default_factory=list)
     restart_after: tuple[int, ...] = ()
     deletes_stuck_pods: bool = False
+    removes_password: bool = False
     warnings: list[Notice] = field(default_factory=list)
 
     def warn(self, reason: str, text: str) -> None:
@@ -66,9 +67,14 @@ class RollbackPlanner:
     is_verified: bool
 
     async def plan(
-        self, earlier: Sequence[Drafted], operation: Operation, draft: Draft, workload: str | None
+        self,
+        earlier: Sequence[Drafted],
+        operation: Operation,
+        draft: Draft,
+        workload: str | None,
+        index: int,
     ) -> StepRollback:
-        """Plan how a step is reverted, including any restart and the deletion of stuck pods.
+        """Plan how the step at ``index`` is reverted, with any restart and deletion of stuck pods.
 
         If the step deletes a pod, ``workload`` names the workload that replaces it. Raises
         ``RejectedError``.
@@ -85,11 +91,11 @@ class RollbackPlanner:
         if draft.target.uid in _NEW:
             await self._plan_deletion(planned, earlier)
             return planned
-        if self.is_wanted and operation.one.group_kind == "ConfigMap":
-            await self._plan_saving_old_values(planned, len(earlier), operation)
+        if operation.one.group_kind == "ConfigMap":
+            await self._plan_saving_old_values(planned, index, operation)
         if self.is_wanted and (undo := planned.draft.undo) is not None:
             self._add_rollback_risk(
-                planned, len(earlier), undo.in_namespace(self.request.metadata.namespace)
+                planned, index, undo.in_namespace(self.request.metadata.namespace)
             )
         await self._plan_restart(planned, earlier, operation, workload)
         is_rolled_out = planned.draft.undo and changes_template(draft.changes)
@@ -161,9 +167,9 @@ class RollbackPlanner:
     async def _plan_saving_old_values(
         self, planned: StepRollback, index: int, operation: Operation
     ) -> None:
-        """Plan to save a ConfigMap's old values in a copy, from which a rollback restores them.
+        """Plan to save a ConfigMap's old values in a copy, from which its undo restores them.
 
-        If they cannot be saved and the step has no other undo, this adds a warning.
+        If a rollback needs them and they cannot be saved, this adds a warning.
         """
         draft, metadata = planned.draft, self.request.metadata
         if not (draft.live and draft.after) or "deletionTimestamp" in draft.live["metadata"]:
@@ -171,16 +177,21 @@ class RollbackPlanner:
         undo = reverse_of(operation, draft.live, draft.after, copy=copy_name(metadata.uid, index))
         if (saved := SavedValues.of(undo)) is None:
             return
+        planned.removes_password = saved.has_removed_password(draft.live, draft.after)
+        if planned.removes_password and not self.is_wanted:
+            return  # The copy would be deleted before an undo could use it.
         why = "the ConfigMap is not in the namespace of the request"
         if draft.target.namespace == metadata.namespace:  # An owner has to be in the same one.
             try:
                 await saved.check_can_save(self._api, draft.live, metadata.name, metadata.uid)
+                if planned.removes_password:
+                    await _check_may_delete(self._api, saved.path)
             except ApiError as error:
                 why = _message_unless_transient(error)
             else:
                 planned.draft = replace(draft, undo=undo)
                 return
-        if draft.undo is None:
+        if self.is_wanted and draft.undo is None:
             planned.warn(
                 "IncompleteRollback", f"The old values of step {index + 1} cannot be saved: {why}."
             )

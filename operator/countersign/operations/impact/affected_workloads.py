@@ -33,6 +33,16 @@ def workloads_of(plan: Plan) -> tuple[Workload, ...]:
     return tuple(dict.fromkeys(e.workload for _, e in judged_workloads(plan) if not e.unobserved))
 
 
+def has_something_to_observe(plan: Plan) -> bool:
+    """Whether pods, a Service, a URL or a metric can show harm after the last step."""
+    return bool(workloads_of(plan)) or plan.safeguards.has_checks
+
+
+def can_fail_after_a_change(plan: Plan) -> bool:
+    """Whether an observation, a later step or a wait can find a fault that a rollback would end."""
+    return has_something_to_observe(plan) or len(plan.steps) > 1 or bool(plan.steps[0].waits)
+
+
 def existing_workloads(plan: Plan) -> dict[Workload, list[Affected]]:
     """Return the workloads that were there before the request, and how the steps affect them."""
     created = {workload_of(step) for step in plan.steps if is_created(step)}

@@ -21,6 +21,7 @@ from countersign.operations.model.change import (
     texts,
 )
 from countersign.operations.model.first_format import MAX_CHANGES, first_format
+from countersign.operations.model.no_rollback import NoRollback
 from countersign.operations.model.operation import OPERATIONS, Draft, Operation
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Risk
@@ -36,10 +37,12 @@ from countersign.text.untrusted import clip_before
 
 FORMAT = 2
 """The format of a plain plan, whose steps are the objects of one action."""
-SEQUENCE_FORMAT = 8
+SEQUENCE_FORMAT = 9
 """The format of a sequence, whose steps build on each other or have safeguards."""
 _SPARING_FORMAT = 5
 """The approvers of a stored plan with a lower format have not seen that a rollback spares steps."""
+_CAREFUL_FORMAT = 9
+"""The approvers of a stored plan with a lower format have seen other responses to a failure."""
 SEVERAL_OPERATIONS = "Steps"
 """The type of a sequence that has several steps."""
 _NO_UNDO = "; this cannot be undone"
@@ -237,6 +240,11 @@ class PlanStep(Model):
         description="The time that its Job's deadline allows, or that both the old and the new "
         "probes of its pods do, if that is more than five minutes. Not part of the digest.",
         ge=1,
+    )
+    removes_password: bool | None = Field(
+        default=None,
+        description="True if it removes a password from a ConfigMap. Its old values are then saved "
+        "only for a rollback, and deleted when the request ends. Not part of the digest.",
     )
     needs_earlier_step: bool | None = Field(
         default=None,
@@ -540,6 +548,16 @@ class Plan(Model):
         description="True if the risk is critical only because the pod of a command has read-only "
         "mounts of its node. A policy's approvedCommands then still apply. Not part of the digest.",
     )
+    no_rollback: NoRollback | None = Field(
+        default=None,
+        description="Why the plan lacks the default rollback, unless the request has turned that "
+        "off. Not part of the digest.",
+    )
+    one_action: bool | None = Field(
+        default=None,
+        description="True if its steps are the objects of one action, although it has the default "
+        "rollback. Not part of the digest.",
+    )
     planned_at: Time = Field(description="When the plan was made. Not part of the digest.")
 
     safeguards: Safeguards = Field(
@@ -601,7 +619,7 @@ class Plan(Model):
     @property
     def is_ordered(self) -> bool:
         """Whether it has several steps that build on each other, and not one action's objects."""
-        return self.is_sequence and len(self.steps) > 1
+        return self.is_sequence and len(self.steps) > 1 and not self.one_action
 
     @property
     def is_one_file(self) -> bool:
@@ -658,6 +676,16 @@ class Plan(Model):
     def may_spare_steps(self) -> bool:
         """Whether its approvers saw that the rollback spares a change that has helped."""
         return (self.steps[0].format or 0) >= _SPARING_FORMAT and self.has_rollback
+
+    @property
+    def observes_after_cancellation(self) -> bool:
+        """Whether a plain cancellation leaves the observation and the rollback on."""
+        return (self.steps[0].format or 0) >= _CAREFUL_FORMAT and self.has_rollback
+
+    @property
+    def has_careful_rollback(self) -> bool:
+        """Whether its rollback waits for slow pods, and spares a workload that was down anyway."""
+        return self.observes_after_cancellation and not self.safeguards.rollback_required
 
     @property
     def replaces_stuck_pods(self) -> bool:

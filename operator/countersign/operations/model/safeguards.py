@@ -19,7 +19,7 @@ from countersign.operations.model.checks import (
 from countersign.schema.models import LeanModel
 
 OBSERVE_SECONDS = 120
-"""The observation period if neither the request nor a policy names one."""
+"""The default observation period. A setting changes it for requests, but not for policies."""
 _NAMED = 4
 Check = TypeVar("Check", PlannedCheck, PlannedUrlCheck)
 
@@ -40,6 +40,11 @@ class Safeguards(LeanModel):
         default=None,
         description="True if a policy requires the rollback. It then also runs if the "
         "requester cancels the request.",
+    )
+    rollback_by_default: bool | None = Field(
+        default=None,
+        description="True if neither the request nor a policy has asked for the rollback. It then "
+        "runs in fewer cases.",
     )
     verify: bool | None = Field(
         default=None,
@@ -72,8 +77,10 @@ class Safeguards(LeanModel):
         periods = [
             each for each in (self.observe_seconds, other.observe_seconds) if each is not None
         ]
+        by_default = [each.rollback_by_default for each in (self, other) if each.rollback]
         return Safeguards(
             rollback=self.rollback or other.rollback or None,
+            rollback_by_default=(bool(by_default) and all(by_default)) or None,
             rollback_required=self.rollback_required or other.rollback_required or None,
             verify=self.verify or other.verify or None,
             observe_seconds=max(periods, default=None),
@@ -126,10 +133,11 @@ def in_order(checks: Iterable[Check]) -> tuple[Check, ...]:
     return tuple(sorted(set(checks), key=lambda each: each.model_dump_json()))
 
 
-def rollback_after(period: timedelta | None) -> Safeguards:
-    """A rollback with an observation period, by default ``OBSERVE_SECONDS``."""
-    seconds = OBSERVE_SECONDS if period is None else round(period.total_seconds())
+def rollback_after(period: timedelta | None, default: int = OBSERVE_SECONDS) -> Safeguards:
+    """A rollback with an observation period, or else with the ``default`` number of seconds."""
+    seconds = default if period is None else round(period.total_seconds())
     return Safeguards(rollback=True, observe_seconds=seconds)
 
 
 NO_SAFEGUARDS = Safeguards()
+DEFAULT_ROLLBACK = Safeguards(rollback=True, rollback_by_default=True)

@@ -19,6 +19,7 @@ from countersign.operations.model.operation import Operation
 from countersign.operations.model.parameters import CopyReference
 from countersign.operations.objects.differences import manifest_in
 from countersign.operations.objects.fields import value_at
+from countersign.operations.objects.secrets import passwords_in
 from countersign.operations.reverse.edits import APPLIED_MANIFEST, Edit, Path
 from countersign.schema.resources import API_VERSION, KIND
 
@@ -52,6 +53,12 @@ class SavedValues:
         except ApiError as error:
             if not (error.conflict or error.not_found):
                 raise
+
+    def has_removed_password(self, before: JsonObject, after: JsonObject) -> bool:
+        """Whether the copy would have a password that the ConfigMap no longer has afterward."""
+        paths = (edit["path"] for edit in self.edits if "saved" in edit)
+        old = {each.value for path in paths for each in passwords_in(_value(before, path), path)}
+        return bool(old and old - {each.value for each in passwords_in(after.get("data", {}))})
 
     async def save(self, api: Api, live: JsonObject, name: str, uid: str) -> str:
         """Copy the values of ``live``, unless an earlier attempt has. Returns the copy's UID."""

@@ -34,7 +34,13 @@ from countersign.view.result.change import (
 )
 from countersign.view.result.facts import Facts
 from countersign.view.result.model import ResultView
-from countersign.view.result.next_step import NO_ACTION, advice_as_next_step, next_step_of
+from countersign.view.result.next_step import (
+    NO_ACTION,
+    ONLY_READINESS,
+    advice_as_next_step,
+    has_more_than_readiness,
+    next_step_of,
+)
 from countersign.view.result.state import health_at_the_end, state_of_production, was_failing_before
 from countersign.view.result.table import table_of
 
@@ -131,7 +137,7 @@ def _what_to_do(facts: Facts, result: ResultView) -> tuple[str, tuple[Notice, ..
     is_well = _tone_of_health(facts) == "good"
     is_settled = is_well and not advice and facts.request.later_request is None
     if next_step is None and facts.failure is not None and is_settled:
-        next_step = NO_ACTION
+        next_step = NO_ACTION if has_more_than_readiness(facts) else ONLY_READINESS
     return facts.language.word(next_step) if next_step else "", tuple(advice)
 
 
@@ -195,8 +201,11 @@ def _outlook(facts: Facts) -> Phrase | None:
     """Say what becomes of the change of a running request if no user acts."""
     request, failure = facts.request, facts.failure
     is_gone = facts.outcome.change == ChangeState.OVERWRITTEN
-    if request.spec.cancelled or request.is_rolling_back or is_gone:
+    is_decided = request.response_to_cancellation not in (None, "observe")
+    if is_decided or request.is_rolling_back or is_gone:
         return None
+    if failure is not None and failure.observe and failure.may_be(*CANCELLATIONS):
+        return Phrase("It is still observed, and is rolled back if it does harm.")
     if failure is not None:
         deciding = Phrase("The operator is deciding whether to roll it back.")
         return deciding if failure.observe or failure.roll_back else None

@@ -133,7 +133,7 @@ def _doubts(facts: Facts) -> Iterator[Phrase]:
         yield Phrase("Metrics were not checked after the rollback.")
     if progress.kept_by:
         yield Phrase("{name} ended the observation early.").of(name=progress.kept_by)
-    elif progress.was_canceled_while_observed:
+    elif progress.was_canceled_while_observed and progress.observation is None:
         yield Phrase("The observation was ended early.")
     elif facts.failure is None and progress.in_effect:
         yield from _limits_of_success(facts)

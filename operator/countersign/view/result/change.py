@@ -327,11 +327,16 @@ def _stayed(facts: Facts) -> Iterator[Phrase]:
 
 
 def _why_steps_were_kept(facts: Facts) -> Phrase:
-    spared = (workload for workload in facts.progress.improved or () if workload.kept_steps)
+    spared = [workload for workload in facts.progress.improved or () if workload.kept_steps]
     if any(workload.url_check or workload.ready > workload.ready_before for workload in spared):
         return Phrase(
             "Step {numbers} was kept because it has helped.",
             "Steps {numbers} were kept because they have helped.",
+        )
+    if any(workload.ready >= workload.desired > 0 and workload.ready_before for workload in spared):
+        return Phrase(
+            "Step {numbers} was kept because it does not affect the failing pods.",
+            "Steps {numbers} were kept because they do not affect the failing pods.",
         )
     return Phrase(
         "Step {numbers} was kept because it may help.",

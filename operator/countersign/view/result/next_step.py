@@ -20,6 +20,7 @@ from countersign.view.result.facts import Facts
 from countersign.view.result.state import was_failing_before
 
 NO_ACTION = Phrase("Nothing is urgent.")
+ONLY_READINESS = Phrase("Only readiness was checked.")
 _CHECK = Phrase("Check whether it works.")
 _PROPOSE_AGAIN = Phrase("Decide whether to propose the change again.")
 _WAIT_FOR_JOB = Phrase("Wait for the Job, or stop it.")
@@ -57,6 +58,12 @@ def next_step_of(facts: Facts) -> Phrase | None:
             return text.of(name=url.name)
         return Phrase("The URL {name} failed before too, so check it.").of(name=url.name)
     return _after_leftovers(facts) or _against_doubt(facts)
+
+
+def has_more_than_readiness(facts: Facts) -> bool:
+    """Whether a URL, a metric or a test has seen the present state. Ready pods can fail too."""
+    readings = facts.readings
+    return bool(readings.urls) or any(not check.is_outdated for check in readings.checks)
 
 
 def doubtful_url(facts: Facts) -> UrlReading | None:

@@ -27,7 +27,6 @@ def test_nothing_is_sent_if_a_step_or_an_option_is_rejected(
     api: StoringApi, capsys: pytest.CaptureFixture[str]
 ) -> None:
     rejected = {
-        "requires --rollback-on-failure": [SCALE, "--observe-for=1m"],
         "at most 1h": [SCALE, "--rollback-on-failure", "--observe-for=61m"],
         "--observe-for: ": [SCALE, "--rollback-on-failure", "--observe-for=soon"],
         "password or token": [f"{SCALE} && kubectl set env deploy/web DB_PASSWORD=hunter22"],

@@ -18,6 +18,7 @@ from tests.support.harnesses.reconciler import (
     OperatorHarness,
     approved_harness,
     approved_steps,
+    without_safeguards,
 )
 from tests.support.objects.builders import after, request
 from tests.support.virtual_time import in_virtual_time, settle
@@ -47,6 +48,7 @@ async def cancel(harness: OperatorHarness) -> None:
         ),
     ],
 )
+@without_safeguards
 @in_virtual_time
 async def test_canceling_ends_the_verification_but_not_the_rollout(action: str, back: str) -> None:
     harness = OperatorHarness(action=action)
@@ -78,6 +80,7 @@ async def test_canceling_prevents_a_retry() -> None:
     assert harness.replicas == 3
 
 
+@without_safeguards
 @in_virtual_time
 async def test_a_new_process_does_not_continue_a_canceled_execution() -> None:
     harness = OperatorHarness(action=SCALE)

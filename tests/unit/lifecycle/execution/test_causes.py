@@ -9,12 +9,13 @@ from pathlib import Path
 
 import pytest
 
-from countersign.api.causes import Cause, response_to
+from countersign.api.causes import CANCELLATIONS, Cause, response_to
 from countersign.evidence import reader
 from countersign.lifecycle.execution.rollback import recovery
+from countersign.operations.model.plan import SEQUENCE_FORMAT, Plan, PlanStep
 from countersign.operations.model.safeguards import Safeguards
 from countersign.timing.stopping import Stop
-from countersign.view.offers import ROLL_BACK, STOP, offers
+from countersign.view.offers import KEEP, ROLL_BACK, offers
 from tests.support.cluster.steps import smoke
 from tests.support.fakes.api_server.errors import unavailable
 from tests.support.fakes.commands import TOOLBOX
@@ -50,16 +51,33 @@ def note(harness):
     return harness.request.status.result.note
 
 
+def plan_with(plan_format=SEQUENCE_FORMAT, **safeguards):
+    step = PlanStep.model_construct(format=plan_format, rollback=safeguards.get("rollback"))
+    return Plan.model_construct(steps=(step,), safeguards=Safeguards(**safeguards))
+
+
+def test_a_plan_of_an_earlier_release_is_left_by_a_plain_cancellation_as_its_approvers_saw():
+    optional = plan_with(8, rollback=True)
+    required = plan_with(8, rollback=True, rollback_required=True)
+    assert [
+        [response_to(cause, plan) for cause in CANCELLATIONS] for plan in (optional, required)
+    ] == [
+        ["leave", "leave", "roll back"],
+        ["leave", "roll back", "roll back"],
+    ]
+    assert not optional.has_careful_rollback
+
+
 def test_the_manual_has_the_table_of_the_code():
     manual = (Path(__file__).parents[4] / "docs/reference/verdicts.md").read_text("utf-8")
     answers = "(Roll back|Observe|Leave)"
     rows = re.findall(rf"^\| .+ \| (`.+`) \| {answers} \| {answers} \|$", manual, re.MULTILINE)
-    kinds = Safeguards(rollback=True), Safeguards(rollback=True, rollback_required=True)
+    kinds = [plan_with(rollback=True), plan_with(rollback=True, rollback_required=True)]
     documented = {name.strip("`"): row for names, *row in rows for name in names.split(", ")}
     assert documented == {
         cause: [response_to(cause, kind).capitalize() for kind in kinds] for cause in Cause
     }
-    assert {response_to(cause, Safeguards()) for cause in Cause} == {"leave"}
+    assert {response_to(cause, plan_with()) for cause in Cause} == {"leave"}
 
 
 # --- Tests ----------------------------------------------------------------------------------------
@@ -120,10 +138,10 @@ async def test_users_can_end_the_observation_after_an_unknown_outcome(roll_back,
     harness, stop = await approved(RELEASE, then=HANGS, timeout=45), Stop()
     attempt = asyncio.create_task(harness.reconciler.execute(harness.request, stop))
     await asyncio.sleep(90)
-    assert offers(harness.request) == (STOP, ROLL_BACK)
+    assert offers(harness.request) == (KEEP, ROLL_BACK)
     assert "Step 2 failed." in harness.message
     assert harness.message.endswith("The operator is deciding whether to roll it back.")
-    stop.because("canceled", roll_back=roll_back)
+    stop.because("canceled", "roll back" if roll_back else "leave")
     await attempt
     assert harness.verdict == verdict
 

@@ -16,7 +16,7 @@ from countersign.timing.stopping import Stop
 from countersign.view.request import view_of
 from tests.support.fakes.api_server.errors import forbidden
 from tests.support.fakes.pages import CART
-from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.harnesses.reconciler import ReconcilerHarness, without_safeguards
 from tests.support.objects.builders import policy, request, under
 from tests.support.virtual_time import LoopClock, in_virtual_time
 
@@ -179,7 +179,7 @@ async def test_a_report_about_a_reverted_change_says_nothing():
 async def test_a_rollback_during_the_wait_is_judged_by_a_new_report():
     harness, stop = await approved("rollout", rollbackOnFailure=True), Stop()
     reports(harness, 1, phase="Progressing")
-    asyncio.get_running_loop().call_later(200, lambda: stop.because("canceled", roll_back=True))
+    asyncio.get_running_loop().call_later(200, lambda: stop.because("canceled", "roll back"))
     reports(harness, 260)
     await harness.reconciler.execute(harness.request, stop)
     outcome = outcome_of(harness.request)
@@ -375,6 +375,7 @@ async def test_an_autoscaler_needs_its_minimum_of_ready_pods(ready, health):
     assert ("web has 4 of at least 5 pods ready" in harness.message) == (ready == 4)
 
 
+@without_safeguards
 @in_virtual_time
 async def test_a_missing_permission_is_named():
     harness = await approved("hpa", MORE_PODS, url=True)

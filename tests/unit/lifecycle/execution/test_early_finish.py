@@ -16,7 +16,7 @@ from countersign.i18n.language import Language, Locale
 from countersign.incidents.knowledge import execution_record
 from countersign.lifecycle.execution.engine import interruption
 from countersign.timing.stopping import Stop
-from countersign.view.offers import Permissions, offers
+from countersign.view.offers import ROLL_BACK, Permissions, offers
 from countersign.view.result.build import result_of
 from countersign.view.result.message import result_text
 from countersign.view.state import label_of
@@ -120,7 +120,7 @@ async def test_a_change_that_shows_harm_stays_but_fails(timeline, sign):
     first = result_of(harness.before)
     assert (first.tone, sign in first.account) == ("bad", True)
     assert first.account.endswith("If it keeps failing, it is rolled back automatically.")
-    assert [offer.action for offer in offers(harness.before)] == ["stop", "roll-back"]
+    assert [offer.action for offer in offers(harness.before)] == ["roll-back"]
     assert state_of(harness.request) == ("Cancelled, change kept, failing", "bad")
     assert sign in harness.message.partition("It is not known to be healthy.")[2]
     assert harness.container["image"] == NEW_IMAGE
@@ -132,7 +132,7 @@ async def test_a_workload_that_still_has_no_ready_pod_cannot_be_kept_as_a_succes
     outage = Workload(2, CRASHING, CRASHING, change="mounted file")
     harness = await kept(RELEASE.having(workloads=(outage,)))
     assert not any(record.trouble for record in harness.request.status.workloads)
-    assert [offer.action for offer in offers(harness.before)] == ["stop", "roll-back"]
+    assert [offer.action for offer in offers(harness.before)] == ["roll-back"]
     assert (harness.phase, harness.request.progress.kept_by) == ("Failed", None)
     assert "It is not known to be healthy." in harness.message
 
@@ -196,8 +196,8 @@ async def test_the_requester_cannot_avoid_a_required_rollback_with_it(user):
 
 
 @in_virtual_time
-async def test_a_plain_cancellation_still_fails_and_is_all_that_other_users_are_offered():
+async def test_a_plain_cancellation_still_fails_and_other_users_cannot_keep_the_change():
     harness = await kept(RELEASE, keep=None)
     assert (harness.phase, label_of(harness.request)) == ("Failed", "Failed, change kept")
     assert state_of(harness.request) == ("Cancelled, change kept", "warn")
-    assert offers(harness.before, Permissions("bob", keep=False))[0].command == "cancel {}"
+    assert offers(harness.before, Permissions("bob", keep=False)) == (ROLL_BACK,)

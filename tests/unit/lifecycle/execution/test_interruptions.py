@@ -15,7 +15,7 @@ from countersign.operations.bases.stamp import STAMP
 from tests.support.fakes.api_server import LostResponse, forbidden, not_found, unavailable
 from tests.support.for_each import for_each
 from tests.support.harnesses.operation import cron_job, node, pod
-from tests.support.harnesses.reconciler import ReconcilerHarness, single_action
+from tests.support.harnesses.reconciler import ReconcilerHarness, single_action, without_safeguards
 from tests.support.objects.builders import UID, policy, roll_out, under, with_status, workload
 from tests.support.objects.interrupted_requests import BEGUN, RUN, config_map, deletion
 from tests.support.virtual_time import LoopClock, in_virtual_time
@@ -119,6 +119,7 @@ async def after_a_slow_first_step() -> tuple[ReconcilerHarness, asyncio.Task[Any
 
 
 @single_action
+@without_safeguards
 @in_virtual_time
 async def test_a_request_is_held_back_after_an_unchanged_first_object() -> None:
     harness, executing = await after_a_slow_first_step()
@@ -130,6 +131,7 @@ async def test_a_request_is_held_back_after_an_unchanged_first_object() -> None:
 
 
 @single_action
+@without_safeguards
 @in_virtual_time
 async def test_a_plan_becomes_stale_after_an_unchanged_first_object() -> None:
     harness, executing = await after_a_slow_first_step()
@@ -216,6 +218,7 @@ async def test_a_change_that_was_replaced_is_not_applied_again() -> None:
     assert "has since been reverted" in harness.message
 
 
+@without_safeguards
 @in_virtual_time
 async def test_a_deleted_object_is_not_applied_again() -> None:
     manifest = '{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "new"}}'
@@ -252,6 +255,7 @@ async def test_a_plan_without_changes_is_verified_again_after_a_restart() -> Non
 # --- A failure names what was changed all the same ---------------------------------------------------
 
 
+@without_safeguards
 @in_virtual_time
 async def test_a_failure_after_a_lost_response_reports_that_the_change_was_applied() -> None:
     harness = await approved(action=SCALE, retry={"limit": 0})
@@ -263,7 +267,7 @@ async def test_a_failure_after_a_lost_response_reports_that_the_change_was_appli
     assert status.result is not None
     assert status.result.changed
     assert harness.request.left_to_undo
-    assert (status.undo is not None) == (harness.form == "action")
+    assert status.undo is not None
 
 
 @in_virtual_time
@@ -276,6 +280,7 @@ async def test_a_long_error_does_not_hide_that_the_change_was_applied() -> None:
     assert "part" in start.lower(), start  # The node is cordoned, but no pod was evicted.
 
 
+@without_safeguards
 @in_virtual_time
 async def test_a_rejected_drain_reports_that_the_node_is_cordoned() -> None:
     harness = await approved(node(), pod(), action="kubectl drain node-1")
@@ -286,7 +291,7 @@ async def test_a_rejected_drain_reports_that_the_node_is_cordoned() -> None:
     assert status.result is not None
     assert status.result.changed
     assert harness.request.left_to_undo
-    assert (status.undo is not None) == (harness.form == "action")
+    assert status.undo is not None
 
 
 @single_action

@@ -23,6 +23,7 @@ from countersign.view.state import label_of
 from tests.support.fakes.api_server import unavailable
 from tests.support.fakes.incident_pods import Behavior
 from tests.support.harnesses.interfaces import in_text, shown_outcomes, state_of
+from tests.support.harnesses.reconciler import without_safeguards
 from tests.support.harnesses.timelines import NEW_IMAGE, OK, Timeline, Workload, proposed
 from tests.support.objects import builders
 from tests.support.objects.builders import incident
@@ -315,6 +316,7 @@ async def test_a_deleted_target_is_not_called_a_revert():
     assert ("Reverted" in heading, request.status.outcome.health) == (False, "Unknown")
 
 
+@without_safeguards
 @in_virtual_time
 async def test_a_later_action_that_has_not_recorded_its_write_is_known_by_its_stamp():
     first = await first_request(DEBUG_ON)

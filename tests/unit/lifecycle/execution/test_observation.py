@@ -13,7 +13,7 @@ from countersign.timing.stopping import Stop
 from countersign.view.offers import UNDO, offers
 from tests.support.fakes.api_server import forbidden, unavailable
 from tests.support.harnesses.operation import pod
-from tests.support.harnesses.reconciler import SCALE, ReconcilerHarness
+from tests.support.harnesses.reconciler import SCALE, ReconcilerHarness, without_safeguards
 from tests.support.objects.builders import after, roll_out, workload
 from tests.support.virtual_time import LoopClock, in_virtual_time
 
@@ -117,6 +117,7 @@ async def test_a_third_value_later_in_the_observation_leaves_the_request_unverif
 
 
 @pytest.mark.parametrize("written", ["action", "steps"])
+@without_safeguards
 @in_virtual_time
 async def test_an_overwritten_step_is_not_reported_as_still_applied(written):
     harness = await approved(written, BOTH)
@@ -191,6 +192,7 @@ async def test_a_new_process_continues_the_watch_for_reverts(written):
     ("written", "verified"),
     [("action", "True/Done"), ("steps", "True/Done"), ("rollback", "False/Stopped")],
 )
+@without_safeguards
 @in_virtual_time
 async def test_canceling_after_the_verification_fails_only_a_request_with_a_safeguard(
     written, verified
@@ -216,6 +218,7 @@ async def test_a_command_that_ran_and_failed_has_changed_something(written):
     assert harness.request.status.result.changed
 
 
+@without_safeguards
 @in_virtual_time
 async def test_a_single_action_stores_its_progress_and_writes_its_status_twice_if_it_is_watched():
     harness = await approved("action")
@@ -232,6 +235,7 @@ async def test_a_single_action_stores_its_progress_and_writes_its_status_twice_i
 @pytest.mark.parametrize(
     ("errors", "verified"), [(3, "True/Done"), (99, "False/OutcomeUnknown")], ids=["brief", "long"]
 )
+@without_safeguards
 @in_virtual_time
 async def test_an_outage_at_the_end_of_the_watch_extends_it_by_at_most_a_minute(errors, verified):
     harness = await approved("action")
@@ -260,6 +264,7 @@ async def test_a_target_that_cannot_be_read_during_the_observation_is_not_rolled
     ],
     ids=["brief outage", "long outage", "forbidden"],
 )
+@without_safeguards
 @in_virtual_time
 async def test_an_earlier_step_must_be_readable_after_the_last_one(errors, verified):
     harness = await approved("steps", BOTH, is_managed=False)
@@ -270,6 +275,7 @@ async def test_an_earlier_step_must_be_readable_after_the_last_one(errors, verif
 
 
 @pytest.mark.parametrize(("action", "overwritten"), [(SCALE, True), (BOTH, None)])
+@without_safeguards
 @in_virtual_time
 async def test_the_result_is_overwritten_only_if_all_its_changes_are(action, overwritten):
     harness = await approved("action", action)

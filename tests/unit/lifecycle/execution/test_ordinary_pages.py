@@ -146,7 +146,7 @@ async def test_only_server_errors_are_worse_than_a_steady_login(before, after, v
 @in_virtual_time
 async def test_only_the_expected_status_succeeds(after, verdict):
     harness = await checked_with(page(302, after), expectStatus=302)
-    assert (harness.verdict, harness.request.status.plan.steps[0].format) == (verdict, 8)
+    assert (harness.verdict, harness.request.status.plan.steps[0].format) == (verdict, 9)
 
 
 @pytest.mark.parametrize(("status", "is_named"), [(200, False), (400, True)])

@@ -205,6 +205,8 @@ async def test_pods_that_are_restarted_just_before_the_approval_make_no_baseline
 @in_virtual_time
 async def test_old_pods_that_recover_by_themselves_are_no_gain():
     harness = harness_of(incident("rolling"), "kubectl set env deployment/web BAD_DISK=some")
+    # An optional rollback spares a workload that had no serving pod in any case.
+    harness.policies.circumstances = under(policy(rollbackOnFailure=True))
     await harness.break_it(0)
     harness.workload.pull_fails_until = 62
     await asyncio.sleep(60)
@@ -245,7 +247,7 @@ async def test_a_cancellation_with_a_rollback_spares_nothing(seconds):
     await harness.break_it()
     await harness.approve()
     loop = asyncio.get_running_loop()
-    loop.call_later(seconds, lambda: stop.because("canceled", roll_back=True))
+    loop.call_later(seconds, lambda: stop.because("canceled", "roll back"))
     await harness.reconciler.execute(harness.request, stop)
     assert harness.request.rollback_outcome == RollbackOutcome.COMPLETE
     assert harness.container["image"] == "localhost/web:typo"
@@ -260,7 +262,7 @@ async def test_a_cancellation_after_the_decision_rolls_back_what_was_kept():
     harness.cluster.faults["patch"] += [
         None,
         None,
-        lambda: stop.because("canceled", roll_back=True),
+        lambda: stop.because("canceled", "roll back"),
     ]
     await harness.reconciler.execute(harness.request, stop)
     assert any(status.progress.spared_steps for status in harness.status_writer.saved)

@@ -8,7 +8,7 @@ from countersign.api.phase import Phase
 from countersign.cluster.interface import ObjectPath
 from countersign.errors import ApiError
 from tests.support.fakes.metrics import CHECK, StoredMetrics
-from tests.support.harnesses.reconciler import SCALE, ReconcilerHarness
+from tests.support.harnesses.reconciler import SCALE, ReconcilerHarness, without_safeguards
 from tests.support.objects.builders import policy, under
 from tests.support.objects.interrupted_requests import config_map, deletion
 from tests.support.virtual_time import LoopClock, in_virtual_time
@@ -70,6 +70,7 @@ async def test_a_deletion_goes_on_if_one_of_its_objects_is_gone_already():
     assert (harness.phase, harness.request.status.progress.in_effect) == (Phase.SUCCEEDED, (0,))
 
 
+@without_safeguards
 @in_virtual_time
 async def test_one_write_stores_the_result_with_the_record_of_each_step():
     harness = await approved(labeled("a", "old"), labeled("b", "old"), action=label("a", "b"))

@@ -126,7 +126,7 @@ async def test_a_cancellation_runs_the_rollback_only_if_it_asks_for_it(seconds, 
     harness.request = harness.request.model_copy(
         update={"spec": harness.request.spec.model_copy(update=cancellation)}
     )
-    await asyncio.sleep(30)
+    await asyncio.sleep(30 if roll_back else 150)
     assert harness.phase == "Failed"
     assert pods.container["image"] == ("web:1" if roll_back else "web:2")
     assert (harness.request.rollback_outcome == RollbackOutcome.COMPLETE) == bool(roll_back)

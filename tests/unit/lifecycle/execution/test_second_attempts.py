@@ -11,8 +11,8 @@ import pytest
 from countersign.cli.plugin.output.progress import ProgressLog
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.goal import Goal
+from countersign.evidence.readings import readings_of
 from countersign.i18n.language import Language, Locale
-from countersign.view.offers import can_finish_early
 from countersign.view.result.message import result_text
 from tests.support.fakes.api_server import unavailable
 from tests.support.fakes.incident_pods import Behavior
@@ -117,7 +117,7 @@ async def test_a_second_request_that_succeeds_stays_and_the_first_names_it_meanw
         "request stays open until try-2 has ended, in case that is rolled back."
     )
     assert first.request.is_observed
-    assert not can_finish_early(first.request)
+    assert readings_of(first.request).signs_of_harm, "keeping it now would be no success"
     assert "try-2 結束" in result_text(first.request, Language(Locale.ZH_TW))
     await running
     assert (overlap.values, changes(overlap)) == ({"image": "3"}, ["Overwritten", "Applied"])
@@ -153,10 +153,10 @@ async def test_harm_to_another_workload_is_rolled_back_without_waiting():
 
 
 @in_virtual_time
-async def test_a_cancellation_without_a_rollback_ends_the_wait():
+async def test_a_plain_cancellation_does_not_end_the_wait():
     first = replace(RIGHT_FIRST, canceled_after=60, cancel_rolls_back=False)
     overlap = await (await Overlap.create()).run(first, RIGHT_SECOND)
-    assert overlap.ended_at["try-1"] < 62
+    assert overlap.ended_at["try-1"] >= overlap.ended_at["try-2"]
 
 
 @pytest.mark.parametrize(

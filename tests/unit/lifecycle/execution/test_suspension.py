@@ -10,7 +10,7 @@ from countersign.api.phase import Phase
 from countersign.i18n.language import Language, Locale
 from countersign.view.offers import UNDO, offers
 from tests.support.fakes.api_server import LostResponse, forbidden, unavailable
-from tests.support.harnesses.reconciler import SCALE, OperatorHarness
+from tests.support.harnesses.reconciler import SCALE, OperatorHarness, without_safeguards
 from tests.support.objects.builders import absolute, policy_body, roll_out, workload
 from tests.support.virtual_time import in_virtual_time, settle
 
@@ -62,6 +62,7 @@ async def suspended_after_the_first_step(**spec):
 
 @pytest.mark.usefixtures("form")
 @pytest.mark.parametrize("is_restarted", [False, True])
+@without_safeguards
 @in_virtual_time
 async def test_the_next_step_waits_until_the_stop_is_lifted(is_restarted):
     harness = await suspended_after_the_first_step()
@@ -94,6 +95,7 @@ async def test_the_message_names_the_policy_that_suspends_it_now():
 
 
 @pytest.mark.usefixtures("form")
+@without_safeguards
 @in_virtual_time
 async def test_a_request_that_is_canceled_while_it_waits_does_not_continue():
     harness = await suspended_after_the_first_step()
@@ -176,6 +178,7 @@ async def test_a_step_that_waits_for_a_slot_does_not_start():
     ],
     ids=lambda body: body["metadata"]["name"],
 )
+@without_safeguards
 @in_virtual_time
 async def test_other_policies_do_not_interrupt_a_request(body):
     harness = Harness()

@@ -88,14 +88,14 @@ def test_one_good_round_does_not_end_the_observation_of_a_page_that_comes_and_go
     assert request.health != "Healthy", request.message
 
 
-def test_a_request_that_is_canceled_without_an_operator_does_not_end_on_an_old_round():
+def test_a_request_that_is_canceled_without_an_operator_is_judged_by_new_rounds():
     night = Night(
         new=NewPods("fail", seconds=45),
         operator=Interruption("restarts", 40, 200),
         cancellation=Cancellation(100, rolls_back=False),
     )
     [request] = run(night).requests
-    assert request.health == "Unknown", request.message
+    assert (request.cause, bool(request.rolled_back)) == ("UrlWorse", True), request.message
 
 
 @in_virtual_time

@@ -11,7 +11,7 @@ from countersign.view.sections import verification_section
 from countersign.view.state import label_of
 from countersign.view.waits import notes_section, waits_section
 from tests.support.fakes.api_server import forbidden, unavailable
-from tests.support.harnesses.reconciler import OperatorHarness
+from tests.support.harnesses.reconciler import OperatorHarness, without_safeguards
 from tests.support.objects.builders import policy_body, roll_out, workload
 from tests.support.objects.workloads import pod
 from tests.support.virtual_time import in_virtual_time, settle
@@ -176,6 +176,7 @@ async def test_each_new_kind_of_check_is_part_of_what_is_approved():
 
 
 @pytest.mark.parametrize("is_restarted", [False, True])
+@without_safeguards
 @in_virtual_time
 async def test_a_sleep_takes_its_time_once_and_holds_no_slot(is_restarted):
     runbook = await started(LABEL, "sleep 60", SCALE)
@@ -381,6 +382,7 @@ async def test_checks_but_not_sleeps_are_repeated_after_a_suspension(check, is_g
 
 
 @pytest.mark.parametrize(("flag", "phase"), [("--timeout=12m", "Succeeded"), ("", "Failed")])
+@without_safeguards
 @in_virtual_time
 async def test_a_step_gets_the_time_that_its_wait_names(flag, phase):
     runbook = await started(SCALE, f"{STATUS} {flag}", verify={"timeout": "15s"})

@@ -8,7 +8,13 @@ from countersign.api.phase import Phase
 from countersign.cluster.interface import ServiceAccount
 from tests.support.fakes.api_server import EXECUTOR, forbidden, unavailable
 from tests.support.for_each import for_each
-from tests.support.harnesses.reconciler import SCALE, UNWATCHED, ReconcilerHarness, approved_harness
+from tests.support.harnesses.reconciler import (
+    SCALE,
+    UNWATCHED,
+    ReconcilerHarness,
+    approved_harness,
+    without_safeguards,
+)
 from tests.support.objects.builders import workload
 from tests.support.virtual_time import in_virtual_time
 
@@ -74,6 +80,7 @@ async def test_a_retry_fails_if_the_account_was_deleted() -> None:
     assert (harness.phase, harness.replicas) == (Phase.FAILED, 3)
 
 
+@without_safeguards
 @in_virtual_time
 async def test_the_remaining_objects_stay_unchanged_if_the_account_is_deleted() -> None:
     harness = ReconcilerHarness(

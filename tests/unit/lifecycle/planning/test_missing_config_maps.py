@@ -8,7 +8,7 @@ import pytest
 
 from countersign.i18n.language import Language, Locale
 from tests.support.fakes.api_server.errors import forbidden, unavailable
-from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.harnesses.reconciler import ReconcilerHarness, without_safeguards
 from tests.support.objects.builders import workload
 from tests.support.objects.workloads import config_map, cron_job
 from tests.support.virtual_time import LoopClock, in_virtual_time
@@ -134,6 +134,7 @@ async def test_a_config_map_that_cannot_be_read_is_not_called_missing():
     assert (await planned(USE, error=unavailable())).request.status.plan is None
 
 
+@without_safeguards
 @in_virtual_time
 async def test_very_many_references_cost_a_limited_number_of_reads():
     sources = [{"configMapRef": {"name": f"c{number}"}} for number in range(100)]

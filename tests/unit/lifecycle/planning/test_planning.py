@@ -32,7 +32,7 @@ from tests.support.fakes.api_server import (
     unavailable,
 )
 from tests.support.for_each import for_each
-from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.harnesses.reconciler import ReconcilerHarness, without_safeguards
 from tests.support.objects.builders import (
     after,
     operation,
@@ -50,6 +50,7 @@ SCALE = "kubectl scale deployment/web --replicas=5"
 # --- Planning -------------------------------------------------------------------------------------
 
 
+@without_safeguards
 async def test_a_new_request_gets_a_plan_that_users_can_approve() -> None:
     harness = ReconcilerHarness(action=SCALE)
     step = await harness.reconcile()
@@ -66,6 +67,7 @@ async def test_a_new_request_gets_a_plan_that_users_can_approve() -> None:
     assert (harness.events(), step.requeue_at) == ([("planned-1", "Normal", "Planned")], None)
 
 
+@without_safeguards
 async def test_planning_takes_one_read_and_one_dry_run_as_the_service_account() -> None:
     harness = ReconcilerHarness(action=SCALE)
     await harness.reconcile()
@@ -74,6 +76,7 @@ async def test_planning_takes_one_read_and_one_dry_run_as_the_service_account() 
     assert harness.replicas == 3
 
 
+@without_safeguards
 async def test_a_conflicting_dry_run_is_retried_immediately() -> None:
     harness = ReconcilerHarness(action=SCALE)
     harness.cluster.faults["dry-run"].extend([conflict()] * 4)
@@ -410,6 +413,7 @@ async def test_unknown_fields_are_named(field: str, kind: str) -> None:
     )
 
 
+@without_safeguards
 async def test_warnings_of_the_api_server_are_in_the_plan_without_secrets() -> None:
     harness = ReconcilerHarness(action=SCALE)
     text = '299 - "the URL postgres://web:hunter2@db\tis deprecated"'

@@ -10,7 +10,7 @@ from tests.support.cases.objects import apply
 from tests.support.fakes.api_server import unavailable
 from tests.support.for_each import for_each
 from tests.support.harnesses.operation import cron_job
-from tests.support.harnesses.reconciler import SCALE, ReconcilerHarness
+from tests.support.harnesses.reconciler import SCALE, ReconcilerHarness, without_safeguards
 from tests.support.objects.builders import workload
 
 
@@ -58,6 +58,7 @@ async def test_an_autoscaler_changes_the_number_of_replicas_again() -> None:
     assert "Change ScaledObject queue instead." in of_keda
 
 
+@without_safeguards
 async def test_autoscalers_that_cannot_be_listed_are_reported_to_be_unknown() -> None:
     harness = ReconcilerHarness(action=SCALE)
     harness.cluster.faults["select"].append(unavailable())

@@ -60,7 +60,7 @@ async def propose(
     \b
       kubectl countersign propose "kubectl rollout restart deployment/web"
       kubectl countersign propose "scale deployment web to 5 replicas" --wait
-      kubectl countersign propose --rollback-on-failure \\
+      kubectl countersign propose \\
           "kubectl set env deploy/web A=1 && scale deployment web to 5 replicas"
       kubectl countersign propose --operation Scale --target deployment/web \\
           --with replicas=5

@@ -329,11 +329,11 @@ async def cancel(
     *,
     message: Message = None,
     roll_back: Annotated[
-        bool, typer.Option("--roll-back", help="Also run the rollback that was approved.")
+        bool, typer.Option("--roll-back", help="Run the approved rollback now.")
     ] = False,
     keep: Annotated[
         bool,
-        typer.Option("--keep", help="End the observation of a healthy change as a success."),
+        typer.Option("--keep", help="Leave the changes in place, and end the request now."),
     ] = False,
     _yes: Annotated[
         bool, typer.Option("--yes", "-y", help="Has no effect, because cancel does not ask.")
@@ -342,12 +342,13 @@ async def cancel(
     """Cancel a request, stop it, or end its observation.
 
     The requester and anyone who can approve the request can cancel it. Cancellation is permanent.
-    Changes that were already made remain, unless you add --roll-back, or you proposed the request
-    and a policy requires its rollback. To revert them later, use kubectl countersign undo.
+    A running request starts no further step. If its plan has a rollback, the changes so far are
+    still observed, and are rolled back if they do harm. If you proposed the request and a policy
+    requires its rollback, that runs immediately. Without a rollback, the changes remain.
 
-    While a change is observed, an approver of its risk can add --keep. If all steps are complete
-    and nothing shows harm, the request then succeeds without being verified. Without --keep, it
-    fails. Either way, the change keeps its hold.
+    To decide now, add --roll-back, or as an approver of its risk, --keep. Both also work after a
+    plain cancellation, and --keep stops a running rollback. If all steps are complete and nothing
+    shows harm, --keep lets the request succeed without being verified.
     """
     from countersign.api.phase import MOVING
     from countersign.client import api, proposals
@@ -362,8 +363,13 @@ async def cancel(
     if request.phase not in MOVING:
         screen.print((request.key, "bold"), " is cancelled.")
         return
-    what = "being stopped, and succeeds if nothing shows harm" if keep else "being stopped"
-    what = "being stopped and rolled back" if request.cancel_rolls_back else what
+    what = {
+        "roll back": "being stopped and rolled back",
+        "observe": "being stopped. Its changes are still observed, and rolled back if they do harm",
+        "leave": "being stopped, and its changes stay in place",
+    }[request.response_to_cancellation or "leave"]
     screen.print((request.key, "bold"), f" is {what}.")
     follow = api.command_on(request, "wait")
     screen.info("To see what it has done: ", (follow, "cyan"))
+    if request.can_roll_back:
+        screen.info("To decide now, run the command again with --roll-back or --keep.")

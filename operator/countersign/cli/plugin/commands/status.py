@@ -85,7 +85,6 @@ def _lines(found: Installation, options: str) -> Iterator[Line]:
     for text in (*found.missing_features, *found.unseen):
         yield line((text, "dim"))
     yield from _only_warning(found.protected.get("warn", ()))
-    yield from _without_rollback(found.without_rollback)
 
 
 def _only_warning(namespaces: Sequence[str]) -> Iterator[Line]:
@@ -96,16 +95,6 @@ def _only_warning(namespaces: Sequence[str]) -> Iterator[Line]:
             f"Namespace {_shortened(namespaces)} only warns of direct changes. To reject them, set "
             "the chart value protection.mode to refuse, or run protect without --warn."
         )
-
-
-def _without_rollback(namespaces: Sequence[str]) -> Iterator[Line]:
-    """Yield the advice on a rollback. Its lack is the default, and so is no problem."""
-    from countersign.client.installation.rollback_default import advice, rollback_policy
-
-    if namespaces:
-        yield line()
-        yield sentences(advice(_shortened(namespaces)))
-        yield from (line("  ", (text, "cyan")) for text in rollback_policy(namespaces[0]))
 
 
 def _protected(found: Installation) -> str:

@@ -108,19 +108,20 @@ class RequestFields:
         ),
     ] = None
     rollback_on_failure: Annotated[
-        bool,
+        bool | None,
         typer.Option(
-            "--rollback-on-failure",
-            help="Include the rollback in the plan. If the change fails, it is rolled back "
-            "without another approval.",
+            "--rollback-on-failure/--no-rollback-on-failure",
+            help="Whether a failure rolls the change back without another approval. By default, "
+            "it does if the rollback is complete and known to be safe.",
+            show_default=False,
         ),
-    ] = False
+    ] = None
     observe_for: Annotated[
         str | None,
         typer.Option(
             metavar="DURATION",
-            help="With --rollback-on-failure: how long to watch for crash loops and lost "
-            "availability after the last step. Defaults to 2m; at most 1h.",
+            help="How long to watch for crash loops and lost availability after the last step. "
+            "Defaults to 2m; at most 1h.",
         ),
     ] = None
     verify_timeout: Annotated[
@@ -160,7 +161,7 @@ class RequestFields:
             "notBefore": self.not_before and _scheduled(self.not_before, datetime.now(UTC)),
             "incident": self.incident,
             "serviceAccountName": self.service_account,
-            "rollbackOnFailure": self.rollback_on_failure or None,
+            "rollbackOnFailure": self.rollback_on_failure,
             "observeFor": None if self.observe_for is None else _observation(self.observe_for),
             "verify": None
             if self.verify_timeout is None

@@ -49,6 +49,7 @@ def period_of(journal: Journal, since: datetime) -> Period:
         {entry.step: entry.started_at for entry in journal.progress.steps},
         has_rollback=plan.has_rollback,
         is_required=plan.has_rollback and bool(plan.safeguards.rollback_required),
+        is_careful=plan.has_careful_rollback,
     )
 
 

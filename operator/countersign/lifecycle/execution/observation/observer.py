@@ -25,6 +25,7 @@ from countersign.lifecycle.execution.observation.poll_targets import (
     TargetPoll,
     poll_once_more,
     poll_targets,
+    unobserved_outage,
 )
 from countersign.lifecycle.execution.observation.url_watch import url_watches
 from countersign.lifecycle.execution.watch.decision import Ending, Interruption
@@ -44,7 +45,7 @@ class Observation:
     def __init__(self, execution: Execution, action: Observe) -> None:
         self._execution, self._action = execution, action
         self._journal, self._clock = execution.journal, execution.clock
-        self._plan = execution.journal.plan
+        self._plan, self._stop = execution.journal.plan, execution.present_stop
         self._since = execution.journal.progress.observed_since or execution.clock.now()
         applied = execution.journal.progress.in_effect
         is_observed = action.health_period or action.stay_up
@@ -66,17 +67,20 @@ class Observation:
             urls=(url.observe(self._since, self._record) for url in self._urls),
             controllers=[follow_controllers(execution)],
         )
-        ending: Ending[None] = await watch(execution, Stage.OBSERVATION, sources=sources)
+        ending: Ending[None] = await watch(
+            execution, Stage.OBSERVATION, sources=sources, stop=self._stop
+        )
         if self._plan.safeguards.has_checks and not isinstance(ending, Interruption):
             await self._poll_after_checks()
-        if journal.progress.awaited_steps and not execution.stop.is_set():
+        if journal.progress.awaited_steps and not self._stop.is_set():
             _reopen_failed_checks(journal)
             return
         is_stopped = ending is Interruption.STOPPED
         failure = await self._stopped(f"it was {execution.stop.reason}") if is_stopped else ending
         if isinstance(failure, Problem):
             journal.fail(failure)
-        journal.end_observation()
+        if not is_stopped:  # After a plain cancellation, the observation goes on.
+            journal.end_observation()
 
     async def _poll_after_checks(self) -> None:
         """Read the targets once more if URL or metric checks have outlasted the observation period.
@@ -179,7 +183,7 @@ class Observation:
         The workload has to stay stopped while a command may still be running, such as a migration.
         """
         plan, progress = self._plan, self._journal.progress
-        if self._execution.stop.is_set() or command_may_still_run(plan, progress):
+        if self._stop.is_set() or command_may_still_run(plan, progress):
             return None
         to_start = {step.described for step in plan.steps[len(progress.steps) :] if step.scales_up}
         for name in sorted(to_start.intersection(stopped_workloads(plan, progress))):
@@ -228,6 +232,8 @@ class Observation:
             if down.is_tried or change.writes or not change.configuration:
                 return Problem(Cause.UNHEALTHY, down.message)
             return Problem(Cause.UNTRIED, down.message)
+        if outage := await unobserved_outage(self._execution):
+            return outage
         finding = conclusion([*seen.record_evidence(), STILL_IN_EFFECT])
         period = format_duration(self._action.period)
         observed = clip(f"Observed for {period}: {finding.message}", VALUE_LIMIT)

@@ -6,13 +6,13 @@ import asyncio
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 
-from countersign.api.causes import Cause, Problem
+from countersign.api.causes import Cause, Problem, Symptom
 from countersign.errors import ApiError
 from countersign.evidence.baseline import with_snapshot, with_starting_pods, without_trouble
 from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads
-from countersign.evidence.neighbors import lost_neighbors
+from countersign.evidence.neighbors import lost_neighbors, outage_message
 from countersign.evidence.net_change import watched_steps
 from countersign.evidence.pod_state import STEADY
 from countersign.evidence.reader import Evidence, QuietWorkloads
@@ -44,9 +44,13 @@ from countersign.lifecycle.execution.observation.other_writers import (
 from countersign.lifecycle.execution.watch.decision import Ending
 from countersign.lifecycle.execution.watch.loop import Sources, watch
 from countersign.lifecycle.execution.watch.stages import Stage
-from countersign.operations.impact.affected_workloads import existing_workloads, untouched_workloads
+from countersign.operations.impact.affected_workloads import (
+    all_affected,
+    existing_workloads,
+    untouched_workloads,
+)
 from countersign.operations.model.outcome import Progress
-from countersign.operations.model.plan import MAX_NAMES, VALUE_LIMIT
+from countersign.operations.model.plan import MAX_AFFECTED, MAX_NAMES, VALUE_LIMIT
 from countersign.text.untrusted import clip
 
 _NAME_LIMIT = 253
@@ -268,7 +272,33 @@ async def record_lost_neighbors(execution: Execution) -> None:
         lost = await lost_neighbors(api, journal.workloads)
     except ApiError:
         return  # The later check looks again.
-    journal.update(outages=tuple(clip(name, _NAME_LIMIT) for name in lost[:MAX_NAMES]) or None)
+    journal.update(outages=_stored_names(lost))
+
+
+async def unobserved_outage(execution: Execution) -> Problem | None:
+    """Return the harm if an affected workload beyond the observed ones has no ready pod left."""
+    journal, lost = execution.journal, list[str]()
+    entries = [entry for _, entry in all_affected(journal.plan) if entry.unobserved == "TooMany"]
+    if not entries:
+        return None
+    names = {entry.name for entry in entries}
+    lists_all = all(len(step.affects or ()) < MAX_AFFECTED for step in journal.plan.steps)
+    api = execution.cluster.acting_as(journal.request.service_account)
+    for pause in (timedelta(), STEADY):  # As for any workload, the loss has to last.
+        await asyncio.sleep(pause.total_seconds())
+        try:
+            found = await lost_neighbors(api, journal.workloads)
+        except ApiError:
+            return None  # The health is unknown anyway, because they are not observed.
+        affected = (name for name in found if name in names or not lists_all)
+        if not (lost := [name for name in affected if not pause or name in lost]):
+            return None
+    journal.update(outages=_stored_names(lost))
+    return Problem(Cause.UNHEALTHY, outage_message(lost), symptom=Symptom(workload=lost[0]))
+
+
+def _stored_names(names: Sequence[str]) -> tuple[str, ...] | None:
+    return tuple(clip(name, _NAME_LIMIT) for name in names[:MAX_NAMES]) or None
 
 
 async def count_untouched_workloads(execution: Execution) -> None:

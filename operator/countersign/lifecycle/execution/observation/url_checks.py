@@ -26,7 +26,8 @@ async def check_urls_at_the_end(execution: Execution) -> None:
     These rounds decide nothing. Raises ``TakenOverError``.
     """
     journal, now = execution.journal, execution.clock.now()
-    stop = execution.stop.of_rollback if journal.progress.rollback else execution.stop
+    signal = execution.stop
+    stop = signal.of_rollback if journal.progress.rollback else signal.of_observation
     current = {url.name for url in readings_of(journal.current).urls if url.is_current}
     urls = [url for url in url_watches(execution) if url.needs_last_round(current)]
     if not urls or stop.is_set():

@@ -13,6 +13,7 @@ from typing import Any
 from countersign.api.causes import Cause, Failure
 from countersign.api.progress import Improvement
 from countersign.api.url_progress import UrlProgress
+from countersign.cluster.metadata import Workload
 from countersign.errors import ApiError, RejectedError
 from countersign.evidence.changed_workloads import changed_workloads
 from countersign.evidence.leftovers import command_may_still_run
@@ -41,20 +42,22 @@ _MESSAGE = "A failure has occurred. Checking whether the change has helped befor
 async def choose_spared_steps(execution: Execution) -> None:
     """Record in the journal which workloads have improved, and which steps are spared for them.
 
-    No step is spared after a cancellation, a metric that shows harm, or a failed wait for another
+    No step is spared after ``--roll-back``, a metric that shows harm, or a failed wait for another
     object. Raises ``TakenOverError``.
     """
-    journal, stop = execution.journal, execution.stop
+    journal, stop = execution.journal, execution.stop.of_observation
     failure, improved = journal.progress.failure, tuple[Improvement, ...]()
     if failure and _may_spare_steps(journal, failure) and not stop.is_set():
         choice = _ChoiceOfSparedSteps(execution, failure)
-        ending = await watch(execution, Stage.OTHER, choice.result())
+        ending = await watch(execution, Stage.OTHER, choice.result(), stop=stop)
         improved = ending.result if isinstance(ending, Done) else ()
     journal.update(improved=improved)
 
 
 def _may_spare_steps(journal: Journal, failure: Failure) -> bool:
     """Whether this kind of failure allows the rollback to spare steps at all."""
+    if journal.progress.outages:  # The pods that it compares do not show this harm.
+        return False
     # A worse URL rolls everything back, unless another request may be to blame.
     if worse := _worse_urls(journal):
         return all(url.other_request for url in worse)
@@ -173,14 +176,18 @@ class _ChoiceOfSparedSteps:
         since = journal.progress.observed_since or journal.clock.now()
         await poll(evidence, journal, changes, period_of(journal, since))
         is_timeout = self.failure.may_be(Cause.TIMEOUT, Cause.WAIT_FAILED)
-        timed_out = workload_of(plan.steps[index]) if is_timeout and index is not None else None
+        blamed = workload_of(plan.steps[index]) if is_timeout and index is not None else None
+        # Between two crashes, a poll can miss what has failed the request.
+        symptom = self.failure.symptom if plan.safeguards.rollback_by_default else None
+        if blamed is None and symptom and symptom.workload:
+            blamed = Workload.parse(symptom.workload)
         urls = checked_urls(plan, journal.progress) if _urls_outweigh(journal, self.failure) else []
         return SparedSteps(
             plan,
             applied,
             changes,
             evidence,
-            timed_out,
+            blamed,
             command_may_still_run=command_may_still_run(plan, journal.progress),
             needs_earned_gain=bool(plan.safeguards.rollback_required or _worse_urls(journal)),
             better_url=next((url.name for url in proving_urls(urls)), None),

@@ -6,6 +6,7 @@ import asyncio
 from collections.abc import Coroutine
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 import structlog
@@ -14,7 +15,7 @@ from countersign.api.causes import Problem
 from countersign.api.command_output import CommandOutput
 from countersign.api.conditions import STOPPED
 from countersign.api.progress import Reversal
-from countersign.cluster.interface import JsonObject, Printed
+from countersign.cluster.interface import Printed
 from countersign.errors import (
     ApiError,
     CountersignError,
@@ -37,6 +38,7 @@ from countersign.lifecycle.execution.observation.other_writers import (
     record_failed_verification,
 )
 from countersign.lifecycle.execution.steps.crash_recovery import CrashRecovery
+from countersign.lifecycle.execution.steps.old_values import save_old_values
 from countersign.lifecycle.execution.steps.running_step import RunningStep
 from countersign.lifecycle.execution.steps.step_failures import StepFailures
 from countersign.lifecycle.execution.steps.verification_progress import verify_and_report
@@ -47,7 +49,6 @@ from countersign.operations.impact.affected_workloads import affected_by
 from countersign.operations.model.outcome import Outcome, Progress
 from countersign.operations.model.plan import VALUE_LIMIT, PlanStep
 from countersign.operations.objects.output import labelled
-from countersign.operations.reverse.saved_values import SavedValues
 from countersign.text.untrusted import clip
 from countersign.timing.stopping import StoppedError, unless_stopped
 
@@ -277,22 +278,12 @@ class StepRunner:
             journal.note(StepRef(index), overwritten=True)
             raise
 
-    async def _save_old_values(self, live: JsonObject) -> None:
-        """Save the ConfigMap values that a step replaces, so that a rollback can restore them."""
-        journal, saved = self._journal, SavedValues.of(self._step.planned.undo)
-        if saved is None:
-            return
-        owner = journal.request.metadata
-        self._step.note(copy_uid=await saved.save(self._step.api, live, owner.name, owner.uid))
-        await journal.checkpoint(
-            messages.starting_message(journal.plan, self._ref, self._step.planned)
-        )
-
     async def _execute(self, step: PlanStep) -> Outcome:
         """Run the operation, and record its outcome. A stamped change is not repeated."""
         if self._stop.is_set():
             raise RejectedError(STOPPED, f"it was {self._stop.reason}")
-        context = replace(self._journal.context(self._ref), save_old_values=self._save_old_values)
+        save = partial(save_old_values, self._step)
+        context = replace(self._journal.context(self._ref), save_old_values=save)
         output = ""
         execution = step.operation.execute(self._step.api, step.planned, context)
         try:

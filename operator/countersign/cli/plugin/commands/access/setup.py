@@ -270,19 +270,6 @@ async def _prepare(
         raise ClientError(f"{error} {_instead(namespace, grants, live)}") from error
     for each in dict.fromkeys(summary):
         screen.info(each)
-    if (grants.allow or grants.resources) and not only_print:
-        await _advise_rollback(screen, client)
-
-
-async def _advise_rollback(screen: Screen, client: Client) -> None:
-    """Say so if failed changes stay in the namespace, and show the policy that changes that."""
-    from countersign.client.installation.rollback_default import advice, rollback_policy
-    from countersign.client.policies import policies_in
-
-    policies = await policies_in(client, client.namespace)
-    if policies is not None and not any(each.require.rollback_on_failure for each in policies):
-        screen.info(advice(client.namespace))
-        screen.example(rollback_policy(client.namespace))
 
 
 def _notes(namespace: str, grants: Grants, account: JsonObject | None) -> list[str]:

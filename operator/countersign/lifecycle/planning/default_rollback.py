@@ -1,0 +1,110 @@
+"""Decides whether a request that does not ask for a rollback gets one.
+
+No one has chosen this rollback, so it must be complete, and going back must be known to be safe.
+Restoring half of a plan, or the old version of a database, can cause an outage.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.cluster.interface import JsonObject
+from countersign.cluster.objects import listed, part
+from countersign.lifecycle.planning.dependencies import pod_spec_of
+from countersign.operations.impact.affected_workloads import (
+    all_affected,
+    can_fail_after_a_change,
+    has_something_to_observe,
+)
+from countersign.operations.impact.controlled_objects import is_custom
+from countersign.operations.model.no_rollback import DETAIL_LIMIT, NoRollback, Obstacle
+from countersign.operations.model.operation import Draft
+from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.reverse.outlook import steps_without_rollback
+from countersign.schema.notices import Notice
+from countersign.text.untrusted import clip
+
+_LASTING_VOLUMES = {"persistentVolumeClaim", "hostPath"}
+
+
+def obstacle_to_rollback(
+    request: ApprovalRequest, plan: Plan, drafts: Sequence[Draft], warnings: Sequence[Notice]
+) -> NoRollback | None:
+    """Return the first reason against the default rollback; None if the plan shows none.
+
+    ``warnings`` are those of the plan's rollback. So a plan without one can still pass, and is
+    asked again once it has one.
+    """
+    return next(_obstacles(request, plan, drafts, warnings), None)
+
+
+def _obstacles(
+    request: ApprovalRequest, plan: Plan, drafts: Sequence[Draft], warnings: Sequence[Notice]
+) -> Iterator[NoRollback]:
+    if request.spec.undoes or any(step.operation.restores_revision for step in plan.steps):
+        yield NoRollback(reason=Obstacle.UNDO)
+    for index, (step, draft) in enumerate(zip(plan.steps, drafts, strict=True)):
+        if step.stays_applied and (reason := _against_step(step, draft, plan.steps[index + 1 :])):
+            yield NoRollback(reason=reason, step=index)
+    if has_something_to_observe(plan) and not request.spec.verify.under(plan.safeguards).enabled:
+        yield NoRollback(reason=Obstacle.NOT_VERIFIED)
+    if not can_fail_after_a_change(plan):
+        yield NoRollback(reason=Obstacle.NOTHING_WATCHED)
+    if any(entry.unobserved for _, entry in all_affected(plan)):
+        yield NoRollback(reason=Obstacle.UNOBSERVED)
+    for warning in warnings:
+        yield NoRollback(reason=Obstacle.INCOMPLETE, detail=clip(warning.text, DETAIL_LIMIT))
+    yield from _lack_of_reverse(plan)
+
+
+def _lack_of_reverse(plan: Plan) -> Iterator[NoRollback]:
+    """Yield the steps that would outlast the rollback, or that it would have nothing to do."""
+    # A removed password is saved only by a plan that has a rollback.
+    gets_reverse = [] if plan.safeguards.rollback else [s for s in plan.steps if s.removes_password]
+    for index in steps_without_rollback(plan):
+        if not (plan.steps[index].is_test or plan.steps[index] in gets_reverse):
+            yield NoRollback(reason=Obstacle.NO_REVERSE, step=index)
+    if not (gets_reverse or any(step.undo and step.changes for step in plan.steps)):
+        yield NoRollback(reason=Obstacle.NO_REVERSE)
+
+
+def _against_step(step: PlanStep, draft: Draft, later: Sequence[PlanStep]) -> Obstacle | None:
+    """Return why it is not known to be safe to roll back a plan with this step, if so."""
+    applies = {
+        Obstacle.PROGRAM: step.runs_program,
+        Obstacle.NODE: step.target.kind == "Node",
+        Obstacle.DELETION: step.is_deletion or step.operation.removes_pod,
+        Obstacle.CUSTOM_KIND: is_custom(step),
+        Obstacle.STORED_DATA: _changes_image_with_data(draft),
+        Obstacle.STOP: _leaves_stopped(step, later),
+    }
+    return next((reason for reason, holds in applies.items() if holds), None)
+
+
+def _changes_image_with_data(draft: Draft) -> bool:
+    """Whether a step gives another image to pods whose files outlast them."""
+    before, after = _pod_spec(draft.live), _pod_spec(draft.after or draft.live)
+    volumes = (volume for spec in (before, after) for volume in listed(spec, "volumes"))
+    has_data = draft.target.kind == "StatefulSet" or any(_LASTING_VOLUMES & {*v} for v in volumes)
+    # An operation without a dry run of the whole object only has its changes.
+    names_image = any(change.field.endswith(".image") for change in draft.changes)
+    return has_data and (names_image or _images(before) != _images(after))
+
+
+def _pod_spec(live: JsonObject | None) -> JsonObject:
+    return pod_spec_of(part(live, "spec", "jobTemplate") or live)
+
+
+def _images(spec: JsonObject) -> set[str]:
+    containers = (*listed(spec, "containers"), *listed(spec, "initContainers"))
+    return {container.get("image", "") for container in containers}
+
+
+def _leaves_stopped(step: PlanStep, later: Sequence[PlanStep]) -> bool:
+    """Whether a step stops a workload or suspends a CronJob, and no later one reverses that."""
+    same = [other for other in later if other.target.key == step.target.key]
+    if step.scales_to_zero:
+        return not any(other.scales_up for other in same)
+    switches = [c.after for s in (step, *same) for c in s.in_full if c.field == "spec.suspend"]
+    return step.target.kind == "CronJob" and switches[-1:] == ["true"]
