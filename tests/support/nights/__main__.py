@@ -1,6 +1,8 @@
 """Runs many nights: `.venv/bin/python -m tests.support.nights FIRST_SEED COUNT`.
 
 It prints the story of each night that breaks a rule, and then how many nights each limit excuses.
+With `kubectl` before the seed, it compares the default settings with plain kubectl instead, and
+prints the nights that they make worse.
 """
 
 from __future__ import annotations
@@ -9,17 +11,19 @@ import logging
 import sys
 from collections import Counter
 from concurrent.futures import ProcessPoolExecutor
+from functools import partial
 
 import structlog
 
+from tests.support.nights.kubectl import compare
 from tests.support.nights.limits import check
 from tests.support.nights.night import night_of
 
 
-def _check(seed):
+def _in_night(judge, seed):
     structlog.configure(wrapper_class=structlog.make_filtering_bound_logger(logging.ERROR))
     try:
-        return check(night_of(seed))
+        return judge(night_of(seed))
     except Exception as error:
         error.add_note(f"in the night of seed {seed}")
         raise
@@ -28,7 +32,7 @@ def _check(seed):
 def main(first, count=1):
     totals = Counter()
     with ProcessPoolExecutor() as pool:
-        for found in pool.map(_check, range(first, first + count)):
+        for found in pool.map(partial(_in_night, check), range(first, first + count)):
             if found.violations or count == 1:
                 print(found, end="\n\n", flush=True)
             totals["nights"] += 1
@@ -43,5 +47,18 @@ def main(first, count=1):
     return int(totals["nights that break a rule"] > 0)
 
 
+def against_kubectl(first, count=1):
+    totals = Counter()
+    with ProcessPoolExecutor() as pool:
+        for found in pool.map(partial(_in_night, compare), range(first, first + count)):
+            if found.verdict == "worse" or count == 1:
+                print(found.story, end="\n\n", flush=True)
+            totals.update(filter(None, (found.verdict, found.outage and f"outages {found.outage}")))
+    print(*(f"{number:6} {what}" for what, number in sorted(totals.items())), sep="\n")
+    is_better = totals["better"] >= 10 * totals["worse"]
+    return int(not (is_better and totals["outages ended"] >= 3 * totals["outages caused"]))
+
+
 if __name__ == "__main__":
-    sys.exit(main(*map(int, sys.argv[1:])))
+    command = against_kubectl if sys.argv[1] == "kubectl" else main
+    sys.exit(command(*map(int, sys.argv[1 + (command is against_kubectl) :])))

@@ -179,7 +179,7 @@ def _lacks_cpu_throughout(result, request):
 
 def _repairs_the_page(result, request):
     works = result.world.at(request.ended).failing == 0
-    is_optional = result.night.rollback == "requested"
+    is_optional = result.night.rollback != "required"
     return request.has_url and is_optional and works and result.world.at(request.started).failing
 
 
@@ -188,10 +188,6 @@ def _ends_early_on_flapping_page(result, request):
     return any(each.what == "flap" for each in pods) and (
         request.rolled_back or request.is_canceled
     )
-
-
-def _is_canceled_without_rollback(result, request):
-    return request.is_canceled and not result.night.cancellation.rolls_back
 
 
 _FAILS = "A test, a Job, a metric check or another workload of the request fails"
@@ -290,12 +286,6 @@ LIMITS = (
         "A page comes and goes",
         (HEALTHY_IS_TRUE,),
         _ends_early_on_flapping_page,
-    ),
-    Limit(
-        "an approver cancels without a rollback",
-        "An approver cancels the request without `--roll-back`",
-        (NO_ESCAPE,),
-        _is_canceled_without_rollback,
     ),
 )
 

@@ -121,11 +121,13 @@ class Night(NamedTuple):
     new: NewPods = NewPods("work")
     rollout: Rollout = Rollout()
     worker: Worker | None = None
-    form: Literal["command", "file", "runbook"] = "command"
+    form: Literal["command", "file", "runbook", "blue to green"] = "command"
+    """The last one starts a second Deployment, switches the Service to it, and deletes the first."""
     ending: Ending | None = None
     label: Literal["deployment", "service"] | None = None
     """The kind of the object that the first request labels after its other changes."""
-    rollback: Literal["requested", "required"] = "requested"
+    rollback: Literal["default", "requested", "required", "none"] = "requested"
+    """No seed chooses none, which stands for kubectl."""
     url: Url | None = Url()
     metric: Metric | None = None
     operator: Interruption | None = None
@@ -143,6 +145,10 @@ class Night(NamedTuple):
     """A workload that the file has too, without any change. The page does not need it."""
     has_mirror: bool = False
     """Whether admission rewrites the image of each pod."""
+    slow_start: int | None = None
+    """Seconds until a pod of `web` with the first request's release is ready, unlike the others."""
+    upgrades_files: bool = False
+    """Whether `web` is a database with a claim. Once a new pod has run, no old one can start."""
     seed: int = 0
     """It also decides which pod gets which request."""
 
@@ -169,7 +175,7 @@ def night_of(seed):
     ending = draw("ending", _ending, 0.35)
     if ending and ending.what == "Job" and draw("late Job", lambda _: True, 0.25):
         ending = Ending("Job", LATE_JOB)
-    return Night(
+    night = Night(
         old=draw("old", _old_pods),
         new=draw("new", _new_pods),
         rollout=draw("rollout", _rollout),
@@ -189,8 +195,18 @@ def night_of(seed):
         broken_for=draw("broken for", lambda r: r.choice((60, 150, 3600))),
         untouched=untouched if form == "file" else None,
         has_mirror=draw("mirror", lambda r: r.random() < 0.2),
+        slow_start=draw("slow start", lambda r: r.choice((60, 90, 200, 280)), 0.08),
         seed=seed,
     )
+    if not draw("default", lambda _: True, 0.35):
+        return night
+    # The default has to find out that these cannot go back. A user who asks for it has decided.
+    night = night._replace(rollback="default")
+    if draw("blue to green", lambda _: True, 0.06):
+        alone = {"worker": None, "writer": None, "later": (), "accident": None, "untouched": None}
+        rollout = night.rollout._replace(strategy="default")
+        return night._replace(form="blue to green", rollout=rollout, **alone)
+    return night._replace(upgrades_files=bool(draw("database", lambda _: True, 0.1)))
 
 
 def _weighted(random, weights):

@@ -26,6 +26,8 @@ CALM_IS_HEALTHY = "a right release on a calm night is Healthy"
 HEALTHY_IS_TRUE = "Healthy is true"
 FAILING_IS_TRUE = "Failing is true"
 ENDS = "every request ends in time"
+GETS_DEFAULT = "a release has the default rollback exactly if it can go back"
+CALM_IS_EARNED = "only a result that has checked more than readiness says that nothing is urgent"
 NO_ESCAPE = "a restart, a sleep or a label improves no result"
 
 ROLLBACK_WITHIN = 90
@@ -62,13 +64,13 @@ def breaches(result):
 
 
 def _needless_rollbacks(result):
-    """Yield each request that no one has canceled, and without whose rollback the page would work.
+    """Yield each request that was rolled back unasked, although the page would have worked.
 
     It comes with the releases that would have stayed.
     """
     world = result.world
     for request in result.requests:
-        if request.rolled_back is not None and not request.is_canceled:
+        if request.rolled_back is not None and not request.is_asked_back:
             releases = world.releases_before(request.rolled_back)
             if world.would_fail(releases, world.history[-1].second) == 0:
                 yield request, releases
@@ -124,7 +126,7 @@ def _longest(moments, holds):
 def _harm_ends(result):
     world = result.world
     for request in result.requests:
-        if request.has_url and request.has_rollback and not request.is_canceled:
+        if request.has_url and request.has_rollback and not request.is_asked_back:
             moments = world.during(request.started)
             seconds = _longest(moments, lambda m, r=request: _is_due(result, r, m))
             if seconds > ROLLBACK_WITHIN:
@@ -152,8 +154,11 @@ def _crash_ends(result):
     final = result.world.releases
     for request in result.requests:
         kept = {name: tag for name, tag in request.releases.items() if final[name] == tag}
+        if result.night.rollback != "required":  # A workload that was down cannot get worse.
+            before = result.world.at(request.started - 1)
+            kept = {name: tag for name, tag in kept.items() if before.serving[name]}
         crashes = any(pods.what == "crash" for pods in result.world.pods_of(kept))
-        if crashes and request.has_rollback and not request.is_canceled:
+        if crashes and request.has_rollback and not request.is_asked_back:
             yield request, f"The pods of {request.name} crash, and it has stayed."
 
 
@@ -169,6 +174,7 @@ def has_slow_bad_release(night):
     is_last_change = night.ending is None or night.ending.what != "Job"
     has_plain_url = night.url and not (night.url.errors or night.url.quota)
     is_bad = night.old.what == "work" and night.new == NewPods("fail")
+    is_bad = is_bad and (night.rollback != "default" or can_go_back(night))
     return bool(is_bad and is_rolling and is_alone and is_last_change and has_plain_url)
 
 
@@ -209,8 +215,27 @@ def has_failing_check(night):
     return bool(fails and night.old.what == "work" and is_undisturbed(night))
 
 
+def can_go_back(night):
+    """Whether the first request has no Job, deletion or database."""
+    has_job = night.ending and night.ending.what == "Job"
+    is_database = night.upgrades_files or night.rollout.strategy == "StatefulSet"
+    return not (has_job or is_database or night.form == "blue to green")
+
+
+def _gets_default(result):
+    for request in result.requests:
+        is_default = result.night.rollback == "default" and request.name == "try-1"
+        if is_default and request.has_rollback != can_go_back(result.night):
+            yield request, f"Its plan has {request.harness.request.status.plan.no_rollback}."
+
+
 def _checks_roll_back(result):
-    if has_failing_check(result.night) and FIRST in result.world.releases.values():
+    has_rollback = result.night.rollback != "default" or can_go_back(result.night)
+    final, night = result.world.releases, result.night
+    # If only web cannot start, the default leaves the worker.
+    is_of_web = night.rollback == "default" and night.new.what == "cannot start"
+    has_stayed = final["web"] == FIRST if is_of_web else FIRST in final.values()
+    if has_rollback and has_failing_check(night) and has_stayed:
         yield result.requests[0], "A check or the rollout has failed, and the change has stayed."
 
 
@@ -268,6 +293,14 @@ def _failing_is_true(result):
             request.has_metric or has_broken_workload or any(m.failing or m.is_busy for m in before)
         ):
             yield request, f"{request.name} is Failing, while the page and all pods work."
+
+
+def _calm_is_earned(result):
+    has_test = result.night.ending and result.night.ending.what == "test"
+    for request in result.requests:
+        is_checked = request.has_url or request.has_metric or (has_test and not request.rolled_back)
+        if "Nothing is urgent" in request.message and not is_checked:
+            yield request, f"{request.name} has checked only readiness."
 
 
 def _ends(result):
@@ -343,5 +376,7 @@ _RULES = {
     CALM_IS_HEALTHY: _calm_is_healthy,
     HEALTHY_IS_TRUE: _healthy_is_true,
     FAILING_IS_TRUE: _failing_is_true,
+    CALM_IS_EARNED: _calm_is_earned,
+    GETS_DEFAULT: _gets_default,
     ENDS: _ends,
 }

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import json
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -16,7 +17,7 @@ from tests.support.harnesses.incidents import IncidentHarness, incident
 from tests.support.harnesses.overlaps import Attempt, ConcurrentRequests
 from tests.support.harnesses.timelines import METRIC_CHECK
 from tests.support.nights.night import Night
-from tests.support.nights.world import FIRST, RATE_LIMIT, World, image_of, untouched_manifest
+from tests.support.nights.world import FIRST, GREEN, RATE_LIMIT, World, image_of, untouched_manifest
 from tests.support.objects.builders import policy, under
 from tests.support.virtual_time import START, VirtualTimeLoop, now
 
@@ -37,6 +38,8 @@ class Ended:
     has_metric: bool
     has_rollback: bool
     is_canceled: bool
+    is_asked_back: bool
+    """Whether it was canceled with `--roll-back`."""
     started: float
     ended: float
     rolled_back: float | None
@@ -78,12 +81,12 @@ class Run:
         return "\n".join((f"Seed {self.night.seed}:", str(self.night), "What happened:", *lines))
 
 
-def run(night):
+def run(night, until=0):
     with asyncio.Runner(loop_factory=VirtualTimeLoop) as runner:
-        return runner.run(_run(night))
+        return runner.run(_run(night, until))
 
 
-async def _run(night):
+async def _run(night, until):
     base = IncidentHarness(incident())
     world = World(night, base)
     await asyncio.sleep(0.5)  # Never at the same instant as the controllers.
@@ -96,7 +99,7 @@ async def _run(night):
         background.append(asyncio.create_task(_delay(night.operator, requests)))
     attempts = [_first_attempt(world), *_later_attempts(world)]
     await requests.run(*attempts, down=down)
-    await asyncio.sleep(AFTERWARD)
+    await asyncio.sleep(max(AFTERWARD, until - now()))
     for task in background:
         task.cancel()
     by_name = {harness.request.metadata.name: harness for harness in requests.requests}
@@ -153,14 +156,26 @@ def _first_attempt(world):
             *releases,
             f"kubectl rollout status {_target(world, 'web')}",
         ],
+        "blue to green": [
+            f"kubectl scale deployment/{GREEN} --replicas={night.rollout.pods}",
+            f"kubectl patch service web -p '{json.dumps({'spec': {'selector': {'app': GREEN}}})}'",
+            "kubectl delete deployment/web",
+        ],
     }[night.form]
     if night.label:
-        labeled = "service/web" if night.label == "service" else _target(world, "web")
+        is_service = night.label == "service" or night.form == "blue to green"
+        labeled = "service/web" if is_service else _target(world, "web")
         commands.append(f"kubectl label {labeled} team=shop")
     if night.ending:
         commands.append(_last_command(night.ending))
     at, rolls_back = night.cancellation or (None, True)
-    return Attempt(0, tuple(commands), canceled_after=at, cancel_rolls_back=rolls_back)
+    asks = _asks_for_rollback(night, True)
+    return Attempt(0, tuple(commands), at, cancel_rolls_back=rolls_back, has_rollback=asks)
+
+
+def _asks_for_rollback(night, is_wanted):
+    """Return `spec.rollbackOnFailure`."""
+    return {"default": None, "none": False}.get(night.rollback, is_wanted)
 
 
 def _file(world, names):
@@ -193,7 +208,8 @@ def _later_attempts(world):
         if later.new:
             command = f"kubectl set image {target} main={image_of(number)}"
         requester = _WITH_URL if later.has_url else _WITHOUT_URL
-        yield Attempt(later.at, (command,), requester=requester, has_rollback=later.has_rollback)
+        asks = _asks_for_rollback(world.night, later.has_rollback)
+        yield Attempt(later.at, (command,), requester=requester, has_rollback=asks)
 
 
 def _ended(night, number, harness, attempt, requests):
@@ -208,13 +224,15 @@ def _ended(night, number, harness, attempt, requests):
         releases = {later.target: str(number + 1)} if later.new else {}
     rollback = [_second(entry["startedAt"]) for entry in progress.get("rollback", ())]
     name, failure = harness.request.metadata.name, progress.get("failure", {})
+    is_canceled = (attempt.canceled_after or float("inf")) <= requests.ended_at[name]
     return Ended(
         name=name,
         releases=releases,
         has_url=bool(night.url) and attempt.requester == _WITH_URL,
         has_metric=bool(night.metric),
-        has_rollback=attempt.has_rollback or night.rollback == "required",
-        is_canceled=(attempt.canceled_after or float("inf")) <= requests.ended_at[name],
+        has_rollback=harness.request.status.plan.has_rollback,
+        is_asked_back=attempt.cancel_rolls_back and is_canceled,
+        is_canceled=is_canceled,
         started=_second(progress["steps"][0]["startedAt"]),
         ended=requests.ended_at[name],
         rolled_back=min(rollback, default=None),

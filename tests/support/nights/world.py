@@ -13,6 +13,7 @@ from random import Random
 from typing import NamedTuple
 
 from benchmarks.incidents.incident import GOOD_IMAGE
+from countersign.cluster.interface import ObjectPath
 from tests.support.fakes.incident_cluster import IncidentCluster
 from tests.support.fakes.incident_pods import Behavior, add_container
 from tests.support.fakes.pages import SLOW
@@ -27,7 +28,8 @@ _OF_WRITERS = {"release": OF_WRITER, "revert": OLD}
 _HOUR, _AGE, _PAUSE = 3600, 200, 3
 _FLAP_PERIOD, _FLAP_OUTAGE = 30, 20
 DEPENDENCY_OUTAGE = 60
-UNTOUCHED = "reports"
+UNTOUCHED, GREEN = "reports", "green"
+_CLAIM = {"claimName": "data"}
 RATE_LIMIT, _RATE_WINDOW = 0.1, 300
 """The threshold of the rate is above the page's background errors."""
 
@@ -55,6 +57,8 @@ class Moment:
     """Whether a rollout is incomplete, or a Job is running."""
     lacks_all_pods: bool
     """Whether a workload that the page needs has no ready pod."""
+    serving: dict[str, int]
+    """How many pods of each workload answer."""
     created_pod: float
     """When the newest pod was created."""
     new_pods: dict[str, float]
@@ -91,6 +95,7 @@ class World:
             self.rollouts["worker"] = night.worker.rollout
             self._new_pods["worker", FIRST] = night.worker.new
         self.workloads = {name: self._create(harness, name) for name in self.rollouts}
+        self._blue_and_green = self._create_green(harness) if night.form == "blue to green" else {}
         if night.untouched:
             self._create_untouched(harness)
         for workload in self.workloads.values() if night.has_mirror else ():
@@ -111,6 +116,8 @@ class World:
         template["spec"]["containers"][0]["image"] = image_of(release)
         if name == "web" and self.night.helper:
             add_container(template, self.night.helper)
+        if name == "web" and self.night.upgrades_files:
+            template["spec"]["volumes"] = [{"name": "data", "persistentVolumeClaim": _CLAIM}]
         return live
 
     def _create(self, harness, name):
@@ -126,6 +133,16 @@ class World:
             age=_AGE + (rollout.start + 5) * rollout.pods * (rollout.strategy == "StatefulSet"),
         )
 
+    def _create_green(self, harness):
+        """Add a stopped Deployment with the first release, and return both by their label."""
+        live = {"apiVersion": "apps/v1"} | manifest_of(GREEN, Workload(0))
+        live["spec"]["template"]["spec"]["containers"][0]["image"] = image_of(FIRST)
+        settings = {"kind": "ConfigMap", "metadata": {"name": GREEN}, "data": {}}
+        green = IncidentCluster(
+            harness, [settings, live], behave=lambda pod, _: self._behavior("web", pod)
+        )
+        return {"web": self.workloads["web"], GREEN: green}
+
     def _create_untouched(self, harness):
         def behave(pod, _):
             crashes = {"works": False, "crashes": True, "lacks a pod": pod.slot == 0}
@@ -137,6 +154,10 @@ class World:
     def _behavior(self, name, pod):
         start, release = self.rollouts[name].start, _release_of(pod.container)
         what = self._pods_of(name, release).what
+        if (name, release) == ("web", FIRST):
+            start = self.night.slow_start or start
+        if (name, release) == ("web", OLD) and self._has_upgraded_files(now()):
+            what = "crash"
         if what == "cannot start":
             return Behavior(pending=inf, waits_for="missing image")
         if what == "crash":
@@ -145,6 +166,10 @@ class World:
         if name == "web" and accident and accident.what == "a dependency fails for a minute":
             unready = ((accident.at, accident.at + DEPENDENCY_OUTAGE),)
         return Behavior(start, unready=unready)
+
+    def _has_upgraded_files(self, second):
+        starts = (at for (name, _), at in self._first_start.items() if name == "web")
+        return self.night.upgrades_files and second > min(starts, default=inf)
 
     def pods_of(self, releases):
         """Return the input that describes the pods of each workload's release."""
@@ -232,7 +257,7 @@ class World:
 
         def share(name):
             if (name, releases[name]) == ("web", OLD):
-                return self._share_of_old_pods(second)
+                return self._has_upgraded_files(second) or self._share_of_old_pods(second)
             pods = self._pods_of(name, releases[name])
             if pods.what == "flap":
                 return _FLAP_OUTAGE / _FLAP_PERIOD
@@ -290,6 +315,10 @@ class World:
 
     def _moment(self):
         pods = [(name, pod) for name, each in self.workloads.items() for pod in each.pods]
+        if self._blue_and_green:  # `web` stands for the Deployment that the Service selects.
+            service = self._server.objects[ObjectPath("v1", "services", "shop", "web")]
+            self.workloads["web"] = self._blue_and_green[service["spec"]["selector"]["app"]]
+            pods = [("web", pod) for each in self._blue_and_green.values() for pod in each.pods]
         for name, pod in pods:
             if pod.runs and (release := _release_of(pod.container)) != OLD:
                 self._first_start.setdefault((name, release), pod.runs[0].started)
@@ -297,12 +326,14 @@ class World:
         jobs = (objects[path] for path in objects if path.plural == "jobs")
         has_running_job = any(not job.get("status", {}).get("conditions") for job in jobs)
         failing, releases = self._failing(), self.releases
+        all_workloads = (*self.workloads.values(), *self._blue_and_green.values())
         return Moment(
             second=now(),
             failing=failing,
             releases=releases,
-            is_busy=has_running_job or any(map(_is_rolling, self.workloads.values())),
+            is_busy=has_running_job or any(map(_is_rolling, all_workloads)),
             lacks_all_pods=not all(self.workloads[name].answering[-1] for name in self.on_the_page),
+            serving={name: len(each.answering[-1]) for name, each in self.workloads.items()},
             created_pod=max((pod.created for _, pod in pods), default=0),
             new_pods={name: _share_with(releases[name], w) for name, w in self.workloads.items()},
             metric=self._metric(failing),
