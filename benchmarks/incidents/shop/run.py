@@ -56,7 +56,7 @@ def run(cluster: Cluster, scenario: Scenario, way: Way, *, details: bool) -> Res
                 if way == "kubectl":
                     outcome = _deploy(team, scenario, traffic)
                 else:
-                    statuses = _repair(team, scenario, traffic)
+                    statuses = _repair(team, scenario, way, traffic)
                     outcome = outcome_of(statuses[0])
             level = _final_level(traffic, scenario.expect.traffic or "up")
             shares = traffic.shares(began)[:-1]  # The last period is incomplete.
@@ -187,14 +187,14 @@ def _interfere(team: Team, scenario: Scenario, traffic: Traffic) -> None:
         _commands(team, meanwhile.commands)
 
 
-def _repair(team: Team, scenario: Scenario, traffic: Traffic) -> list[JsonObject]:
+def _repair(team: Team, scenario: Scenario, way: Way, traffic: Traffic) -> list[JsonObject]:
     """Return the final status of the repair, and of the second request if there is one."""
     names = ["repair"]
-    stage.approve(team, "repair", _spec(scenario, scenario.repair, scenario.file))
+    stage.approve(team, "repair", _spec(scenario, way, scenario.repair, scenario.file))
     _interfere(team, scenario, traffic)
     if scenario.meanwhile and scenario.meanwhile.request:
         names.append("second")
-        stage.approve(team, "second", _spec(scenario, scenario.meanwhile.request))
+        stage.approve(team, "second", _spec(scenario, way, scenario.meanwhile.request))
     for name in names:
         stage.wait_for_the_end(team, name)
     stage.until(
@@ -205,10 +205,14 @@ def _repair(team: Team, scenario: Scenario, traffic: Traffic) -> list[JsonObject
     return [team.request(name)["status"] for name in names]
 
 
-def _spec(scenario: Scenario, commands: Sequence[str], file: str | None = None) -> JsonObject:
+def _spec(
+    scenario: Scenario, way: Way, commands: Sequence[str], file: str | None = None
+) -> JsonObject:
     steps: list[JsonObject] = [{"action": " ".join(command.split())} for command in commands]
     if file:
         steps.append({"operation": {"type": "Apply", "apply": {"manifest": file}}})
+    if way == "countersign":
+        return {"steps": steps}
     return {
         "steps": steps,
         "verify": {"timeout": f"{scenario.timeout}s"},

@@ -16,7 +16,7 @@ from benchmarks.incidents.traffic import Level
 Outcome = Literal["verified", "unverified", "failed", "rolled back"]
 """The first two have succeeded. After ``failed``, the whole change is still applied."""
 Way = Literal["kubectl", "countersign", "url"]
-"""A pipeline, a request with a rollback, and that request under a policy with a URL check."""
+"""A pipeline, a request without any option, and one with a rollback and a policy's URL check."""
 WAYS: tuple[Way, ...] = get_args(Way)
 BUILT_IN = Path(__file__).with_name("incidents.yaml")
 _HOST_PORT = 9100
@@ -99,11 +99,12 @@ class Scenario(_Fields):
     before: Level = "up"
     """The traffic that the repair waits for."""
     repair: tuple[str, ...] = ()
-    """The steps of the request, which has a rollback."""
+    """The steps of the request."""
     file: str | None = None
     """A manifest that is applied after those steps."""
     timeout: int = rules.VERIFY_TIMEOUT
     observe_for: int = rules.OBSERVE_FOR
+    """Seconds. The way ``countersign`` has the default timeout and period instead of these two."""
     meanwhile: Meanwhile | None = None
     expect: Expectation
     known_limit: str | None = None
