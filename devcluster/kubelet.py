@@ -23,7 +23,7 @@ from kubernetes.utils import parse_quantity
 JsonObject = dict[str, Any]
 
 _MEMORY_NEEDED = {"example/checkout:2.0": "300Mi"}
-_ALWAYS_CRASHING = {"example/checkout:1.9"}
+_ALWAYS_CRASHING = {"example/checkout:2.1"}
 _FIRST_BACK_OFF, _LONGEST_BACK_OFF = 10, 300  # seconds
 
 

@@ -16,7 +16,7 @@ from playwright.sync_api import sync_playwright
 from devcluster import Cluster
 from devcluster.demo.cluster import demo_cluster
 from devcluster.demo.commands import check, run_command
-from devcluster.demo.steps import SHOW_RIGHT_FIX, STORY, WAIT_FOR_RIGHT_FIX, WAIT_FOR_WRONG_FIX
+from devcluster.demo.steps import SHOW_RIGHT_FIX, STORY, WAIT_FOR_BAD_RELEASE, WAIT_FOR_RIGHT_FIX
 from devcluster.demo.story import Action, Run, Say
 from devcluster.demo.terminal import Terminal
 from devcluster.system.signals import raise_on_signals
@@ -25,9 +25,9 @@ from devcluster.system.waiting import wait_until
 TOUR = Path(__file__).parents[1] / "docs/getting-started/tour.md"
 _FIRST, _LAST = "## The cluster", "## What's next"
 _PICTURES = {
-    WAIT_FOR_WRONG_FIX: ("old-release", "repair-rolled-back"),
     SHOW_RIGHT_FIX: ("more-memory", "repair-pending"),
     WAIT_FOR_RIGHT_FIX: ("more-memory", "repair-outcome"),
+    WAIT_FOR_BAD_RELEASE: ("new-release", "repair-rolled-back"),
 }
 """After which command to take a picture: the request that it shows, and the name of its files."""
 

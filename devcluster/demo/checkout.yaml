@@ -5,7 +5,6 @@ metadata:
   name: checkout
 spec:
   replicas: 3
-  strategy: {type: Recreate}
   selector:
     matchLabels: {app: checkout}
   template:

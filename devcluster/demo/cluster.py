@@ -20,7 +20,10 @@ from devcluster.programs.builder import build
 from devcluster.system.progress import spinner
 
 _NAMESPACE = "shop"
-_OPERATOR_ENV = {"COUNTERSIGN_APPROVER_GROUPS": '["sre", "owners", "sre-leads"]'}
+_OPERATOR_ENV = {
+    "COUNTERSIGN_APPROVER_GROUPS": '["sre", "owners", "sre-leads"]',
+    "COUNTERSIGN_OBSERVE_SECONDS": "5",
+}
 
 
 @contextmanager

@@ -13,16 +13,16 @@ _GET_PODS: Final = "kubectl get pods -l app=checkout --context=agent"
 SHOW_OUTAGE: Final = Run(_GET_PODS, shows=(r"(checkout-\S+ +0/1 +CrashLoopBackOff.*\s+){3}",))
 SHOW_RECOVERY: Final = Run(_GET_PODS, shows=(r"(checkout-\S+ +1/1 +Running.*\s+){3}",))
 
-PROPOSE_WRONG_FIX: Final = Run(
+PROPOSE_BAD_RELEASE: Final = Run(
     """\
-kubectl countersign propose --context=agent --name=old-release \\
-  --rollback-on-failure -d 'Checkout has been down since release 2.0.' \\
-  'kubectl set image deployment/checkout app=example/checkout:1.9'""",
-    shows=("shop/old-release proposed", "2.0 → 1.9", "Rolls back on failure"),
+kubectl countersign propose --context=agent --name=new-release \\
+  -d 'Release 2.1 needs less memory.' \\
+  'kubectl set image deployment/checkout app=example/checkout:2.1'""",
+    shows=("shop/new-release proposed", "2.0 → 2.1", "Rolls back on failure"),
 )
-WAIT_FOR_WRONG_FIX: Final = Run(
-    "kubectl countersign wait old-release --context=agent",
-    shows=(r"\Acheckout is still down", "exit code 1.*rolled back", r"Ready pods +0/3"),
+WAIT_FOR_BAD_RELEASE: Final = Run(
+    "kubectl countersign wait new-release --context=agent",
+    shows=(r"^checkout is healthy", "exit code 1.*rolled back", r"Ready pods +3/3 +3/3"),
     fails=True,
 )
 SHOW_IMAGE: Final = Run(
@@ -43,10 +43,7 @@ kind: ApprovalRequest
 metadata: {name: more-memory}
 spec:
   description: Checkout is down. All 3 pods are OOMKilled since release 2.0.
-  steps:
-  - action: kubectl set resources deployment/checkout --limits=memory=512Mi
-  rollbackOnFailure: true
-  observeFor: 10s
+  action: kubectl set resources deployment/checkout --limits=memory=512Mi
   requestedBy: agent
 EOF""",
         shows=("more-memory created",),
@@ -84,24 +81,9 @@ _STEPS: Final = (
         "The agent sees the outage, but cannot change anything. It has to propose.",
     ),
     Step(
-        "The wrong fix is rolled back",
+        "A repair ends the outage",
         (
-            Say("The agent proposes to return to the previous release, and Alice approves."),
-            PROPOSE_WRONG_FIX,
-            approve("old-release"),
-            Say(
-                "But 2.0 has migrated the database, so 1.9 crashes too. The operator gives it "
-                "three restarts, which take 30 seconds."
-            ),
-            WAIT_FOR_WRONG_FIX,
-            SHOW_IMAGE,
-        ),
-        "The operator rolled it back without another approval, and named the cause.",
-    ),
-    Step(
-        "The right fix ends the outage",
-        (
-            Say("The pods run out of memory. This time, the agent applies a manifest."),
+            Say("The pods run out of memory, so the agent proposes a higher limit."),
             *PROPOSE_RIGHT_FIX,
             Say("Alice can approve with plain kubectl too."),
             Run(
@@ -116,11 +98,23 @@ kubectl patch approval more-memory --context=alice --type=merge \\
         "Checkout is back.",
     ),
     Step(
+        "A bad release is rolled back",
+        (
+            Say("The next day, the agent proposes a release with the plugin, and Alice approves."),
+            PROPOSE_BAD_RELEASE,
+            approve("new-release"),
+            Say("But 2.1 crashes. The operator gives it three restarts, which take 30 seconds."),
+            WAIT_FOR_BAD_RELEASE,
+            SHOW_IMAGE,
+        ),
+        "The operator rolled it back without an option, a policy or another approval.",
+    ),
+    Step(
         "The result is on record",
         (
             Run(
                 "kubectl get approvals --context=alice",
-                shows=("old-release +Failed", "more-memory +Succeeded"),
+                shows=("new-release +Failed", "more-memory +Succeeded"),
             ),
             Run(
                 """\
@@ -144,7 +138,8 @@ STORY: Final = Story(
     introduction=(
         Say(
             "The control plane and the operator are real, and the pods are simulated. Each "
-            "context is a user: an AI agent, and Alice, who is on call."
+            "context is a user: an AI agent, and Alice, who is on call. To save time, changes are "
+            "observed for five seconds instead of two minutes."
         ),
     ),
     steps=_STEPS,
