@@ -234,7 +234,8 @@ class Planner:
     async def why_stale(self, request: ApprovalRequest, plan: Plan, now: datetime) -> str | None:
         """Return why a plan needs a new approval, such as a higher risk; None if it does not.
 
-        A fresh, plain plan for one object is not checked. Raises ``ApiError``.
+        A fresh plan for one object keeps its risk, unless a safeguard was asked for. Raises
+        ``ApiError``.
         """
         for step in plan.steps if request.spec.undoes else ():
             if step.operation != step.operation.as_reverse():  # An earlier release has planned it.
@@ -243,8 +244,14 @@ class Planner:
         is_fresh = now - plan.planned_at < _RISK_IS_CURRENT
         if planned is None or (is_fresh and not _needs_advance_check(plan)):
             return None
+        keeps_risk = is_fresh and len(plan.steps) == 1 and plan.one_action
         try:
-            (risk, why), deletes = await self._present_risk(request, plan)
+            builder, rollbacks = await self._dry_run_again(request, plan)
+            (risk, why), deletes = (
+                ((planned, ""), ())
+                if keeps_risk
+                else await self._present_risk(request, plan, builder, rollbacks)
+            )
         except StaleError as error:
             return str(error)
         except RejectedError as error:
@@ -254,20 +261,26 @@ class Planner:
             return f"The risk was {planned} when it was planned, and is {risk} now: {why}."
         return f"It would now also delete {deletes[0]}." if deletes else None
 
-    async def _present_risk(
+    async def _dry_run_again(
         self, request: ApprovalRequest, plan: Plan
-    ) -> tuple[Reason, tuple[str, ...]]:
-        """Dry-run a plan's steps again, and return their present risk with its reasons.
-
-        The second result names the data that the steps would now delete, although the plan does not
-        list it. Raises the errors of ``plan``, and ``StaleError`` if a step's changes differ from
-        the plan.
-        """
-        api = self._cluster.acting_as(request.service_account)
+    ) -> tuple[PlanBuilder, RollbackPlanner]:
+        """Raises the errors of ``plan``, and ``StaleError`` if a step has other changes now."""
         rollbacks = self._rollbacks(request, plan.safeguards)
+        api = self._cluster.acting_as(request.service_account)
         builder = PlanBuilder(api, rollbacks, is_sequence=plan.is_sequence)
         for step in plan.steps:
             await builder.add_again(request, step, must_match=_needs_advance_check(plan))
+        return builder, rollbacks
+
+    async def _present_risk(
+        self, request: ApprovalRequest, plan: Plan, builder: PlanBuilder, rollbacks: RollbackPlanner
+    ) -> tuple[Reason, tuple[str, ...]]:
+        """Return the present risk of a plan's repeated dry runs, with its reasons.
+
+        The second result names the data that the steps would now delete, although the plan does not
+        list it. Raises the errors of ``plan``, and ``StaleError``.
+        """
+        api = self._cluster.acting_as(request.service_account)
         if not builder.drafts:
             return (Risk.LOW, ""), ()
         async with self._measurements:

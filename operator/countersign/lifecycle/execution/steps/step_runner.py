@@ -92,7 +92,9 @@ class StepRunner:
                 await self._check_policies()
             if self._stop.is_set():
                 return None
-            has_new_baselines = await self._record_baselines()
+            has_new_baselines = await self._check_plan_and_record_baselines()
+            if self._stop.is_set():
+                return None
             if (step := await self._start()) is None:
                 return self._step.note(
                     state="Succeeded", changed=False, message=messages.NOTHING_LEFT
@@ -212,15 +214,28 @@ class StepRunner:
         """Raise an error if a policy forbids the step. A running request is only suspended."""
         approval, journal = self._execution.approval, self._journal
         if self._step.can_return_to_pending:
-            crash = self._crash_recovery
-            await approval.check_policies(journal.request, crash.has_begun)
-            # This repeats the dry runs of all steps, so it is left to the step that writes first.
-            if journal.writes_ahead or self._step.planned.changes:
-                await approval.check_plan(journal.request, journal.plan, crash.may_have_begun)
+            await approval.check_policies(journal.request, self._crash_recovery.has_begun)
             return
         reason = await approval.suspension(journal.request, self._stop)
         if reason is not None and not await self._crash_recovery.is_under_way(self._ref.index):
             raise SuspendedError(self._ref.index, reason)
+
+    async def _check_plan_and_record_baselines(self) -> bool:
+        """Raise ``StaleError`` for an outdated plan, and return whether baselines were recorded."""
+        journal, step = self._journal, self._step
+        # The check repeats the dry runs of all steps, so it is left to the step that writes first.
+        is_first = step.can_return_to_pending and not self._ref.is_rollback
+        if not (is_first and (journal.writes_ahead or step.planned.changes)):
+            return await self._record_baselines()
+        check = self._execution.approval.check_plan(
+            journal.request, journal.plan, self._crash_recovery.may_have_begun
+        )
+        # Both only read, so the first write need not wait for one after the other.
+        results = await asyncio.gather(check, self._record_baselines(), return_exceptions=True)
+        for result in results:
+            if isinstance(result, BaseException):
+                raise result
+        return bool(results[1])
 
     async def _record_baselines(self) -> bool:
         """Record the pod counts of the workloads before the first step, and return whether it did.
