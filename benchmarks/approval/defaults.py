@@ -99,7 +99,7 @@ def _is_observed(live: JsonObject) -> bool:
 @asynccontextmanager
 async def _team(cluster: Cluster, namespace: str) -> AsyncIterator[Team]:
     cluster.kubectl("create", "namespace", namespace)
-    cluster.kubectl("countersign", "setup", "-n", namespace, "--allow", "scale,env,patch")
+    cluster.kubectl("countersign", "setup", "-n", namespace, "--allow", "scale,env,label")
     admin, signer = Client(cluster, "admin"), Client(cluster, Countersign.user)
     async with admin.session, signer.session, asyncio.TaskGroup() as group:
         team = Team(admin, signer, namespace)

@@ -88,6 +88,12 @@ def _warms_up_slowly(result, request):
     return False
 
 
+def _starts_slowly_in_an_outage(result, request):
+    is_down = any(moment.lacks_all_pods for moment in _before_rollback(result, request))
+    is_slow = result.night.slow_start and request.name == "try-1"
+    return is_slow and is_down and result.night.rollback == "required"
+
+
 def _is_hit_by(*accidents):
     """Return whether the pods or the page have not recovered from an accident before a rollback."""
 
@@ -163,6 +169,10 @@ def _starts_in_an_outage(result, request):
     return any(moment.failing >= 1 / 2 for moment in moments)
 
 
+def _fails_in_part(result, request):
+    return 0 < max(m.failing for m in result.world.during(request.started, request.ended)) < 1 / 2
+
+
 def _is_delayed_at(result, second):
     operator = result.night.operator
     is_delayed = operator and operator.what == "is delayed"
@@ -218,6 +228,13 @@ LIMITS = (
         _URL,
     ),
     Limit(
+        "new pods start slowly under a required rollback",
+        "A slow start is rolled back",
+        _ROLLS_BACK,
+        _starts_slowly_in_an_outage,
+        _PODS,
+    ),
+    Limit(
         "a dependency or a node fails",
         _UNRELATED,
         _ROLLS_BACK,
@@ -266,6 +283,7 @@ LIMITS = (
         _overlaps_with_harm,
         _URL,
     ),
+    Limit("few requests fail", "Fewer than half of the requests", (NO_ESCAPE,), _fails_in_part),
     Limit("a request starts during an outage", _NO_BASELINE, _MISSES_HARM, _starts_in_an_outage),
     Limit("no CPU time for the baseline", _NO_BASELINE, (HARM_ENDS,), _lacks_cpu_for_baseline),
     Limit(

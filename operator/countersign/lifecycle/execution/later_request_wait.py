@@ -173,7 +173,8 @@ class _Wait:
             execution.outcomes.pop(StepRef(entry.step), None)
             if was_rolled_back:  # Its rollout has started again.
                 journal.note(StepRef(entry.step), verifying_since=None, updated_pods=None)
-        if not was_rolled_back:  # The pods of the replaced steps were last counted before the wait.
+        if not (was_rolled_back and are_values_back):
+            # The pods of the replaced steps were last counted before the wait.
             await poll_once_more(execution, self._since)
         # The rounds so far may have measured the later request.
         execution.early_series.clear()
