@@ -10,6 +10,7 @@ from collections.abc import Sequence
 
 import pytest
 
+from countersign.operations.model.safeguards import OBSERVE_SECONDS
 from devcluster import Cluster, Options, Source, start
 from devcluster.install import USERS_MANIFEST
 from tests.support.cluster import recommended_team
@@ -49,7 +50,7 @@ def main(arguments: Sequence[str]) -> int:
     statuses = {run(_FIRST)}
     with start(Options(Source.CURRENT, install=False)) as cluster:
         # The later check comes after web:late crashes.
-        install(cluster, later_check=38, teams=recommended_team.teams())
+        install(cluster, later_check=38, observe=0, teams=recommended_team.teams())
     # Most tests wait for containers, so they run concurrently. Those that keep both cores busy or
     # stop the operator cannot.
     ignored = (f"--ignore={file}" for file in (_FIRST, *_ALONE))
@@ -58,7 +59,9 @@ def main(arguments: Sequence[str]) -> int:
     return 0 if statuses - {pytest.ExitCode.NO_TESTS_COLLECTED} == {pytest.ExitCode.OK} else 1
 
 
-def install(cluster: Cluster, *, later_check: int, teams: dict | None = None) -> None:
+def install(
+    cluster: Cluster, *, later_check: int, observe: int = OBSERVE_SECONDS, teams: dict | None = None
+) -> None:
     """Install or upgrade the chart. `later_check` is the delay of the check whether a request helped."""
     cluster.kubectl("apply", "--filename", USERS_MANIFEST)
     cluster.kubectl(
@@ -70,7 +73,8 @@ def install(cluster: Cluster, *, later_check: int, teams: dict | None = None) ->
     values = {"image": {"repository": "localhost/countersign"}, "server": {"enabled": True}}
     values["teams"] = teams or {}
     values["podSecurityContext"] = AS_ON_OPENSHIFT
-    values["operator"] = {"env": {"COUNTERSIGN_REVERT_CHECK_SECONDS": later_check}}
+    env = {"COUNTERSIGN_REVERT_CHECK_SECONDS": later_check, "COUNTERSIGN_OBSERVE_SECONDS": observe}
+    values["operator"] = {"env": env}
     try:
         helm.run("upgrade", "--install", *RELEASE, "--take-ownership", "--wait", values=values)
     except RuntimeError:

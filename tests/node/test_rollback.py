@@ -16,7 +16,7 @@ def test_a_release_that_crashes_after_it_is_ready_is_rolled_back(team: Team) -> 
     team.add(deployment())
     release = "kubectl set image deployment/web main=localhost/web:late"
 
-    status = team.executed("release", **steps(release, rollbackOnFailure=True))
+    status = team.executed("release", action=release, observeFor="2m")
 
     assert (status["phase"], status["plan"]["revision"]) == ("Failed", 1), status["message"]
     assert states(status) == states(status, "rollback") == [(0, "Succeeded")], status["message"]
@@ -35,7 +35,7 @@ def test_a_mistyped_volume_is_rolled_back_long_before_the_timeout(team: Team) ->
     container = {"name": "main", "volumeMounts": [{"name": "c", "mountPath": "/c"}]}
     pod = {"containers": [container], "volumes": [{"name": "c", "configMap": {"name": "setings"}}]}
     patch = f"kubectl patch deployment/web -p '{json.dumps({'spec': {'template': {'spec': pod}}})}'"
-    status = team.executed("typo", **steps(patch, rollbackOnFailure=True))
+    status = team.executed("typo", **steps(patch))
     assert status["progress"]["failure"]["reason"] == "Degraded", status["message"]
     assert [state["recovered"] for state in status["progress"]["recovery"]] == [True]
     assert "FailedMount" in evidence(status)

@@ -36,7 +36,7 @@ def test_a_job_starts_only_after_the_containers_of_a_scale_down_have_exited(team
 def test_a_crash_is_found_although_another_client_has_annotated_the_template(team):
     team.add(deployment())
     release = "kubectl set image deployment/web main=localhost/web:late"
-    team.propose("release", **steps(release, rollbackOnFailure=True))
+    team.propose("release", **steps(release, observeFor="2m"))
     team.planned("release")
     team.approve("release")
     team.when("release", lambda status: status.get("progress", {}).get("observedSince"))
@@ -61,7 +61,7 @@ def test_pods_serve_with_the_old_value_again_after_a_bad_one_has_crashed_them(te
     team.add(web)
     typo = """kubectl patch configmap/settings -p '{"data": {"PORT": "80 80"}}'"""
     restart = "kubectl rollout restart deployment/web"
-    team.propose("port", **steps(typo, restart, rollbackOnFailure=True))
+    team.propose("port", **steps(typo, restart, observeFor="2m"))
     team.planned("port")
     team.approve("port")
     team.when("port", lambda status: status.get("progress", {}).get("failure"))
