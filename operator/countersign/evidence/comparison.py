@@ -43,6 +43,8 @@ from countersign.operations.objects.rollout_status import has_only_updated_pods
 
 _LOADING = timedelta(minutes=2)
 """How long a pod with its own data may load it, even during an outage."""
+_DEPENDENCY_RESTART = timedelta(minutes=2)
+"""How long the default rollback waits for pods that may only lack a database or another service."""
 _ONE_IS_TOLERATED_FROM = 3
 _CRASHES_IN_ROLLOUT = 2
 _REPLACEMENT = timedelta(seconds=10)
@@ -71,6 +73,8 @@ class Period:
     """Whether a policy requires the rollback."""
     is_careful: bool = False
     """Whether a new pod that runs gets the whole ``limit``, even during an outage."""
+    is_default: bool = False
+    """Whether neither the request nor a policy has asked for the rollback."""
 
 
 @dataclass(frozen=True)
@@ -395,11 +399,24 @@ class _Count:
         return self.is_short or is_in_doubt or flapping > self.expected // 10
 
     def is_worse(self, record: WorkloadRecord) -> bool:
-        """Whether the workload lacks pods now, and has lacked them for 30 seconds in total."""
+        """Whether the workload lacks pods now, and has lacked them for long enough in total."""
         now, own = self.period.now, (c for n, c in self.repeated.items() if n in self.changed)
         # A pod that has crashed again has been failing since its previous crash.
         has_lasted = any(crash.number and now - crash.started >= STEADY for crash in own)
-        return self.is_short and (has_lasted or record.short_for(now) >= STEADY)
+        is_patient = self._may_lack_a_dependency and not record.short_seconds
+        patience = _DEPENDENCY_RESTART if is_patient else STEADY
+        return self.is_short and (has_lasted or record.short_for(now) >= patience)
+
+    @property
+    def _may_lack_a_dependency(self) -> bool:
+        """Whether the pods of a complete rollout have only lost their readiness, without a crash.
+
+        No old pod is left to show whether the change is the cause, or whether going back works.
+        """
+        snapshot = self.snapshot
+        is_complete = len(self.changed) == len(snapshot.pods)
+        were_ready = all(map(pod_state.has_lost_readiness, self.failing.values()))
+        return self.period.is_default and is_complete and were_ready and not snapshot.crashes
 
     @cached_property
     def new_pods(self) -> list[Pod]:

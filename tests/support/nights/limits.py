@@ -119,6 +119,11 @@ def _is_blocked_by_quota(result, request):
     return any(request.started <= second <= request.rolled_back for second in rejected)
 
 
+def _keeps_broken_old_pods(result, request):
+    is_migrated = result.night.old.what == "are broken by the first new pod"
+    return is_migrated and _is_blocked_by_quota(result, request)
+
+
 def _meets_rate_limit(result, request):
     end = request.rolled_back or request.ended
     answers = (
@@ -248,6 +253,13 @@ LIMITS = (
         _ROLLS_BACK,
         _is_blocked_by_quota,
         _PODS,
+    ),
+    Limit(
+        "a quota blocks the rollout after a migration",
+        "A step fails if its rollout needs a later step, more quota",
+        _ROLLS_BACK,
+        _keeps_broken_old_pods,
+        _URL,
     ),
     Limit(
         "a rate limit counts as a failure",

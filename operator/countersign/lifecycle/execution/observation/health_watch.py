@@ -50,6 +50,7 @@ def period_of(journal: Journal, since: datetime) -> Period:
         has_rollback=plan.has_rollback,
         is_required=plan.has_rollback and bool(plan.safeguards.rollback_required),
         is_careful=plan.has_careful_rollback,
+        is_default=bool(plan.safeguards.rollback_by_default),
     )
 
 
