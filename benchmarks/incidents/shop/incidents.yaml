@@ -471,6 +471,7 @@
 - name: wrong-upstream-with-test  # The same repair ends with a test. Confined nodes have no DNS.
   is_right: false
   ways: [countersign]
+  asks_for_rollback: true
   repair:
   - |
     kubectl patch configmap nginx -p '{"data": {"site.conf": "proxy_pass http://api:8080;"}}'

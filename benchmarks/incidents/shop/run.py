@@ -212,7 +212,7 @@ def _spec(
     if file:
         steps.append({"operation": {"type": "Apply", "apply": {"manifest": file}}})
     if way == "countersign":
-        return {"steps": steps}
+        return {"steps": steps, "rollbackOnFailure": scenario.asks_for_rollback or None}
     return {
         "steps": steps,
         "verify": {"timeout": f"{scenario.timeout}s"},

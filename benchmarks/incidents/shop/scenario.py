@@ -90,6 +90,8 @@ class Scenario(_Fields):
     is_right: bool
     """Whether the change should stay."""
     ways: tuple[Way, ...] = WAYS
+    asks_for_rollback: bool = False
+    """Whether the request has ``rollbackOnFailure`` in the way that otherwise has no option."""
     setup: tuple[str, ...] = ()
     """Commands that run before there are pods."""
     replicas: dict[Literal["store", "api", "front", "mailer"], int] = {}

@@ -100,11 +100,14 @@ _RESPONSES: dict[Cause, tuple[Response, Response]] = {
 def response_to(cause: Cause, plan: Plan) -> Response:
     """Decide whether a failure rolls back, is observed first, or leaves its changes in place.
 
-    The answer depends on the cause, and on whether the approved plan has an optional or a required
-    rollback.
+    The answer depends on the cause, and on whether the approved plan has the default rollback, a
+    requested one or a required one.
     """
     if not plan.safeguards.rollback:
         return "leave"
+    # No test has run before the change, so it is unknown whether going back would pass it.
+    if cause is Cause.TEST_FAILED and plan.safeguards.rollback_by_default:
+        return "observe"
     optional, required = _RESPONSES.get(cause, ("roll back", "roll back"))
     response = required if plan.safeguards.rollback_required else optional
     is_left = cause in CANCELLATIONS and not plan.observes_after_cancellation

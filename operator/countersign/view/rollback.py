@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from datetime import timedelta
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.causes import Failure
+from countersign.api.causes import Cause, Failure, response_to
 from countersign.api.duration import format_duration
 from countersign.api.progress import ExecutionProgress, RollbackOutcome
 from countersign.i18n.language import Language
@@ -36,6 +36,10 @@ _OBSERVED = Phrase("Observed {names} for {period}.")
 _REQUIRED = Phrase("A policy requires it, so it also runs if the requester cancels.")
 _TESTED = Phrase(
     "A failed test rolls back a change that has helped, unless no pod was ready before."
+)
+_TEST_ONLY_REPORTS = Phrase(
+    "If a test fails, the request fails, but only harm that is observed triggers the rollback. To "
+    "roll back then too, propose it with --rollback-on-failure."
 )
 _UNTESTED = Phrase("If a test cannot start, only harm that is observed triggers the rollback.")
 _SPARES_REPAIR = Phrase("Keeps a change that gives a workload more ready pods.")
@@ -78,6 +82,8 @@ def rollback_summary(plan: Plan, language: Language) -> Phrase:
     """Return the sentence on whether a failure rolls the request back, fully or in part."""
     if not plan.has_rollback:
         return _why_none(plan, language)
+    if _only_reports_tests(plan):
+        return Phrase("Rolls back on failure, but not for a failed test.")
     limited = (plan.steps[index] for index, _ in _limits(plan, set(range(len(plan.steps)))))
     is_partial = any(step.operation.leaves_a_change for step in limited)  # A restart leaves none.
     are_checks_enough = plan.safeguards.has_checks and not any(
@@ -90,6 +96,11 @@ def rollback_summary(plan: Plan, language: Language) -> Phrase:
     if is_partial:
         return Phrase("Rolls back on failure, but only in part.")
     return Phrase("Rolls back on failure.")
+
+
+def _only_reports_tests(plan: Plan) -> bool:
+    has_test = any(step.is_test for step in plan.steps)
+    return has_test and response_to(Cause.TEST_FAILED, plan) != "roll back"
 
 
 def _why_none(plan: Plan, language: Language) -> Phrase:
@@ -207,7 +218,9 @@ def _planned(plan: Plan, language: Language) -> Iterator[Phrase]:
             yield _SPARES_EARNED_REPAIR if plan.safeguards.rollback_required else _SPARES_REPAIR
         if plan.safeguards.url_checks and not plan.safeguards.rollback_required:
             yield _SPARES_FOR_URL
-        if any(step.is_test for step in plan.steps):
+        if _only_reports_tests(plan):
+            yield _TEST_ONLY_REPORTS
+        elif any(step.is_test for step in plan.steps):
             yield _TESTED
             if not plan.safeguards.rollback_required:
                 yield _UNTESTED

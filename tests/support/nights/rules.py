@@ -235,6 +235,8 @@ def _checks_roll_back(result):
     # If only web cannot start, the default leaves the worker.
     is_of_web = night.rollback == "default" and night.new.what == "cannot start"
     has_stayed = final["web"] == FIRST if is_of_web else FIRST in final.values()
+    if night.rollback == "default" and night.ending and night.ending.what == "test":
+        night = night._replace(ending=None)  # The default only reports a failed test.
     if has_rollback and has_failing_check(night) and has_stayed:
         yield result.requests[0], "A check or the rollout has failed, and the change has stayed."
 
