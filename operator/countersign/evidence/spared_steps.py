@@ -193,9 +193,11 @@ class SparedSteps:
         """Whether the default rollback is due to another workload than this changed one.
 
         Once all its pods are ready, it keeps its change, as it would with kubectl. That change may
-        have ended an outage that pods do not show.
+        have ended an outage that pods do not show. A URL check does show that, and would stop
+        watching a change that stays.
         """
-        if not self.plan.safeguards.rollback_by_default or self.needs_earned_gain:
+        safeguards = self.plan.safeguards
+        if not safeguards.rollback_by_default or safeguards.url_checks or self.needs_earned_gain:
             return False
         if not change.writes or change.is_only("Traffic") or self._has_failed(change):
             return False

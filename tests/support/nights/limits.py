@@ -94,6 +94,11 @@ def _starts_slowly_in_an_outage(result, request):
     return is_slow and is_down and result.night.rollback == "required"
 
 
+def _warms_up_while_a_pod_is_deleted(result, request):
+    is_deleted = _is_hit_by("a pod is deleted")(result, request)
+    return is_deleted and any(p.what == "warm up" for p in result.world.pods_of(request.releases))
+
+
 def _is_hit_by(*accidents):
     """Return whether the pods or the page have not recovered from an accident before a rollback."""
 
@@ -198,6 +203,16 @@ def _repairs_the_page(result, request):
     return request.has_url and is_optional and works and result.world.at(request.started).failing
 
 
+def _is_overtaken_without_a_rollback(result, request):
+    later = (o for o in result.requests if request.started < o.started < request.ended)
+    return any(not (other.releases or other.rolled_back) for other in later)
+
+
+def _helps_while_another_request_runs(result, request):
+    progress = request.harness.request.status.progress
+    return progress.spared_steps and any(url.other_request for url in progress.url_checks)
+
+
 def _ends_early_on_flapping_page(result, request):
     pods = result.world.pods_of(result.world.at(request.ended).releases)
     return any(each.what == "flap" for each in pods) and (
@@ -230,6 +245,13 @@ LIMITS = (
         "A restarted service is ready long before it answers",
         _ROLLS_BACK,
         _warms_up_slowly,
+        _URL,
+    ),
+    Limit(
+        "new pods warm up, and someone deletes one",
+        "A restarted service is ready long before it answers",
+        _ROLLS_BACK,
+        _warms_up_while_a_pod_is_deleted,
         _URL,
     ),
     Limit(
@@ -310,6 +332,20 @@ LIMITS = (
         (CRASH_ENDS,),
         _repairs_the_page,
         _PODS,
+    ),
+    Limit(
+        "a later request changes other fields, and stays",
+        "A later request changes other fields of the pods",
+        (CRASH_ENDS,),
+        _is_overtaken_without_a_rollback,
+        ("Overtaken",),
+    ),
+    Limit(
+        "a request restores pods, and breaks a page beside another request",
+        "A request gives a workload more ready pods, but breaks a URL",
+        (HARM_ENDS,),
+        _helps_while_another_request_runs,
+        _URL,
     ),
     Limit(
         "a page comes and goes",
