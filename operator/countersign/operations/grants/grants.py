@@ -114,6 +114,11 @@ class Grants:
             sentences.append(
                 f"This also allows {', '.join(added)} on every kind that the account's roles cover."
             )
+        if self.allow and account is not None and allowed is None:
+            sentences.append(
+                "Until now, the account allowed all that its roles permit. If requests need other "
+                "operations, allow those too."
+            )
         return sentences
 
     def _lists(self) -> list[tuple[str, str, list[str]]]:

@@ -120,6 +120,8 @@ class Assessor:
         raised = list(filter(None, self._aggravations(operation, draft, dangers)))
         worst = [] if deletion else [danger.clause for danger in dangers[:1] if danger.severity]
         risk = list(Risk)[min(base.rank + len(raised), Risk.CRITICAL.rank)]
+        if floors := [danger for danger in dangers if danger.rule.floor.rank > risk.rank]:
+            risk, raised = floors[0].rule.floor, [*raised, floors[0].clause]
         reasons = (*worst, why, *raised, *_further_gains(dangers))
         return Assessment(risk, tuple(dict.fromkeys(reasons)))
 

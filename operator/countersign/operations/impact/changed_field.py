@@ -165,6 +165,17 @@ class ChangedField:
         )
 
     @property
+    def is_pod_annotation(self) -> bool:
+        """Whether it is an annotation of a Pod, or of a template that has containers."""
+        if self.path[-3:-1] != ("metadata", "annotations"):
+            return False
+        if len(self.path) == 3:  # noqa: PLR2004 - the object's own annotation
+            return self.kind == "Pod"
+        if self.result is None:
+            return self.path[-4] == "template"
+        return value_at(self.result, (*self.path[:-3], "spec", "containers")) is not ABSENT
+
+    @property
     def is_replicas(self) -> bool:
         return ".".join(self.path) in (REPLICAS, SCALED_REPLICAS, "spec.maxReplicas")
 

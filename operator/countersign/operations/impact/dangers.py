@@ -16,6 +16,11 @@ from typing import Literal
 
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.changed_field import ChangedField
+from countersign.operations.impact.pod_grants import (
+    control_of_new_command,
+    has_system_priority,
+    is_unknown_annotation,
+)
 from countersign.operations.impact.privileges import (
     added_capabilities,
     added_controlling_capability,
@@ -50,7 +55,8 @@ class Rule:
 
     The risk is ``at_least`` that level, and one level higher if any rule ``raises`` it. That
     field names what the pods gain. With ``spares_reverse``, the level does not apply to an undo, so
-    that restoring an earlier state needs no more approvers than leaving it did.
+    that restoring an earlier state needs no more approvers than leaving it did. ``floor`` is the
+    least risk in the end: unlike ``at_least``, nothing is added to it.
     """
 
     reason: str
@@ -62,6 +68,7 @@ class Rule:
     raises: Literal["privileges", "image"] | None = None
     spares_reverse: bool = False
     variant: str | None = None
+    floor: Risk = Risk.LOW
 
     @property
     def gives_access(self) -> bool:
@@ -152,6 +159,15 @@ RULES = (
         _CONTROLS_NODE,
         Phrase("Gives {name} a Linux capability with which it can control the node."),
         variant=_NODE_CONTROL,
+    ),
+    Rule(
+        "NodeCommand",
+        control_of_new_command,
+        lambda field: f"a container gets a new command, and {control_of_new_command(field)}",
+        Phrase("This runs in a pod that can control its node."),
+        Phrase("Runs a new command in {name}, which can control its node."),
+        at_least=Risk.CRITICAL,
+        spares_reverse=True,
     ),
     _privilege(
         "HostPath",
@@ -336,6 +352,33 @@ RULES = (
         Phrase("This changes which volume is mounted."),
         Phrase("Changes which volumes {name} mounts."),
         at_least=Risk.HIGH,
+    ),
+    Rule(
+        "HostAlias",
+        lambda field: field.is_set_in("hostAliases"),
+        lambda _: "a host alias can send the traffic of its pods to another address",
+        Phrase("This can send the traffic of the pods to another address."),
+        Phrase("Changes how {name} resolves host names."),
+        floor=Risk.HIGH,
+    ),
+    Rule(
+        "SystemPriority",
+        has_system_priority,
+        lambda field: f"with the priority {_short(field.after)}, its pods can evict others",
+        Phrase("Pods with this priority can evict others."),
+        Phrase("Gives {name} a priority of the system."),
+        floor=Risk.HIGH,
+    ),
+    Rule(
+        "PodAnnotation",
+        is_unknown_annotation,
+        lambda field: (
+            f"the annotation {_short(field.path[-1])} may give its pods a Secret, a container or "
+            "a role"
+        ),
+        Phrase("An injector or a cloud may act on this annotation."),
+        Phrase("Sets an annotation of {name} that an injector or a cloud may act on."),
+        floor=Risk.HIGH,
     ),
     Rule(
         "ManyReplicas",

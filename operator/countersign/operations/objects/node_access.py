@@ -40,6 +40,7 @@ class NodeAccess(NamedTuple):
     reason: str
     only_reads_files: bool = False
     """Whether it is a read-only mount that does not control the node."""
+    controls_node: bool = False
 
 
 def path_controls_node(path: str, *, is_written: bool = False) -> bool:
@@ -94,15 +95,17 @@ def _node_access(spec: JsonObject) -> Iterator[NodeAccess]:
     for context in (part(holder, "securityContext") for holder in (spec, *containers)):
         # A host process is what Windows has in place of a privileged container.
         if context.get("privileged") or part(context, "windowsOptions").get("hostProcess"):
-            yield NodeAccess("the pod has a privileged container")
+            yield NodeAccess("the pod has a privileged container", controls_node=True)
         added = capability_names(part(context, "capabilities").get("add"))
         if capability := controlling_capability(added):
-            yield NodeAccess(f"the pod has the capability {capability}")
+            yield NodeAccess(f"the pod has the capability {capability}", controls_node=True)
     for field in filter(spec.get, _NAMESPACES):
-        yield NodeAccess(f"the pod shares a namespace of its node ({field})")
+        reason = f"the pod shares a namespace of its node ({field})"
+        yield NodeAccess(reason, controls_node=field == "hostPID")
     for volume in listed(spec, "volumes"):
         if "hostPath" in volume:
             path = str(part(volume, "hostPath").get("path", "/"))
             is_read_only = all(mount.get("readOnly") for mount in _mounts_of(spec, volume))
             is_harmless = is_read_only and not path_controls_node(path)
-            yield NodeAccess(f"the pod mounts {clip(path, _PATH_LIMIT)} of its node", is_harmless)
+            reason = f"the pod mounts {clip(path, _PATH_LIMIT)} of its node"
+            yield NodeAccess(reason, is_harmless, volume_controls_node(spec, volume))
