@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 import shutil
 import subprocess
@@ -85,3 +86,59 @@ def test_an_auditor_runs_changes_which_folds_only_the_setup_of_our_own_objects(t
     assert "serviceaccount/bot" in changes("-o=wide").out
     team.kubectl("annotate", "serviceaccount/bot", "edited=by-hand")
     assert "serviceaccount/bot" in changes().out
+
+
+def queried(folder, *events):
+    (folder / "audit.log").write_text("".join(f"{json.dumps(event)}\n" for event in events))
+    command = ["bash", "-ec", QUERY]
+    return subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
+
+
+def event(user, verb="patch", minute=0, **target):
+    target = target or {"resource": "deployments", "namespace": "shop", "name": "web"}
+    return {
+        "stage": "ResponseComplete",
+        "verb": verb,
+        "user": {"username": user},
+        "responseStatus": {"code": 200},
+        "requestReceivedTimestamp": f"2027-01-31T09:{minute:02}:00Z",
+        "requestURI": f"/{target['name']}",
+        "objectRef": target,
+    }
+
+
+@pytest.mark.skipif(not shutil.which("jq"), reason="the query requires jq")
+def test_the_query_omits_only_built_in_controllers_and_folds_an_upgrade(cluster, tmp_path):
+    bindings = cluster.kubectl("get", "clusterrolebindings", "-o=name").stdout
+    controllers = re.findall(r"/system:controller:(.+)", bindings)
+    accounts = [*controllers, "eks-admin", "aws-load-balancer-controller"]
+    policy = {"apiGroup": "admissionregistration.k8s.io", "resource": "validatingadmissionpolicies"}
+    upgrade = [event("helm", minute=n, **policy, name=f"countersign-{n}") for n in range(1, 30)]
+    removal = event("helm", "delete", 31, **policy, name="countersign-protection")
+    changes = [event(f"system:serviceaccount:kube-system:{name}") for name in accounts]
+
+    rows = [
+        row.split("\t")
+        for row in queried(tmp_path, *changes, *upgrade, removal).stdout.splitlines()
+    ]
+
+    shown = {row[2].rpartition(":")[2] for row in rows}
+    assert shown >= {"eks-admin", "aws-load-balancer-controller"}
+    assert shown.isdisjoint(
+        {"deployment-controller", "job-controller", "generic-garbage-collector"}
+    )
+    assert set(accounts) - shown <= set(controllers)
+    assert [row[5] for row in rows if row[2] == "helm"] == [
+        "29 writes to the admission policies of Countersign",
+        "/countersign-protection",
+    ]
+
+
+@pytest.mark.skipif(not shutil.which("jq"), reason="the query requires jq")
+@pytest.mark.parametrize(
+    "events",
+    [[{"protoPayload": {"methodName": "patch"}}], [{"Stage": "ResponseComplete"}], []],
+    ids=["GKE", "AKS", "empty"],
+)
+def test_the_query_fails_on_a_log_that_it_cannot_read(tmp_path, events):
+    assert queried(tmp_path, *events).returncode != 0
