@@ -70,14 +70,14 @@ spec:
                 ? ''links'' : has(self.notPasswords) != has(oldSelf.notPasswords) ? ''notPasswords'' :
                 has(self.incident) != has(oldSelf.incident) ? ''incident'' : has(self.playbook) != has(oldSelf.playbook)
                 ? ''playbook'' : has(self.undoes) != has(oldSelf.undoes) ? ''undoes'' : has(self.requestedBy)
-                != has(oldSelf.requestedBy) ? ''requestedBy'' : has(self.requesterGroups) != has(oldSelf.requesterGroups)
-                ? ''requesterGroups'' : has(self.submittedBy) != has(oldSelf.submittedBy) ? ''submittedBy''
-                : has(self.riskLevel) != has(oldSelf.riskLevel) ? ''riskLevel'' : has(self.confidence)
-                != has(oldSelf.confidence) ? ''confidence'' : has(self.requiredSignatures) != has(oldSelf.requiredSignatures)
-                ? ''requiredSignatures'' : has(self.blastRadius) != has(oldSelf.blastRadius) ? ''blastRadius''
-                : has(self.expiresAfter) != has(oldSelf.expiresAfter) ? ''expiresAfter'' : has(self.notBefore)
-                != has(oldSelf.notBefore) ? ''notBefore'' : '''') + '' cannot be changed after creation;
-                create a new request.'''
+                != has(oldSelf.requestedBy) ? ''requestedBy'' : has(self.author) != has(oldSelf.author)
+                ? ''author'' : has(self.requesterGroups) != has(oldSelf.requesterGroups) ? ''requesterGroups''
+                : has(self.submittedBy) != has(oldSelf.submittedBy) ? ''submittedBy'' : has(self.riskLevel)
+                != has(oldSelf.riskLevel) ? ''riskLevel'' : has(self.confidence) != has(oldSelf.confidence)
+                ? ''confidence'' : has(self.requiredSignatures) != has(oldSelf.requiredSignatures) ? ''requiredSignatures''
+                : has(self.blastRadius) != has(oldSelf.blastRadius) ? ''blastRadius'' : has(self.expiresAfter)
+                != has(oldSelf.expiresAfter) ? ''expiresAfter'' : has(self.notBefore) != has(oldSelf.notBefore)
+                ? ''notBefore'' : '''') + '' cannot be changed after creation; create a new request.'''
               rule: '!(has(self.action) != has(oldSelf.action) || has(self.operation) != has(oldSelf.operation)
                 || has(self.steps) != has(oldSelf.steps) || has(self.leftOut) != has(oldSelf.leftOut)
                 || has(self.rollbackOnFailure) != has(oldSelf.rollbackOnFailure) || has(self.observeFor)
@@ -85,11 +85,12 @@ spec:
                 != has(oldSelf.description) || has(self.links) != has(oldSelf.links) || has(self.notPasswords)
                 != has(oldSelf.notPasswords) || has(self.incident) != has(oldSelf.incident) || has(self.playbook)
                 != has(oldSelf.playbook) || has(self.undoes) != has(oldSelf.undoes) || has(self.requestedBy)
-                != has(oldSelf.requestedBy) || has(self.requesterGroups) != has(oldSelf.requesterGroups)
-                || has(self.submittedBy) != has(oldSelf.submittedBy) || has(self.riskLevel) != has(oldSelf.riskLevel)
-                || has(self.confidence) != has(oldSelf.confidence) || has(self.requiredSignatures) !=
-                has(oldSelf.requiredSignatures) || has(self.blastRadius) != has(oldSelf.blastRadius) ||
-                has(self.expiresAfter) != has(oldSelf.expiresAfter) || has(self.notBefore) != has(oldSelf.notBefore))'
+                != has(oldSelf.requestedBy) || has(self.author) != has(oldSelf.author) || has(self.requesterGroups)
+                != has(oldSelf.requesterGroups) || has(self.submittedBy) != has(oldSelf.submittedBy) ||
+                has(self.riskLevel) != has(oldSelf.riskLevel) || has(self.confidence) != has(oldSelf.confidence)
+                || has(self.requiredSignatures) != has(oldSelf.requiredSignatures) || has(self.blastRadius)
+                != has(oldSelf.blastRadius) || has(self.expiresAfter) != has(oldSelf.expiresAfter) ||
+                has(self.notBefore) != has(oldSelf.notBefore))'
             properties:
               action:
                 type: string
@@ -1935,6 +1936,16 @@ spec:
                 x-kubernetes-validations:
                 - message: spec.requestedBy cannot be changed after creation; create a new request.
                   rule: self == oldSelf
+              author:
+                type: string
+                description: User name of the person behind a pipeline or an agent, such as the author
+                  of a commit. That user can deny the request, but cannot approve it. It is the requester's
+                  declaration, and is not verified.
+                pattern: ^\S(.*\S)?$
+                maxLength: 512
+                x-kubernetes-validations:
+                - message: spec.author cannot be changed after creation; create a new request.
+                  rule: self == oldSelf
               requesterGroups:
                 type: array
                 description: 'With undoes: the requester''s groups at creation, which determine whether
@@ -2033,7 +2044,7 @@ spec:
                 type: string
                 description: Expire the request if it is not approved within this time after its creation,
                   for example 24h. If a policy also sets a time, the shortest applies. If none is set,
-                  the request does not expire.
+                  the request expires after seven days in which it could have started.
                 pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                 maxLength: 32
                 x-kubernetes-validations:
@@ -2210,6 +2221,13 @@ spec:
                         as a GitOps controller. Requires the sign-as verb, or relay with chatLink. Omit
                         it in your own entry.
                       maxLength: 512
+                    date:
+                      type: string
+                      description: 'For an approval with recordedBy that names no plan: when it was given,
+                        such as 2027-01-31 or 2027-01-31T09:30:00Z. It counts for seven days from then,
+                        and only for one request of this name.'
+                      pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}(T[-+:.0-9]+Z?)?$
+                      maxLength: 40
                     chatLink:
                       type: string
                       description: Marks an entry that the chat relay recorded, and names the approver's
@@ -2465,6 +2483,39 @@ spec:
                   required:
                   - signer
                   - why
+              signatureChecks:
+                type: array
+                description: The operator's checks of approvals that had to wait, or that have a date.
+                maxItems: 32
+                items:
+                  type: object
+                  description: What the operator has found out about an approval.
+                  properties:
+                    signer:
+                      type: string
+                      description: The user whose approval it is.
+                      maxLength: 512
+                    entry:
+                      type: string
+                      description: Checksum of the entry that was checked.
+                      maxLength: 16
+                    result:
+                      type: string
+                      description: 'For a user''s own approval: Permitted if an access review allows it,
+                        Revoked if that review no longer does, and Unconfirmed if it never has. For one
+                        with a date: Remembered, Used by an earlier request, or MemoryFull. Revoked, Used
+                        and MemoryFull approvals do not count.'
+                      enum:
+                      - Permitted
+                      - Revoked
+                      - Unconfirmed
+                      - Remembered
+                      - Used
+                      - MemoryFull
+                  required:
+                  - signer
+                  - entry
+                  - result
               approvers:
                 type: object
                 description: Who can give the missing approvals, as far as the operator can determine.
@@ -4663,8 +4714,24 @@ spec:
                 format: date-time
               expiresAt:
                 type: string
-                description: When the request expires unless it is approved.
+                description: When the request expires unless it has started. Absent while its lifetime
+                  does not pass.
                 format: date-time
+              lifetime:
+                type: object
+                description: Set if neither the request nor a policy has expiresAfter.
+                properties:
+                  seconds:
+                    type: integer
+                    description: The time that was left at since, or is left now.
+                    minimum: 0
+                  since:
+                    type: string
+                    description: From when that time passes. Absent while a freeze or a policy keeps the
+                      request from starting.
+                    format: date-time
+                required:
+                - seconds
               expiresBeforeStart:
                 type: boolean
                 description: True if the pending request would expire before it can start, even with all

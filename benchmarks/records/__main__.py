@@ -22,6 +22,7 @@ import typer
 
 from benchmarks.approval.implementations import Client, Countersign
 from benchmarks.processes import usage_when_idle
+from countersign.schema.resources import GIT_APPROVALS_LABEL
 from devcluster import Cluster, Options, start
 
 JsonObject = dict[str, Any]
@@ -95,6 +96,7 @@ async def fill(cluster: Cluster, original: JsonObject, number: int, seconds: flo
     """
     for each in range(NAMESPACES):
         cluster.kubectl("create", "namespace", f"records-{each}")
+        cluster.kubectl("label", "namespace", f"records-{each}", f"{GIT_APPROVALS_LABEL}=true")
     admin, numbers = Client(cluster, "admin"), iter(range(number))
     end = time.monotonic() + seconds
     async with admin.session:

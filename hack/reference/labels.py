@@ -47,6 +47,16 @@ KEYS = (
     ),
     Key(
         Section.LABELS,
+        "git-approvals",
+        used_on="Namespace",
+        set_by="you, or `kubectl countersign setup --git-approvals`",
+        example="true",
+        description="Lets accounts that have all verbs, such as a default Argo CD or Flux, "
+        "[record approvals](../guides/gitops.md#grant-permissions) in the namespace. It prevents "
+        "accidents, and does not restrain such an account, which can set the label itself.",
+    ),
+    Key(
+        Section.LABELS,
         "held",
         used_on="the targets of requests with a hold",
         set_by="the operator",

@@ -68,10 +68,10 @@ def follow(
     created: list[Application] = []
 
     def follow(
-        *, server_side: bool = True, prune: bool = False, self_heal: bool = True
+        *, server_side: bool = True, prune: bool = False, self_heal: bool = True, **policy
     ) -> Application:
         application = Application(
-            cluster, repository, team.namespace, server_side, prune, self_heal
+            cluster, repository, team.namespace, server_side, prune, self_heal, **policy
         )
         application.create()
         created.append(application)

@@ -69,6 +69,7 @@ def test_a_team_gets_the_objects_that_the_commands_create(cluster: Cluster, helm
         "proposers": [*GROUPS, "/sre"],
         "approvers": [{"group": "/sre", "upTo": "critical"}, {"group": "leads"}, {"group": "/sre"}],
         "ownRequests": ["on-call"],
+        "gitApprovals": True,
         "agents": [{"name": "claude", "view": True}, {"name": "bot"}],
         "protection": {"mode": "warn", "writers": writers},
     }
@@ -80,6 +81,7 @@ def test_a_team_gets_the_objects_that_the_commands_create(cluster: Cluster, helm
         [*proposers, "--approvers=leads", "--own-requests=on-call"],
         ["--agent=claude", "--view"],
         ["--agent=bot"],
+        ["--git-approvals"],
     ):
         plugin(cluster, "setup", "-n", name, *options)
     plugin(cluster, "protect", name, "--warn", "--force", *(f"--writer={w}" for w in writers))

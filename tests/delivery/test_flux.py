@@ -14,9 +14,10 @@ from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.results import step_report
 from tests.support.cluster.steps import steps
 from tests.support.cluster.team import JsonObject, condition
-from tests.support.objects.workloads import workload
+from tests.support.eventually import eventually
+from tests.support.objects.workloads import config_map, workload
 from tests.support.services.flux import Source
-from tests.support.services.gitops import request_in_git
+from tests.support.services.gitops import merged, request_in_git
 from tests.support.services.shop_page import shop_page
 
 GUIDE = Path(__file__).parents[2] / "docs/guides/flux.md"
@@ -134,3 +135,23 @@ def test_flux_waits_for_a_request_that_the_operator_has_not_seen(source: Source)
         source.commit(request_in_git("gate"))
         team.becomes("Kustomization", "app", has_given_up, "to time out")
         assert team.request("gate")["status"] == {"observedGeneration": -1}
+
+
+def test_a_pruned_request_returns_and_runs_nothing(source: Source) -> None:
+    team = source.team
+    team.deploy(replicas=1)
+    team.kubectl("label", "namespace", team.namespace, "countersign.dev/git-approvals=true")
+    team.patch("Kustomization", "app", {"spec": {"prune": True}})
+    source.applied(source.commit(request_in_git("who")))
+    entry = merged("alice", recordedBy=team.request("who")["spec"]["submittedBy"])
+    request = request_in_git("restart", signatures=[entry])
+    source.applied(source.commit(request))
+    assert team.ended("restart")["phase"] == "Succeeded"
+    revisions = team.revisions()
+
+    source.applied(source.commit(config_map("other")))
+    eventually(lambda: not team.find("ApprovalRequest", "restart"), what="Flux to prune it")
+    source.applied(source.commit(request))
+
+    status = team.when("restart", lambda status: "already counted" in status.get("message", ""))
+    assert (status["phase"], team.revisions()) == ("Pending", revisions)

@@ -1216,6 +1216,18 @@ spec:
                 - message: spec.action cannot be changed after creation; create a
                     new request.
                   rule: self == oldSelf
+              author:
+                description: User name of the person behind a pipeline or an agent,
+                  such as the author of a commit. That user can deny the request,
+                  but cannot approve it. It is the requester's declaration, and is
+                  not verified.
+                maxLength: 512
+                pattern: ^\S(.*\S)?$
+                type: string
+                x-kubernetes-validations:
+                - message: spec.author cannot be changed after creation; create a
+                    new request.
+                  rule: self == oldSelf
               blastRadius:
                 description: The requester's estimate of the impact, which is shown
                   to approvers. The operator's own measurement is in status.plan.blastRadius.
@@ -1335,8 +1347,8 @@ spec:
               expiresAfter:
                 description: Expire the request if it is not approved within this
                   time after its creation, for example 24h. If a policy also sets
-                  a time, the shortest applies. If none is set, the request does not
-                  expire.
+                  a time, the shortest applies. If none is set, the request expires
+                  after seven days in which it could have started.
                 maxLength: 32
                 pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                 type: string
@@ -2579,6 +2591,14 @@ spec:
                       - message: The text must be one line, without control characters
                           or invisible characters.
                         rule: '!self.matches(''[\\p{Cc}\\p{Zl}\\p{Zp}\\x{200b}\\x{200e}\\x{200f}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]'')'
+                    date:
+                      description: 'For an approval with recordedBy that names no
+                        plan: when it was given, such as 2027-01-31 or 2027-01-31T09:30:00Z.
+                        It counts for seven days from then, and only for one request
+                        of this name.'
+                      maxLength: 40
+                      pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}(T[-+:.0-9]+Z?)?$
+                      type: string
                     decision:
                       default: Approve
                       description: Whether you approve or deny the request. One Deny
@@ -3602,16 +3622,16 @@ spec:
                 != has(oldSelf.incident) ? ''incident'' : has(self.playbook) != has(oldSelf.playbook)
                 ? ''playbook'' : has(self.undoes) != has(oldSelf.undoes) ? ''undoes''
                 : has(self.requestedBy) != has(oldSelf.requestedBy) ? ''requestedBy''
-                : has(self.requesterGroups) != has(oldSelf.requesterGroups) ? ''requesterGroups''
-                : has(self.submittedBy) != has(oldSelf.submittedBy) ? ''submittedBy''
-                : has(self.riskLevel) != has(oldSelf.riskLevel) ? ''riskLevel'' :
-                has(self.confidence) != has(oldSelf.confidence) ? ''confidence'' :
-                has(self.requiredSignatures) != has(oldSelf.requiredSignatures) ?
-                ''requiredSignatures'' : has(self.blastRadius) != has(oldSelf.blastRadius)
-                ? ''blastRadius'' : has(self.expiresAfter) != has(oldSelf.expiresAfter)
-                ? ''expiresAfter'' : has(self.notBefore) != has(oldSelf.notBefore)
-                ? ''notBefore'' : '''') + '' cannot be changed after creation; create
-                a new request.'''
+                : has(self.author) != has(oldSelf.author) ? ''author'' : has(self.requesterGroups)
+                != has(oldSelf.requesterGroups) ? ''requesterGroups'' : has(self.submittedBy)
+                != has(oldSelf.submittedBy) ? ''submittedBy'' : has(self.riskLevel)
+                != has(oldSelf.riskLevel) ? ''riskLevel'' : has(self.confidence) !=
+                has(oldSelf.confidence) ? ''confidence'' : has(self.requiredSignatures)
+                != has(oldSelf.requiredSignatures) ? ''requiredSignatures'' : has(self.blastRadius)
+                != has(oldSelf.blastRadius) ? ''blastRadius'' : has(self.expiresAfter)
+                != has(oldSelf.expiresAfter) ? ''expiresAfter'' : has(self.notBefore)
+                != has(oldSelf.notBefore) ? ''notBefore'' : '''') + '' cannot be changed
+                after creation; create a new request.'''
               rule: '!(has(self.action) != has(oldSelf.action) || has(self.operation)
                 != has(oldSelf.operation) || has(self.steps) != has(oldSelf.steps)
                 || has(self.leftOut) != has(oldSelf.leftOut) || has(self.rollbackOnFailure)
@@ -3621,12 +3641,13 @@ spec:
                 || has(self.notPasswords) != has(oldSelf.notPasswords) || has(self.incident)
                 != has(oldSelf.incident) || has(self.playbook) != has(oldSelf.playbook)
                 || has(self.undoes) != has(oldSelf.undoes) || has(self.requestedBy)
-                != has(oldSelf.requestedBy) || has(self.requesterGroups) != has(oldSelf.requesterGroups)
-                || has(self.submittedBy) != has(oldSelf.submittedBy) || has(self.riskLevel)
-                != has(oldSelf.riskLevel) || has(self.confidence) != has(oldSelf.confidence)
-                || has(self.requiredSignatures) != has(oldSelf.requiredSignatures)
-                || has(self.blastRadius) != has(oldSelf.blastRadius) || has(self.expiresAfter)
-                != has(oldSelf.expiresAfter) || has(self.notBefore) != has(oldSelf.notBefore))'
+                != has(oldSelf.requestedBy) || has(self.author) != has(oldSelf.author)
+                || has(self.requesterGroups) != has(oldSelf.requesterGroups) || has(self.submittedBy)
+                != has(oldSelf.submittedBy) || has(self.riskLevel) != has(oldSelf.riskLevel)
+                || has(self.confidence) != has(oldSelf.confidence) || has(self.requiredSignatures)
+                != has(oldSelf.requiredSignatures) || has(self.blastRadius) != has(oldSelf.blastRadius)
+                || has(self.expiresAfter) != has(oldSelf.expiresAfter) || has(self.notBefore)
+                != has(oldSelf.notBefore))'
           status:
             default:
               observedGeneration: -1
@@ -3964,7 +3985,8 @@ spec:
                 maxProperties: 32
                 type: object
               expiresAt:
-                description: When the request expires unless it is approved.
+                description: When the request expires unless it has started. Absent
+                  while its lifetime does not pass.
                 format: date-time
                 type: string
               expiresBeforeStart:
@@ -4133,6 +4155,21 @@ spec:
                 - store
                 - entry
                 - location
+                type: object
+              lifetime:
+                description: Set if neither the request nor a policy has expiresAfter.
+                properties:
+                  seconds:
+                    description: The time that was left at since, or is left now.
+                    minimum: 0
+                    type: integer
+                  since:
+                    description: From when that time passes. Absent while a freeze
+                      or a policy keeps the request from starting.
+                    format: date-time
+                    type: string
+                required:
+                - seconds
                 type: object
               memory:
                 description: Set if values of the request were taken back, if it took
@@ -7918,6 +7955,41 @@ spec:
                 - high
                 - critical
                 type: string
+              signatureChecks:
+                description: The operator's checks of approvals that had to wait,
+                  or that have a date.
+                items:
+                  description: What the operator has found out about an approval.
+                  properties:
+                    entry:
+                      description: Checksum of the entry that was checked.
+                      maxLength: 16
+                      type: string
+                    result:
+                      description: 'For a user''s own approval: Permitted if an access
+                        review allows it, Revoked if that review no longer does, and
+                        Unconfirmed if it never has. For one with a date: Remembered,
+                        Used by an earlier request, or MemoryFull. Revoked, Used and
+                        MemoryFull approvals do not count.'
+                      enum:
+                      - Permitted
+                      - Revoked
+                      - Unconfirmed
+                      - Remembered
+                      - Used
+                      - MemoryFull
+                      type: string
+                    signer:
+                      description: The user whose approval it is.
+                      maxLength: 512
+                      type: string
+                  required:
+                  - signer
+                  - entry
+                  - result
+                  type: object
+                maxItems: 32
+                type: array
               signed:
                 description: Valid approvals out of those required, for example 1/2.
                   It is automatic if a policy has approved the request, and alone
@@ -12033,6 +12105,10 @@ spec:
     messageExpression: dyn(variables).caller + ' proposed this request and cannot
       turn off its checks. Ask an approver to keep it.'
     reason: Forbidden
+  - expression: dyn(variables).caller != object.spec.?author.orValue('')
+    messageExpression: dyn(variables).caller + ' is the author of this request and
+      cannot turn off its checks. Ask another approver.'
+    reason: Forbidden
   - expression: has(request.userInfo.uid) || !dyn(variables).caller.startsWith('system:serviceaccount:')
     message: Agents cannot turn off the checks of a request. Ask an approver to keep
       it.
@@ -12711,6 +12787,15 @@ spec:
       verb on approvalrequests, which '' + dyn(variables).caller + '' does not have.
       Omit recordedBy in your own entry.'''
     reason: Forbidden
+  - expression: '!dyn(variables).written.exists(s, has(s.recordedBy) && s.decision
+      == ''Approve'') || namespaceObject.metadata.?labels[?''countersign.dev/git-approvals''].orValue('''')
+      == ''true'' || !dyn(variables).hasAllVerbs'
+    messageExpression: 'dyn(variables).caller + '' has all verbs, so it can record
+      approvals only in a namespace that allows it. If a '' + ''merge should count
+      as an approval, run: kubectl countersign setup -n '' + object.metadata.namespace
+      + '' --git-approvals. Otherwise, remove the entries with recordedBy, and approve
+      directly.'''
+    reason: Forbidden
   - expression: dyn(variables).written.all(s, !has(s.chatLink) || has(s.recordedBy)
       && has(s.plan))
     message: An entry with chatLink requires recordedBy and plan. Omit chatLink in
@@ -12761,6 +12846,11 @@ spec:
     messageExpression: '''You ('' + dyn(variables).caller + '') proposed this request
       and cannot record approvals on it. '' + ''Create the request with the name of
       its author in spec.requestedBy.'''
+    reason: Forbidden
+  - expression: '!has(object.spec.author) || dyn(variables).written.all(s, s.signer
+      != object.spec.author || s.decision == ''Deny'')'
+    messageExpression: object.spec.author + ' is the author of this request and cannot
+      approve it. Ask another approver.'
     reason: Forbidden
   - expression: '!dyn(variables).signsOrWithdraws || dyn(variables).caller == dyn(variables).requester
       || dyn(variables).mayApprove'
@@ -12956,6 +13046,8 @@ spec:
     name: mayRequestAs
   - expression: authorizer.group('countersign.dev').resource('approvalrequests') .namespace(object.metadata.namespace).name(object.metadata.name).check('sign-as').allowed()
     name: maySignAs
+  - expression: authorizer.group('countersign.dev').resource('approvalrequests') .namespace(object.metadata.namespace).name(object.metadata.name).check('*').allowed()
+    name: hasAllVerbs
   - expression: authorizer.group('countersign.dev').resource('approvalrequests').subresource(dyn(variables).risk)
       .namespace(object.metadata.namespace).name(object.metadata.name).check('relay').allowed()
     name: mayRelay

@@ -14,10 +14,11 @@ docs/guides/teams.md lists the permissions that each value grants.
   {{- $_ := set $labels "countersign.dev/protection" .mode }}
   {{- with .writers }}{{ $_ := set $annotations "countersign.dev/writers" (uniq . | join ",") }}{{ end }}
 {{- end }}
+{{- if $team.gitApprovals }}{{ $_ := set $labels "countersign.dev/git-approvals" "true" }}{{ end }}
 {{- if dig "manageNamespace" true $team }}
   {{- include "countersign.namespace" (list $ $namespace $labels $annotations) }}
 {{- else if or $labels $annotations }}
-  {{- fail (printf "teams.%s: protection, labels and annotations require manageNamespace: true" $namespace) }}
+  {{- fail (printf "teams.%s: protection, gitApprovals, labels and annotations require manageNamespace: true" $namespace) }}
 {{- end }}
 
 {{- /* The executor service account. */}}

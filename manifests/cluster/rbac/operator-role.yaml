@@ -7,8 +7,8 @@ metadata:
   labels:
     app.kubernetes.io/component: operator
 rules:
-# The names of the namespaces with requests, and the knowledge base if it is stored in ConfigMaps. They are
-# never deleted.
+# The names of the namespaces with requests, the approvals from Git that have counted, and the knowledge base if it is
+# stored in ConfigMaps. They are never deleted.
 - apiGroups: [""]
   resources: [configmaps]
   verbs: [get, list, watch, create, patch, update]

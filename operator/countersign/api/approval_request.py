@@ -19,7 +19,7 @@ from countersign.api.outcome import Health
 from countersign.api.phase import MOVING, OPEN, Phase
 from countersign.api.progress import ExecutionProgress, RollbackOutcome
 from countersign.api.review import Review, ReviewState
-from countersign.api.signature import Signature
+from countersign.api.signature import CheckResult, Signature
 from countersign.api.step_states import Step, progress_of, steps_of, suspension_of
 from countersign.api.tasks import HOLD, REVERT_CHECK, pending
 from countersign.api.upgrade import upgraded
@@ -190,6 +190,11 @@ class ApprovalRequest(Model):
         ignored = self.status.ignored_signatures if self.phase is Phase.PENDING else ()
         reasons = (own.why for own in ignored if own.signer == entry.signer)
         return entry.why_not_for(plan) or next(reasons, None)
+
+    def check_of(self, entry: Signature) -> CheckResult | None:
+        """Return the result of the operator's check of an approval; None if there was none."""
+        checks = (each for each in self.status.signature_checks if each.signer == entry.signer)
+        return next((each.result for each in checks if each.entry == entry.checksum), None)
 
     def is_proposed_by(self, user: str) -> bool:
         """Whether a user is the requester, or created the request on the requester's behalf."""

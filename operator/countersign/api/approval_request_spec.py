@@ -383,6 +383,14 @@ class ApprovalRequestSpec(Model):
         "earlier versions, set it in your manifest.",
         max_length=USER_NAME_LIMIT,
     )
+    author: str | None = Field(
+        default=None,
+        description="User name of the person behind a pipeline or an agent, such as the author of "
+        "a commit. That user can deny the request, but cannot approve it. It is the requester's "
+        "declaration, and is not verified.",
+        max_length=USER_NAME_LIMIT,
+        pattern=r"^\S(.*\S)?$",
+    )
     requester_groups: tuple[str, ...] = Field(
         default=(),
         description="With undoes: the requester's groups at creation, which determine whether a "
@@ -427,7 +435,7 @@ class ApprovalRequestSpec(Model):
         default=None,
         description="Expire the request if it is not approved within this time after its "
         "creation, for example 24h. If a policy also sets a time, the shortest applies. If none "
-        "is set, the request does not expire.",
+        "is set, the request expires after seven days in which it could have started.",
     )
     not_before: Time | None = Field(
         default=None,

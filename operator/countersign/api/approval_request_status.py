@@ -14,13 +14,14 @@ from countersign.api.outcome import OverwrittenStep, RequestOutcome
 from countersign.api.phase import TRANSITIONS, Phase
 from countersign.api.progress import ExecutionProgress
 from countersign.api.review import ReviewStatus
-from countersign.api.signature import MAX_SIGNATURES
+from countersign.api.signature import MAX_SIGNATURES, SignatureCheck
 from countersign.api.status import (
     Approval,
     Approvers,
     Attempt,
     IgnoredSignature,
     KnowledgeReference,
+    Lifetime,
     Memory,
     MissingSignatures,
     OldValuesStatus,
@@ -186,6 +187,11 @@ class ApprovalRequestStatus(Model):
         description="While the request is Pending: the approvals that do not count.",
         max_length=MAX_SIGNATURES,
     )
+    signature_checks: tuple[SignatureCheck, ...] = Field(
+        default=(),
+        description="The operator's checks of approvals that had to wait, or that have a date.",
+        max_length=MAX_SIGNATURES,
+    )
     approvers: Approvers | None = Field(
         default=None,
         description="Who can give the missing approvals, as far as the operator can determine.",
@@ -227,7 +233,12 @@ class ApprovalRequestStatus(Model):
     )
     approved_at: Time | None = Field(default=None, description="When the request was approved.")
     expires_at: Time | None = Field(
-        default=None, description="When the request expires unless it is approved."
+        default=None,
+        description="When the request expires unless it has started. Absent while its lifetime "
+        "does not pass.",
+    )
+    lifetime: Lifetime | None = Field(
+        default=None, description="Set if neither the request nor a policy has expiresAfter."
     )
     expires_before_start: bool | None = Field(
         default=None,

@@ -36,6 +36,7 @@ class Metadata(Model):
     name: str
     namespace: str
     uid: str
+    generate_name: str | None = None
     resource_version: str = ""
     generation: int = 0
     creation_timestamp: Time

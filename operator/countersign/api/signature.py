@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import hashlib
+from datetime import UTC, datetime
 from typing import Literal
 
 from pydantic import Field
 
 from countersign.api.metadata import OBJECT_NAME
 from countersign.operations.model.plan import Plan
-from countersign.schema.models import ONE_LINE, Model
+from countersign.schema.models import ONE_LINE, LeanModel, Model
 
 MAX_SIGNATURES = 32
 USER_NAME_LIMIT = 512
@@ -60,6 +62,15 @@ class Signature(Model):
         "entry.",
         max_length=USER_NAME_LIMIT,
     )
+    date: str | None = Field(
+        default=None,
+        description="For an approval with recordedBy that names no plan: when it was given, such "
+        "as 2027-01-31 or 2027-01-31T09:30:00Z. It counts for seven days from then, and only for "
+        "one request of this name.",
+        max_length=40,
+        # kustomize adds a time to a date that is not quoted.
+        pattern=r"^[0-9]{4}-[0-9]{2}-[0-9]{2}(T[-+:.0-9]+Z?)?$",
+    )
     chat_link: str | None = Field(
         default=None,
         description="Marks an entry that the chat relay recorded, and names the approver's "
@@ -76,6 +87,27 @@ class Signature(Model):
         """
         return self.recorded_by is not None and self.chat_link is None
 
+    @property
+    def needs_date(self) -> bool:
+        """Whether Git could create the approval again, with a new request.
+
+        Admission rejects a new request with an entry that names a plan.
+        """
+        return self.is_from_git and self.decision == "Approve" and self.plan is None
+
+    @property
+    def given_at(self) -> datetime | None:
+        """The ``date`` in UTC; None if it is missing, or is no day of the calendar."""
+        try:
+            moment = datetime.fromisoformat(self.date or "")
+            return moment.replace(tzinfo=moment.tzinfo or UTC).astimezone(UTC)
+        except (ValueError, OverflowError):
+            return None
+
+    @property
+    def checksum(self) -> str:
+        return hashlib.sha256(self.model_dump_json(exclude_none=True).encode()).hexdigest()[:16]
+
     def why_not_for(self, plan: Plan) -> str | None:
         """Return why the signature does not apply to this plan; None if it does.
 
@@ -86,3 +118,19 @@ class Signature(Model):
             is_first = plan.revision == 1
             return None if is_first else "it names no plan, and this is not the first one"
         return None if self.plan == plan.digest else "it is for another plan"
+
+
+CheckResult = Literal["Permitted", "Revoked", "Unconfirmed", "Remembered", "Used", "MemoryFull"]
+
+
+class SignatureCheck(LeanModel):
+    """What the operator has found out about an approval."""
+
+    signer: str = Field(description="The user whose approval it is.", max_length=USER_NAME_LIMIT)
+    entry: str = Field(description="Checksum of the entry that was checked.", max_length=16)
+    result: CheckResult = Field(
+        description="For a user's own approval: Permitted if an access review allows it, Revoked "
+        "if that review no longer does, and Unconfirmed if it never has. For one with a date: "
+        "Remembered, Used by an earlier request, or MemoryFull. Revoked, Used and MemoryFull "
+        "approvals do not count."
+    )

@@ -82,6 +82,17 @@ class IgnoredSignature(LeanModel):
     why: str = Field(description="Why it does not count.", max_length=1024)
 
 
+class Lifetime(LeanModel):
+    """What is left of the seven days of a request that has no other deadline."""
+
+    seconds: int = Field(description="The time that was left at since, or is left now.", ge=0)
+    since: Time | None = Field(
+        default=None,
+        description="From when that time passes. Absent while a freeze or a policy keeps the "
+        "request from starting.",
+    )
+
+
 class Approvers(LeanModel):
     """Who can approve a request."""
 

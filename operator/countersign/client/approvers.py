@@ -20,6 +20,7 @@ from countersign.schema.resources import GROUP, OWN_REQUESTS_ROLE, PLURAL
 from countersign.view.offers import UNDO, Permissions, offers
 
 _PROPOSED, _APPROVED = "you proposed it", "you have already approved it"
+_AUTHOR = "you are its author"
 _SERVICE_ACCOUNT = "system:serviceaccount:"
 APPROVER_ROLE = "countersign-approver-"
 """The beginning of the name of an approver's role; its risk follows."""
@@ -41,7 +42,7 @@ class OwnSignature:
     may_cancel: bool = True
     notice: str | None = None
     may_keep: bool = False
-    """Whether the user may approve its risk, and has not proposed it."""
+    """Whether the user may approve its risk, and is neither its requester nor its author."""
     may_review: bool = False
     why_not_alone: str | None = None
     """Why a requester on call cannot approve this request of their own."""
@@ -50,6 +51,11 @@ class OwnSignature:
     def approves_own(self) -> bool:
         """Whether the user has proposed the request, and can approve it with break-glass."""
         return self.breaks_glass and self.objection == _PROPOSED
+
+    @property
+    def only_denies(self) -> bool:
+        """Whether the user could decide on the request, but is its author."""
+        return self.objection == _AUTHOR
 
     @property
     def explanation(self) -> str | None:
@@ -107,8 +113,10 @@ async def own_signature(
         why_not = await against_own_approval(client, request, me)
         return replace(own, breaks_glass=why_not is None, why_not_alone=why_not)
     in_group = not set(me.groups).isdisjoint(break_glass_groups)
-    breaks_glass = in_group and await client.may_break_glass(tier)
-    own = OwnSignature(me.name, objection(request, me), breaks_glass, notice=notice, may_keep=True)
+    is_other = me.name != request.spec.author
+    breaks_glass = is_other and in_group and await client.may_break_glass(tier)
+    why_not = objection(request, me)
+    own = OwnSignature(me.name, why_not, breaks_glass, notice=notice, may_keep=is_other)
     return replace(own, may_review=against_review(request, me) is None)
 
 
@@ -208,13 +216,14 @@ def objection(request: ApprovalRequest, person: Person) -> str | None:
         return _PROPOSED
     if plan is None or not missing or request.spec.dry_run or request.spec.cancelled:
         return "it is not waiting for approval"
+    if person.name == request.spec.author:
+        return _AUTHOR
     if entry is not None and (why := request.why_ignored(entry)) and entry.is_from_git:
         return f"your approval in Git does not count, because {why}. {how_to_correct(plan.digest)}"
     if entry is not None and request.why_ignored(entry) is None:
         return _APPROVED
-    if not any(each.accepts(person.name, person.groups) for each in missing):
-        return "it needs approval from other users"
-    return None
+    is_wanted = any(each.accepts(person.name, person.groups) for each in missing)
+    return None if is_wanted else "it needs approval from other users"
 
 
 def how_to_correct(digest: str) -> str:

@@ -47,6 +47,7 @@ _MAX_PREFIX = 48
 """Leaves space for suffixes, which names of other objects add to that of the request."""
 _TERMS = {
     "service_account_name",
+    "author",
     "not_before",
     "expires_after",
     "required_signatures",

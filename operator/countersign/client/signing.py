@@ -94,6 +94,12 @@ def digest_to_sign(
         )
     if request.spec.dry_run:
         raise ClientError(f"{request.key} is a dry run and cannot be approved or denied.")
+    if person.name == request.spec.author and decision is not Decision.DENY:
+        raise ClientError(
+            f"You ({person.name}) are the author of {request.key} and cannot approve it. Another "
+            "user must.",
+            hint=f"To deny it: {command_on(request, 'deny')}.",
+        )
     if (entry := signature_of(request, person.name)) is not None and entry.is_from_git:
         raise ClientError(
             f"{entry.recorded_by} has recorded your decision on {request.key} from Git, and would "

@@ -2288,6 +2288,10 @@ spec:
     messageExpression: dyn(variables).caller + ' proposed this request and cannot
       turn off its checks. Ask an approver to keep it.'
     reason: Forbidden
+  - expression: dyn(variables).caller != object.spec.?author.orValue('')
+    messageExpression: dyn(variables).caller + ' is the author of this request and
+      cannot turn off its checks. Ask another approver.'
+    reason: Forbidden
   - expression: has(request.userInfo.uid) || !dyn(variables).caller.startsWith('system:serviceaccount:')
     message: Agents cannot turn off the checks of a request. Ask an approver to keep
       it.
@@ -2958,6 +2962,15 @@ spec:
       verb on approvalrequests, which '' + dyn(variables).caller + '' does not have.
       Omit recordedBy in your own entry.'''
     reason: Forbidden
+  - expression: '!dyn(variables).written.exists(s, has(s.recordedBy) && s.decision
+      == ''Approve'') || namespaceObject.metadata.?labels[?''countersign.dev/git-approvals''].orValue('''')
+      == ''true'' || !dyn(variables).hasAllVerbs'
+    messageExpression: 'dyn(variables).caller + '' has all verbs, so it can record
+      approvals only in a namespace that allows it. If a '' + ''merge should count
+      as an approval, run: kubectl countersign setup -n '' + object.metadata.namespace
+      + '' --git-approvals. Otherwise, remove the entries with recordedBy, and approve
+      directly.'''
+    reason: Forbidden
   - expression: dyn(variables).written.all(s, !has(s.chatLink) || has(s.recordedBy)
       && has(s.plan))
     message: An entry with chatLink requires recordedBy and plan. Omit chatLink in
@@ -3008,6 +3021,11 @@ spec:
     messageExpression: '''You ('' + dyn(variables).caller + '') proposed this request
       and cannot record approvals on it. '' + ''Create the request with the name of
       its author in spec.requestedBy.'''
+    reason: Forbidden
+  - expression: '!has(object.spec.author) || dyn(variables).written.all(s, s.signer
+      != object.spec.author || s.decision == ''Deny'')'
+    messageExpression: object.spec.author + ' is the author of this request and cannot
+      approve it. Ask another approver.'
     reason: Forbidden
   - expression: '!dyn(variables).signsOrWithdraws || dyn(variables).caller == dyn(variables).requester
       || dyn(variables).mayApprove'
@@ -3203,6 +3221,8 @@ spec:
     name: mayRequestAs
   - expression: authorizer.group('countersign.dev').resource('approvalrequests') .namespace(object.metadata.namespace).name(object.metadata.name).check('sign-as').allowed()
     name: maySignAs
+  - expression: authorizer.group('countersign.dev').resource('approvalrequests') .namespace(object.metadata.namespace).name(object.metadata.name).check('*').allowed()
+    name: hasAllVerbs
   - expression: authorizer.group('countersign.dev').resource('approvalrequests').subresource(dyn(variables).risk)
       .namespace(object.metadata.namespace).name(object.metadata.name).check('relay').allowed()
     name: mayRelay

@@ -115,6 +115,7 @@ class Notification(Model):
     error: str | None
     risk_level: str
     proposer: str
+    author: str | None = Field(default=None, description="The user in spec.author.")
     incident: str | None
     automatic: bool = Field(description="Approved by a policy.")
     break_glass: bool = Field(description="Approved by one person, in an emergency.")
@@ -271,6 +272,7 @@ def _notification(
         error=_error(request) if result not in (None, NotificationStatus.SUCCESS) else None,
         risk_level=str(status.risk_level or spec.risk_level or "unknown"),
         proposer=one_line(spec.requested_by or "unknown"),
+        author=spec.author and one_line(spec.author),
         # Searched for in the original action: ``action`` is hidden if it contains a secret.
         incident=one_line(spec.incident or "") or incident_name(request, spec.action or action),
         automatic=is_automatic(request),

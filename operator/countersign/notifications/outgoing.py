@@ -101,9 +101,11 @@ class OutgoingMessages:
         return any(sending is None or name not in sending.results for name in names)
 
     def remind(self, request: ApprovalRequest) -> None:
-        """Schedule a reminder that a request expires soon."""
-        if self._notifier is None or request.status.expires_at is None:
+        """Schedule a reminder that a request expires soon, or cancel it if its lifetime stops."""
+        if self._notifier is None:
             return
+        if request.status.expires_at is None:
+            self._notifier.forget(request.metadata.uid)
         with self._errors_logged():
             for item in news(request, self._notifier.lead):
                 if item.due is not None:

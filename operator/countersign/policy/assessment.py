@@ -126,7 +126,11 @@ class Assessment:
         default = (self.built_in,) if self.built_in is not None else ()
         required = [(each.name, each.require) for each in (*default, *self.policies)]
         quorum = count_signatures(
-            self.request, self.plan, [("", own), *required], self._why_chat_entry_is_ignored
+            self.request,
+            self.plan,
+            [("", own), *required],
+            self.now,
+            self._why_chat_entry_is_ignored,
         )
         if (entry := self.emergency.own_entry) is None:
             return quorum
@@ -434,16 +438,17 @@ class Assessment:
         missing = self.quorum.missing[:_MAX_MISSING]
         return tuple(each.model_copy(update={"comment": comment}) for each in missing)
 
-    @property
+    @cached_property
     def expiry(self) -> Expiry:
         """The deadlines that the request and its policies set."""
         is_scheduled = self.request.spec.not_before is not None
         is_scheduled_and_approved = is_scheduled and self.approval is not None
-        return Expiry(self.request, self.policies, self.now, is_scheduled_and_approved)
+        is_blocked = bool(self.blockers or self._freezes_at(self.now, self.quorum.approvals))
+        return Expiry(self.request, self.policies, self.now, is_scheduled_and_approved, is_blocked)
 
     @property
     def expires_at(self) -> datetime | None:
-        """When the request expires; None if neither the request nor a policy sets a deadline."""
+        """When the request expires; None while its lifetime does not pass."""
         return self.expiry.at
 
     @property

@@ -16,6 +16,7 @@ from countersign.api.status import Approval, ApprovalMode, OwnApproval
 from countersign.operations.model.plan import VALUE_LIMIT, Plan
 from countersign.policy.approval_policy import ParsedPolicy
 from countersign.policy.facts import RequestFacts
+from countersign.policy.freshness import REVOKED
 from countersign.policy.own_changes import why_not_covered
 from countersign.policy.requirements.break_glass import BreakGlassConditions
 from countersign.policy.requirements.exemptions import against_copies
@@ -87,6 +88,8 @@ class Emergency:
             return "it must be added by the approver, with a comment and the plan digest"
         if not self.policies:
             return _NO_POLICY
+        if self.request.check_of(entry) == "Revoked":
+            return REVOKED
         if self.request.is_proposed_by(entry.signer) and self._against_requester:
             return self._against_requester
         return ", ".join(
@@ -130,6 +133,8 @@ class Emergency:
         yield from (objection.message for objection in against_copies(self.request))
         if spec.required_signatures is not None:
             yield "the request itself requires other approvers (spec.requiredSignatures)"
+        if spec.author is not None and spec.author == spec.requested_by:
+            yield "it names its requester as the author, who cannot approve (spec.author)"
         if spec.not_passwords:
             yield "another user has to confirm that it contains no password"
         # Only a plan that records the requirement is rolled back if its requester cancels it.

@@ -89,7 +89,11 @@ def finished_request(
     metadata = request.metadata.model_copy(update={"annotations": annotations})
     # Policies only check whether there is a description, so one character of it is enough.
     spec = request.spec.model_copy(update={"description": visible_description(request.spec)[:1]})
-    status = ApprovalRequestStatus(quorum_reached_at=request.status.quorum_reached_at)
+    status = ApprovalRequestStatus(
+        approval=request.status.approval,
+        signature_checks=request.status.signature_checks,
+        quorum_reached_at=request.status.quorum_reached_at,
+    )
     reduced = request.model_copy(update={"metadata": metadata, "spec": spec, "status": status})
     stored = reduced.model_dump_json(by_alias=True, exclude_defaults=True, exclude={"spec": _TEXTS})
     return FinishedRequest(

@@ -21,6 +21,7 @@ from countersign.lifecycle.approval.approvers import ApproverFinder
 from countersign.lifecycle.approval.chat_approvals import RelayedEntries
 from countersign.lifecycle.approval.decider import Decider
 from countersign.lifecycle.approval.policy_cache import PolicyCache
+from countersign.lifecycle.approval.signature_checks import SignatureChecker
 from countersign.lifecycle.approval.undone_requests import UndoneRequests
 from countersign.lifecycle.followups.expiry import Expiry
 from countersign.lifecycle.followups.outbox import Outbox
@@ -200,6 +201,7 @@ def _decider(
             connection, policies, settings.approver_groups, settings.team_approver_groups
         ),
         UndoneRequests(backends.repository, connection),
+        SignatureChecker(connection, settings.namespace),
         RelayedEntries(connection),
     )
 

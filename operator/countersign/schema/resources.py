@@ -38,6 +38,8 @@ REQUEST_EXTRA = f"{GROUP}/request"
 """The extra of an impersonated user that names the request for which the operator acts."""
 PROTECTION_LABEL = f"{GROUP}/protection"
 """The label of a namespace in which nothing changes without an approved request."""
+GIT_APPROVALS_LABEL = f"{GROUP}/git-approvals"
+"""The label of a namespace in which an account with all verbs can record approvals."""
 SHELL_ROLE, PORT_FORWARD_ROLE = "countersign-shell", "countersign-port-forward"
 OWN_REQUESTS_ROLE, OWN_REQUESTS_VERB = "countersign-break-glass-own", "break-glass-own"
 """With this verb on a risk, the API server admits a requester's own break-glass approval."""
@@ -46,6 +48,10 @@ SHELL_VERB = "open"
 SHELL_RISKS = (
     "A shell session is neither approved nor recorded. It exposes the pod's Secrets, and a shell "
     "in the pod of an exempt controller bypasses approval."
+)
+IMPERSONATION_RISK = (
+    "They can propose as a service account, and then approve that request themselves. The roles "
+    "edit and admin include that permission."
 )
 WRITERS_ANNOTATION = f"{GROUP}/writers"
 """The annotation of a namespace with the accounts that may write there as running pods."""

@@ -92,6 +92,7 @@ async def request(
         can=[offer.action for offer in offered if offer.command],
         advice=words.current().word(ASK.purpose) if ASK in offered else "",
         can_break_glass=own.objection is None and own.breaks_glass,
+        can_only_deny=own.only_denies,
         can_withdraw=found.phase is Phase.PENDING and signature_of(found, own.user) is not None,
         usual_account=EXECUTOR,
         objection=own.explanation,

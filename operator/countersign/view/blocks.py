@@ -51,8 +51,9 @@ def _cause(block: Block, language: Language) -> Iterator[Phrase]:
 def _outlook(request: ApprovalRequest, blocks: list[Block]) -> Phrase | None:
     active = [block for block in blocks if not block.upcoming] or blocks
     can_override = all(block.override_groups for block in active)
-    # With notBefore, an approval can postpone the expiry.
-    expires = None if request.spec.not_before else request.status.expires_at
+    # With notBefore, an approval can postpone the expiry. A freeze postpones the default one.
+    is_fixed = not (request.spec.not_before or request.status.lifetime)
+    expires = request.status.expires_at if is_fixed else None
     if expires and any(block.until and block.until >= expires for block in blocks):
         if can_override:
             return Phrase("Without an override, the request expires before the freeze ends.")

@@ -18,6 +18,7 @@ from tests.support.cluster.policies import apply_policy
 from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import config_map, workload
+from tests.support.services.gitops import merged
 
 pytestmark = pytest.mark.timeout(600)
 ROOT = Path(__file__).parents[3]
@@ -52,7 +53,7 @@ def creates(name: str) -> JsonObject:
 def approved_in_git(team: Team, name: str) -> None:
     account = team.cluster.kubectl("auth", "whoami", "-ojson", user=GITOPS).stdout
     recorder = json.loads(account)["status"]["userInfo"]["username"]
-    entry = {"signer": "alice", "decision": "Approve", "recordedBy": recorder}
+    entry = merged("alice", recordedBy=recorder)
     team.propose(name, user=GITOPS, requestedBy="erin", signatures=[entry], **creates(name))
     assert team.ended(name)["phase"] == "Succeeded"
 

@@ -9,6 +9,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.status import KnowledgeReference, TimelineEvent
 from countersign.cluster.connection import Call
+from countersign.errors import ApiError
 from countersign.notifications.message import Notification
 from countersign.notifications.request_updates import DEFAULT_LEAD
 from countersign.policy.assessment import PolicyContext
@@ -120,6 +121,26 @@ class FakeAccess:
         if self.error is not None:
             raise self.error
         return {"status": {"allowed": not self.able.isdisjoint([spec["user"], *spec["groups"]])}}
+
+
+class FakeOwnNamespace(FakeAccess):
+    """It also stores the ConfigMaps of the operator's namespace."""
+
+    def __init__(self, *able: str) -> None:
+        super().__init__(*able)
+        self.config_maps: dict[str, dict[str, Any]] = {}
+
+    async def request(self, call: Call) -> dict[str, Any]:
+        if "/configmaps" not in call.path:
+            return await super().request(call)
+        if self.error is not None:
+            raise self.error
+        if call.method != "GET":
+            self.config_maps[call.body["metadata"]["name"]] = call.body
+            return call.body
+        if (found := self.config_maps.get(call.path.rpartition("/")[2])) is None:
+            raise ApiError("not found", code=404, reason="NotFound")
+        return found
 
 
 class FakePolicies:

@@ -23,6 +23,7 @@ from countersign.incidents.trust import TrustProvider
 from countersign.lifecycle.approval.approvers import ApproverFinder
 from countersign.lifecycle.approval.decider import Decider
 from countersign.lifecycle.approval.policy_cache import PolicyCache
+from countersign.lifecycle.approval.signature_checks import SignatureChecker
 from countersign.lifecycle.approval.undone_requests import UndoneRequests
 from countersign.lifecycle.followups.outbox import Outbox
 from countersign.lifecycle.reconciler import Reconciler
@@ -44,7 +45,13 @@ from tests.support.fakes.api_server import FakeApiServer
 from tests.support.fakes.api_server.clients import FakeIncidentRepository, FakeStatusWriter, body_of
 from tests.support.fakes.kopf_in_memory import KopfInMemory
 from tests.support.fakes.pages import pages
-from tests.support.fakes.reconciler_parts import FakeAccess, FakeMeter, FakePolicies, FakeStore
+from tests.support.fakes.reconciler_parts import (
+    FakeAccess,
+    FakeMeter,
+    FakeOwnNamespace,
+    FakePolicies,
+    FakeStore,
+)
 from tests.support.objects.builders import UID, request, signature, signed, workload
 from tests.support.virtual_time import FakeClock, LoopClock, settle
 
@@ -106,6 +113,7 @@ class ReconcilerHarness:
         self.meter = FakeMeter()
         self.policies = FakePolicies()
         self.access = FakeAccess("sre")
+        self.reviews = FakeOwnNamespace("alice", "bob")
         self.prometheus: Any = None
         self.url_rounds: Any = pages(lambda _: 200)
         self.writers: set[str] = set()
@@ -151,13 +159,14 @@ class ReconcilerHarness:
         groups = self.approver_groups, self.team_groups
         approvers = ApproverFinder(self.access, self._deciding, *groups)  # type: ignore[arg-type]
         undone = UndoneRequests(self.incident_repository, self.access)  # type: ignore[arg-type]
+        checker = SignatureChecker(self.reviews, "countersign-system")  # type: ignore[arg-type]
         return Reconciler(
             self.cluster,
             self.clock,
             self.status_writer,
             self.outbox,
             self.meter,
-            Decider(self._deciding, self.clock, self._trust, approvers, undone),  # type: ignore[arg-type]
+            Decider(self._deciding, self.clock, self._trust, approvers, undone, checker),  # type: ignore[arg-type]
             self.incident_repository,  # type: ignore[arg-type]
             parallel=self._parallel,
             keep_old_values=3600,

@@ -7,6 +7,7 @@ import os
 import subprocess
 from collections.abc import Callable
 from dataclasses import dataclass, field
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
@@ -86,6 +87,9 @@ class Application:
     server_side: bool = True
     prune: bool = False
     self_heal: bool = True
+    retries: int = 0
+    """By default, Argo CD tries a rejected sync five times more."""
+    options: tuple[str, ...] = ()
     name: str = field(init=False)
 
     def __post_init__(self) -> None:
@@ -99,8 +103,8 @@ class Application:
             "destination": {"server": self.cluster.server, "namespace": self.namespace},
             "syncPolicy": {
                 "automated": {"selfHeal": self.self_heal, "prune": self.prune},
-                "retry": {"limit": 0},  # by default it tries a rejected sync five times more
-                "syncOptions": [f"ServerSideApply={str(self.server_side).lower()}"],
+                "retry": {"limit": self.retries},
+                "syncOptions": [f"ServerSideApply={str(self.server_side).lower()}", *self.options],
             },
         }
         body = {
@@ -239,4 +243,5 @@ def request_in_git(
 
 def merged(signer: str, **entry: Any) -> JsonObject:
     """A signature that a pull request brings."""
-    return {"signer": signer, "decision": "Approve", "recordedBy": "gitops", **entry}
+    today = f"{datetime.now(UTC):%Y-%m-%d}"
+    return {"signer": signer, "decision": "Approve", "recordedBy": "gitops", "date": today, **entry}

@@ -72,7 +72,7 @@ def test_setup_applies_the_same_objects_as_the_sample() -> None:
     [
         ({ALLOWED_OPERATIONS: "Exec,Scale"}, {ALLOWED_OPERATIONS: "Exec, Scale, RestartRollout"}),
         ({ALLOWED_OPERATIONS: ""}, {ALLOWED_OPERATIONS: "RestartRollout, Scale"}),
-        ({}, None),  # It allows everything that its roles permit.
+        ({}, {ALLOWED_OPERATIONS: "RestartRollout, Scale"}),
     ],
 )
 def test_setup_keeps_operations_that_are_allowed_already(
@@ -187,8 +187,8 @@ def test_objects_of_other_managers_are_not_overwritten(
         "--print\n"
     )
     del account["metadata"]["annotations"]
-    assert invoke(["setup", "--allow", "scale"]) == Exit.DONE
-    assert "now: all that the account's roles permit.\n" in capsys.readouterr().err
+    assert invoke(["setup", "--allow", "scale"]) == Exit.REFUSED  # It cannot be limited.
+    account["metadata"]["annotations"] = {"countersign.dev/operations": "Scale"}
     api.objects[BINDING] = {**binding, "subjects": []}
     assert invoke(["setup", "--allow", "scale"]) == Exit.REFUSED
     assert "already exists with a different role or subject." in capsys.readouterr().err

@@ -87,7 +87,7 @@ ROWS: tuple[tuple[dict[str, Any], str], ...] = (
 
 @for_each(("parts", "cells"), ROWS)
 def test_a_row_has_all_that_is_known_of_a_request(parts: dict[str, Any], cells: str) -> None:
-    *row, state = audit.row(request := pending(**parts))
+    *row, state, _ = audit.row(request := pending(**parts))
     assert "|".join(row) == f"{cells}||"  # It has measured nothing.
     assert state.startswith(request.phase)
 

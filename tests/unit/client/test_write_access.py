@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
+from countersign.client.granted import Subject
 from countersign.client.permitted import PermittedReader
-from countersign.client.protection.granted import Subject
 from countersign.client.protection.write_access import (
     RUNNING,
     SCHEDULED,

@@ -74,6 +74,7 @@ def test_a_request_for_approval_reads_as_a_message() -> None:
         f"❓ {view.unknown[0]}",
         f"Impact: Deployment shop/web (3 pods, {view.impact[0].note})",
         f"👤 {view.missing[0]} {view.missing[1]}",
+        "Expires: 2026-03-08 12:00 UTC",
         "Open the request: https://ui.example/r",
         "kubectl countersign show restart-web -n shop",
         (

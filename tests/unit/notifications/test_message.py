@@ -162,7 +162,8 @@ def test_the_message_about_an_execution_has_every_field() -> None:
         "reviewOverdue": False,
         "plan": digest,
         "createdAt": "2026-03-01T12:00:00.000000Z",
-        "expiresAt": None,
+        "expiresAt": "2026-03-08T12:00:00.000000Z",
+        "author": None,
         "time": "2026-03-01T12:00:00.000000Z",
     }
 

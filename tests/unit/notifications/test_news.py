@@ -28,7 +28,7 @@ def test_news_lists_the_items_of_a_request_and_marks_those_that_need_attention()
     was_approved, executed = (f"approved-{AT}", None), ("executed", None)
     for state, expected in (
         (request(), []),
-        (planned(), [("signature-wanted-1", "plan-1")]),
+        (planned(), [("signature-wanted-1", "plan-1"), ("expiring-1", "expiring")]),
         (changed(planned(), phase=Phase.DENIED), [("decided", None)]),
         (changed(planned(), phase=Phase.EXPIRED), [("decided", "failed")]),
         (changed(approved(), approval=emergency), [(f"approved-{AT}", "break-glass")]),

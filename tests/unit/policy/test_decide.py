@@ -68,6 +68,9 @@ def without_plan(of: ApprovalRequest) -> ApprovalRequest:
     return with_status(of, of.status.model_copy(update={"plan": None}))
 
 
+WEEK = 7 * 24 * HOUR
+
+
 def is_wait(decision: PolicyDecision, reason: str, until: object = None) -> bool:
     return isinstance(decision, Wait) and (decision.reason, decision.until) == (reason, until)
 
@@ -159,13 +162,13 @@ def test_the_message_counts_missing_signatures(what: str) -> None:
     decision = decide(signed(planned(made=PLAN, risk=risk), *signatures), ALONE, START)
     assert isinstance(decision, Wait)
     assert (decision.reason, decision.message) == ("SignaturesMissing", message)
-    assert decision.until is None
+    assert decision.until == START + WEEK
 
 
 def test_a_request_of_unknown_risk_counts_as_critical() -> None:
     of = signed(planned(made=PLAN), ALICE)
     of = with_status(of, of.status.model_copy(update={"risk_level": None}))
-    assert is_wait(decide(of, ALONE, START), "SignaturesMissing")
+    assert is_wait(decide(of, ALONE, START), "SignaturesMissing", START + WEEK)
 
 
 # --- Times ----------------------------------------------------------------------------------------
@@ -194,7 +197,7 @@ def test_a_wait_for_signatures_ends_at_the_expiry() -> None:
 def test_the_expiry_counts_from_the_creation() -> None:
     of = request(expires_after="90m", created=START)
     assert assess(of, PLAN, ALONE, START).expires_at == START + 1.5 * HOUR
-    assert assess(request(), PLAN, ALONE, START).expires_at is None
+    assert assess(request(), PLAN, ALONE, START).expires_at == START + WEEK
 
 
 def test_an_approved_request_waits_for_its_start_time() -> None:
@@ -243,7 +246,7 @@ def test_an_approved_request_expires_before_a_later_not_before() -> None:
 
 def test_an_unapproved_request_waits_for_approval_before_its_start_time() -> None:
     of = planned(request(not_before=START + HOUR), PLAN)
-    assert is_wait(decide(of, ALONE, START), "SignaturesMissing")
+    assert is_wait(decide(of, ALONE, START), "SignaturesMissing", START + HOUR + WEEK)
 
 
 def test_a_request_that_could_not_be_planned_is_tried_again_at_its_time_and_not_before() -> None:

@@ -602,7 +602,8 @@ def test_a_repetition_of_a_later_request_is_not_approved_automatically(
 
 
 def test_requests_older_than_the_history_are_not_approved_automatically() -> None:
-    allowed, of = under(policy(autoApprove={"riskAtMost": "medium"})), planned(request(), PLAN)
+    allowed = under(policy(autoApprove={"riskAtMost": "medium"}))
+    of = planned(request(expires_after="720h"), PLAN)
     assert isinstance(decide(of, allowed, START + MAX_HISTORY), Approve)
     decision = decide(of, allowed, START + MAX_HISTORY + timedelta(seconds=1))
     assert isinstance(decision, Wait)
@@ -615,7 +616,7 @@ def test_a_full_limit_is_not_waited_for_if_users_have_to_approve_anyway() -> Non
     context = under(policy(autoApprove=auto), past=[past(-60, automatic=True)])
     decision = decide(of, context, START)
     assert isinstance(decision, Wait)
-    assert (decision.reason, decision.until) == (MISSING, None)
+    assert (decision.reason, decision.until) == (MISSING, of.status.expires_at)
 
 
 @for_each("what", CASES)

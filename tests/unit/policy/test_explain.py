@@ -95,11 +95,11 @@ NEXT = {
         policy(autoApprove={"riskAtMost": "medium", "during": [absolute(1, 2)]}),
         after(3600),
     ),
-    "nothing, while the trust is to be looked up": (
+    "only the default expiry, while the trust is to be looked up": (
         policy(autoApprove={"riskAtMost": "medium", "trustAtLeast": 0.7}),
-        None,
+        after(7 * 24 * 3600),
     ),
-    "nothing": (policy(signatures=2), None),
+    "only the default expiry": (policy(signatures=2), after(7 * 24 * 3600)),
 }
 
 

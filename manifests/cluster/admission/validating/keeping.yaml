@@ -49,6 +49,10 @@ spec:
     reason: Forbidden
     messageExpression: >-
       dyn(variables).caller + ' proposed this request and cannot turn off its checks. Ask an approver to keep it.'
+  - expression: dyn(variables).caller != object.spec.?author.orValue('')
+    reason: Forbidden
+    messageExpression: >-
+      dyn(variables).caller + ' is the author of this request and cannot turn off its checks. Ask another approver.'
   # Only an impersonated service account has no UID.
   - expression: has(request.userInfo.uid) || !dyn(variables).caller.startsWith('system:serviceaccount:')
     reason: Forbidden

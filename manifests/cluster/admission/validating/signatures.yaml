@@ -190,6 +190,10 @@ spec:
     expression: >-
       authorizer.group('countersign.dev').resource('approvalrequests')
       .namespace(object.metadata.namespace).name(object.metadata.name).check('sign-as').allowed()
+  - name: hasAllVerbs
+    expression: >-
+      authorizer.group('countersign.dev').resource('approvalrequests')
+      .namespace(object.metadata.namespace).name(object.metadata.name).check('*').allowed()
   - name: mayRelay
     expression: >-
       authorizer.group('countersign.dev').resource('approvalrequests').subresource(dyn(variables).risk)
@@ -278,6 +282,16 @@ spec:
     messageExpression: >-
       'Recording approvals for other users requires the sign-as verb on approvalrequests, which ' +
       dyn(variables).caller + ' does not have. Omit recordedBy in your own entry.'
+  # A default Argo CD or Flux has sign-as although no one has decided that.
+  - expression: >-
+      !dyn(variables).written.exists(s, has(s.recordedBy) && s.decision == 'Approve') ||
+      namespaceObject.metadata.?labels[?'countersign.dev/git-approvals'].orValue('') == 'true' ||
+      !dyn(variables).hasAllVerbs
+    reason: Forbidden
+    messageExpression: >-
+      dyn(variables).caller + ' has all verbs, so it can record approvals only in a namespace that allows it. If a '
+      + 'merge should count as an approval, run: kubectl countersign setup -n ' + object.metadata.namespace +
+      ' --git-approvals. Otherwise, remove the entries with recordedBy, and approve directly.'
   - expression: dyn(variables).written.all(s, !has(s.chatLink) || has(s.recordedBy) && has(s.plan))
     message: An entry with chatLink requires recordedBy and plan. Omit chatLink in your own entry.
   - expression: "!dyn(variables).relays || dyn(variables).mayRelay"
@@ -340,6 +354,13 @@ spec:
     messageExpression: >-
       'You (' + dyn(variables).caller + ') proposed this request and cannot record approvals on it. '
       + 'Create the request with the name of its author in spec.requestedBy.'
+
+  - expression: >-
+      !has(object.spec.author) ||
+      dyn(variables).written.all(s, s.signer != object.spec.author || s.decision == 'Deny')
+    reason: Forbidden
+    messageExpression: >-
+      object.spec.author + ' is the author of this request and cannot approve it. Ask another approver.'
 
   # RBAC. The rules above decide what a requester can write, and they can always withdraw that.
   - expression: >-

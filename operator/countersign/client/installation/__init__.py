@@ -11,6 +11,7 @@ from typing import Literal
 from pydantic import Field
 
 from countersign.client.api import Client
+from countersign.client.installation.bindings import read_impersonating_approvers
 from countersign.client.installation.inventory import Inventory, read_inventory
 from countersign.client.installation.problems import Problem, problems_of
 from countersign.client.installation.storage import Storage
@@ -34,6 +35,9 @@ class Installation(LeanModel):
     versions: Versions
     approvers: dict[Risk, tuple[str, ...]] = Field(
         default={}, description="Who can approve requests of a risk, such as group sre."
+    )
+    impersonating_approvers: dict[str, tuple[str, ...]] = Field(
+        default={}, description="By namespace, the approvers who can act as its service accounts."
     )
     namespaces: tuple[str, ...] = Field(
         default=(), description="The namespaces that have an executor service account."
@@ -67,6 +71,8 @@ async def inspect(client: Client, operator_namespace: str) -> Installation:
     """
     found = await read_inventory(client, operator_namespace)
     problems = tuple(problems_of(found, operator_namespace))
+    namespaces = found.accounts.executing if found.accounts is not None else ()
+    checked = namespaces if found.approvers.complete else ()
     return Installation(
         healthy=not problems,
         problems=problems,
@@ -76,7 +82,8 @@ async def inspect(client: Client, operator_namespace: str) -> Installation:
             manifests=found.manifests,
         ),
         approvers=found.approvers.names,
-        namespaces=found.accounts.executing if found.accounts is not None else (),
+        impersonating_approvers=await read_impersonating_approvers(client, checked),
+        namespaces=namespaces,
         protected=found.protected,
         admission=_admission(found),
         storage=found.storage,

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from countersign.client.api import Client
 from countersign.client.approvers import APPROVER_ROLE
+from countersign.client.granted import Grants
+from countersign.client.impersonators import impersonating_approvers
 from countersign.client.permitted import PermittedReader
 from countersign.client.person import Tier
 from countersign.client.transport.gather import gather
@@ -56,6 +58,18 @@ async def read_approvers(reader: PermittedReader, scope: str | None) -> Approver
                 places.add((risk, part(binding, "metadata").get("namespace")))
     by_risk = {risk: tuple(names[risk]) for risk in Risk if risk in names}
     return ApproverBindings(by_risk, complete=True, places=frozenset(places))
+
+
+async def read_impersonating_approvers(
+    client: Client, namespaces: Sequence[str]
+) -> dict[str, tuple[str, ...]]:
+    """By namespace, the approvers who can act as its service accounts. Raises ``ApiError``."""
+    if not namespaces:
+        return {}
+    grants = Grants(PermittedReader(client))
+    await grants.read_ahead(namespaces)
+    found = {each: await impersonating_approvers(grants, each) for each in namespaces}
+    return {namespace: tuple(map(str, names)) for namespace, names in found.items() if names}
 
 
 def _subjects(binding: JsonObject, scope: str | None) -> Iterator[str]:

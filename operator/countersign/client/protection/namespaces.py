@@ -11,9 +11,9 @@ from enum import StrEnum
 
 from countersign.client.api import Client
 from countersign.client.errors import ClientError, NotFoundError
+from countersign.client.granted import Subject
 from countersign.client.installation.enforcement import missing_enforcement
 from countersign.client.permitted import PermittedReader
-from countersign.client.protection.granted import Subject
 from countersign.client.protection.write_access import WriteAccess, find_write_access
 from countersign.client.protection.writers import Writer
 from countersign.client.transport.gather import gather

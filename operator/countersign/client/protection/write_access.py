@@ -7,8 +7,15 @@ from dataclasses import dataclass
 from functools import partial
 
 from countersign.client.api import Client
+from countersign.client.granted import ACCOUNT, GROUP, Grants, Subject, allows
+from countersign.client.impersonators import (
+    AUTHENTICATION,
+    account_name,
+    bypasses,
+    impersonates,
+    impersonating_approvers,
+)
 from countersign.client.permitted import PermittedReader
-from countersign.client.protection.granted import ACCOUNT, GROUP, USER, Grants, Subject, allows
 from countersign.client.protection.writers import Exemption, Writer, exemption, writer_for
 from countersign.client.transport.gather import gather
 from countersign.cluster.discovery import served
@@ -20,8 +27,7 @@ from countersign.schema import resources
 
 _CHANGE = ("create", "update", "patch")
 _WRITE = (*_CHANGE, "delete", "deletecollection")
-_AUTHENTICATION = "authentication.k8s.io"
-_UNPROTECTED_GROUPS = {resources.GROUP, _AUTHENTICATION, "authorization.k8s.io"}
+_UNPROTECTED_GROUPS = {resources.GROUP, AUTHENTICATION, "authorization.k8s.io"}
 _ALL_ACCOUNTS = {Subject(GROUP, "system:serviceaccounts"), Subject(GROUP, "system:authenticated")}
 _SHELLS = ("pods/exec", "pods/attach")
 _RUN_PODS = {
@@ -49,6 +55,7 @@ class WriteAccess:
     executors: tuple[Subject, ...]
     """Executor service accounts, whose changes pass for approved requests."""
     shell_holders: tuple[Subject, ...]
+    impersonating_approvers: tuple[Subject, ...]
     has_executor: bool
     """False if the namespace is known to have no executor service account."""
     unseen: tuple[str, ...]
@@ -93,6 +100,7 @@ async def find_write_access(
         idle_writers=tuple(idle),
         executors=tuple(sorted(executors)),
         shell_holders=tuple(await grants.shell_holders(namespace)),
+        impersonating_approvers=await impersonating_approvers(grants, namespace),
         has_executor=executor != {},
         unseen=tuple(dict.fromkeys(reader.unseen)),
     )
@@ -196,47 +204,21 @@ async def _impersonators(
     target = writer.subject
     found: set[Subject] = set()
     if not writer.needs_pod:
-        found |= await grants.subjects(target.namespace, partial(_impersonates, target=target))
+        found |= await grants.subjects(target.namespace, partial(impersonates, target=target))
     if target.namespace not in (None, protected):  # In the protected one, this needs approval too.
         found |= await grants.subjects(target.namespace, partial(_controls_pods, target=target))
-    found -= await grants.subjects(protected, partial(_bypasses, namespace=protected))
+    found -= await grants.subjects(protected, partial(bypasses, namespace=protected))
     return tuple(sorted(each for each in found if not exemption(each, writers)))
-
-
-def _account_name(target: Subject) -> str | None:
-    return target.name.partition("/")[2] if target.kind == ACCOUNT else None
-
-
-def _impersonates(rule: JsonObject, target: Subject) -> bool:
-    """Whether a rule allows plain or constrained impersonation, or requesting a token."""
-    if target.kind == USER:
-        resource, verb, name = "users", "impersonate:user-info", target.name
-        return allows(rule, ["impersonate"], "", resource, name) or allows(
-            rule, [verb], _AUTHENTICATION, resource, name
-        )
-    account = _account_name(target)
-    return (
-        allows(rule, ["impersonate"], "", "serviceaccounts", account)
-        or allows(rule, ["impersonate:serviceaccount"], _AUTHENTICATION, "serviceaccounts", account)
-        or allows(rule, ["create"], "", "serviceaccounts/token", account)
-    )
 
 
 def _controls_pods(rule: JsonObject, target: Subject) -> bool:
     """Whether a rule gives access to the tokens of pods in its namespace."""
     return (
-        allows(rule, ["create"], "", "serviceaccounts/token", _account_name(target))
+        allows(rule, ["create"], "", "serviceaccounts/token", account_name(target))
         or any(allows(rule, ["get", "create"], "", each) for each in _SHELLS)
         or any(
             allows(rule, _CHANGE, group, each)
             for group, kinds in _RUN_PODS.items()
             for each in kinds
         )
-    )
-
-
-def _bypasses(rule: JsonObject, namespace: str) -> bool:
-    """Whether a rule is an administrator's or the operator's, who gain nothing from a writer."""
-    return allows(rule, ["protect"], "", "namespaces", namespace) or allows(
-        rule, ["impersonate"], _AUTHENTICATION, f"userextras/{resources.REQUEST_EXTRA}"
     )

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from enum import Enum
 
 from countersign.client.errors import ClientError
-from countersign.client.protection.granted import ACCOUNT, GROUP, USER, Subject
+from countersign.client.granted import ACCOUNT, GROUP, USER, Subject
 from countersign.cluster.interface import ServiceAccount
 
 _PROVIDER_USERS = (

@@ -88,6 +88,7 @@ COLUMNS = (
     "Health at the end",
     "Counts at the end",
     "State",
+    "Author",
 )
 _FORMULA = re.compile(r'(^|;)(?=[\s"]*[=+\-@＝＋－＠])')
 """The beginning of a formula.
@@ -151,6 +152,7 @@ def row(request: ApprovalRequest, cluster: str = "") -> list[str]:
         *_review(request),
         *_at_the_end(request),
         summary.state,
+        spec.author,
     )
     return [_FORMULA.sub(r"\1'", escape(each or "")) for each in cells]
 

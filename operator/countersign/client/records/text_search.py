@@ -18,7 +18,7 @@ def mentions(request: ApprovalRequest, text: str) -> bool:
     spec, status = request.spec, request.status
     plan = status.plan.summary if status.plan is not None else None
     texts = (request.key, action_text(request), plan, spec.description, request.targets)
-    people = (spec.requested_by, *(each.signer for each in spec.signatures))
+    people = (spec.requested_by, spec.author, *(each.signer for each in spec.signatures))
     approval = status.approval
     is_emergency = approval is not None and approval.mode is ApprovalMode.BREAK_GLASS
     modes = (is_emergency and "break-glass", approval and approval.own_request and "own alone")

@@ -185,12 +185,13 @@ def _candidate_users(
 ) -> Iterator[Subject]:
     """Return the users who may be permitted to approve a request, each with their groups.
 
-    The requester, the submitter and those who have already approved are left out.
+    The requester, the submitter, the author and those who have already approved are left out.
     """
     spec, known = assessment.request.spec, assessment.request.status.approvers
     done = {
         spec.requested_by,
         spec.submitted_by,
+        spec.author,
         *(each.signer for each in assessment.quorum.approvals),
     }
     names = [

@@ -11,12 +11,13 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.lifecycle.approval.approvers import ApproverFinder
 from countersign.lifecycle.approval.chat_approvals import RelayedEntries
 from countersign.lifecycle.approval.policy_cache import PolicyCache
+from countersign.lifecycle.approval.signature_checks import SignatureChecker
 from countersign.lifecycle.approval.undone_requests import UndoneRequests
 from countersign.lifecycle.ports import TrustSource
 from countersign.operations.model.plan import Plan
 from countersign.policy.assessment import PolicyContext
 from countersign.policy.decide import decide, reconsider
-from countersign.policy.decision import Deny, PolicyDecision, Wait
+from countersign.policy.decision import Approve, Deny, PolicyDecision, Wait
 from countersign.timing.clock import Clock
 
 T = TypeVar("T")
@@ -32,23 +33,34 @@ class Decider:
         trust: TrustSource | None,
         approvers: ApproverFinder,
         undone: UndoneRequests,
+        checker: SignatureChecker,
         relayed: RelayedEntries | None = None,
     ) -> None:
         """Without ``trust``, policies that require trust fall back to manual approval."""
         self.policies = policies
         self.approvers = approvers
         self.undone = undone
+        self._checker = checker
         self._clock = clock
         self._trust = trust
         self._relayed = relayed
 
     async def decide(self, request: ApprovalRequest) -> PolicyDecision:
-        """Decide what happens next to a request, under the current policies."""
-        return await self._decide(request, decide)
+        """Decide what happens next to a request, under the current policies.
+
+        The assessment of a decision to wait or to approve has today's checks of the approvals.
+        """
+        decision = await self._decide(request, decide)
+        if not isinstance(decision, Wait | Approve) or decision.assessment is None:
+            return decision
+        now, waits = decision.assessment.now, isinstance(decision, Wait)
+        checked = await self._checker.checked(request, now, waits=waits)
+        return decision if checked is None else await self._decide(checked, decide)
 
     async def reconsider(self, request: ApprovalRequest) -> Wait | Deny | None:
         """Decide again on an approved request. Returns None if it may begin, else why not."""
-        return await self._decide(request, reconsider)
+        checked = await self._checker.checked(request, self._clock.now(), waits=False)
+        return await self._decide(checked or request, reconsider)
 
     async def context(self, request: ApprovalRequest, plan: Plan | None = None) -> PolicyContext:
         """Load the policies and the other facts for deciding on a request, except its trust.

@@ -48,6 +48,7 @@ from countersign.policy.decision import (
     Wait,
 )
 from countersign.policy.facts import facts_of
+from countersign.policy.freshness import date_changes
 from countersign.policy.requirements.exemptions import NotCompared
 from countersign.telemetry.metrics import PrometheusMeter
 from countersign.text.untrusted import clip
@@ -56,8 +57,8 @@ from countersign.timing.stopping import Stop, StoppedError, unless_stopped
 
 RETRY_AFTER = timedelta(seconds=30)
 """The delay after planning has failed, and after an internal error."""
-_LINK_CHECK = timedelta(seconds=30)
-"""Chat links are not watched, so a request that depends on one is decided again."""
+_CHECK_AGAIN = timedelta(seconds=30)
+"""Chat links and permissions are not watched, so a request that needs one is decided again."""
 _APPROVERS_RETRY = timedelta(minutes=10)
 _PLAN_DELAY_SECONDS = 1.0
 """How long a plan waits for the names of approvers. Later they are written on their own."""
@@ -260,10 +261,10 @@ class ApprovalStage:
         retry_at = now + _APPROVERS_RETRY if unknown else None
         automatic = wait.assessment is not None and wait.assessment.may_be_automatic
         is_relayed = any(entry.chat_link for entry in request.spec.signatures)
+        results = {check.result for check in (status or request.status).signature_checks}
+        check_at = now + _CHECK_AGAIN if is_relayed or results & {"Revoked", "MemoryFull"} else None
         window_at = wait.assessment.blocks_change_at if wait.assessment is not None else None
-        again = earliest(
-            (wait.until, window_at, retry_at, now + _LINK_CHECK if is_relayed else None)
-        )
+        again = earliest((wait.until, window_at, retry_at, check_at, *date_changes(request, now)))
         return Transition(status, requeue_at=again, automatic=automatic)
 
     def _reject(

@@ -86,6 +86,9 @@ def plan_lines(message: Notification, view: RequestView, language: Language) -> 
     yield from _blocks(message, language)
     yield from effect(message, view, language)
     yield requester_line(message, language)
+    if message.author is not None:
+        author = Phrase("Author: {text}").of(text=clip(message.author, _NAME_LIMIT))
+        yield ChatLine(language.word(author))
     yield from step_lines(message, view, language)
     yield from cautions(view)
     yield from sections(view, language)

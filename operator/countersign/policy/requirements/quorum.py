@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from datetime import datetime
 
 from pydantic import Field
 
@@ -12,6 +13,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.signature import MAX_SIGNATURES, Signature
 from countersign.api.status import IgnoredSignature, MissingSignatures
 from countersign.operations.model.plan import Plan
+from countersign.policy.freshness import why_outdated
 from countersign.policy.requirement import GROUP_NAME, MAX_GROUPS, Requirement, with_rules
 from countersign.policy.requirements.chat import UNCHECKED
 from countersign.schema.models import LeanModel, rule, schema
@@ -183,8 +185,8 @@ class Quorum:
     denials: tuple[Signature, ...] = ()
     missing: tuple[MissingSignatures, ...] = ()
     ignored: tuple[IgnoredSignature, ...] = ()
-    recorded: frozenset[str] = frozenset()
-    """The signers of entries from chat or from Git."""
+    unaware: frozenset[str] = frozenset()
+    """The signers who learn only from the message that their approval does not count."""
 
     def with_reason(self, signer: str, why_ignored: str) -> Quorum:
         """Return a copy with another reason to ignore an entry; if that is empty, with none."""
@@ -220,7 +222,7 @@ class Quorum:
         ignored = "".join(
             f" {entry.signer}'s approval does not count: {entry.why}."
             for entry in self.ignored
-            if entry.why == _NO_COMMENT or entry.signer in self.recorded
+            if entry.why == _NO_COMMENT or entry.signer in self.unaware
         )
         counted = f"{self.required - self.to_come} of {self.required}"
         return f"Waiting for approval ({counted}{so_far}){wanted}.{ignored}"
@@ -230,9 +232,10 @@ def count_signatures(
     request: ApprovalRequest,
     plan: Plan,
     required: Sequence[tuple[str, Requirement]],
+    now: datetime,
     against_relayed: Callable[[Signature], str | None] = lambda _: UNCHECKED,
 ) -> Quorum:
-    """Count the approvals for a plan: one per approver, and none from the requester.
+    """Count the approvals for a plan: one per approver, and none from the requester or author.
 
     ``required`` are the names of policies and what they require. ``against_relayed`` returns why an
     entry from chat does not count, or None.
@@ -241,6 +244,7 @@ def count_signatures(
     ignored: dict[str, str] = {}
     for signature in request.spec.signatures:
         why = _why_ignored(signature, request, plan, [each for _, each in required])
+        why = why or why_outdated(signature, request, now)
         if why is None and signature.chat_link is not None:
             why = against_relayed(signature)
         if why is None:
@@ -268,7 +272,11 @@ def count_signatures(
             for signer, why in ignored.items()
             if signer not in counted
         ),
-        recorded=frozenset(entry.signer for entry in request.spec.signatures if entry.recorded_by),
+        unaware=frozenset(
+            entry.signer
+            for entry in request.spec.signatures
+            if entry.recorded_by or request.check_of(entry) == "Revoked"
+        ),
     )
 
 
@@ -288,5 +296,7 @@ def _why_ignored(
     if (why := signature.why_not_for(plan)) is not None or signature.decision == "Deny":
         # A Deny only has to be for this plan.
         return why
+    if signature.signer == request.spec.author:
+        return "authors cannot approve their own changes"
     reasons = (each.rejects(signature) for each in required)
     return next((why for why in reasons if why is not None), None)

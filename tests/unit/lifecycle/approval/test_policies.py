@@ -289,6 +289,7 @@ async def test_a_request_that_was_held_back_keeps_its_signatures_and_continues()
     harness = await approved()
     set_policies(harness, OFF)
     await harness.reconcile()
+    await harness.reconcile()  # The approvals now wait, so they are checked.
     assert (await harness.reconcile()).status is None  # The wait was already reported.
     set_policies(harness)
     await harness.reconcile()

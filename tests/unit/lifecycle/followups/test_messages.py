@@ -273,10 +273,16 @@ async def test_a_reminder_is_scheduled_until_the_request_is_approved_or_deleted(
 
 
 @in_virtual_time
-async def test_a_request_that_does_not_expire_has_no_reminder() -> None:
-    operator = NotifyingOperator()
-    await operator.propose()
-    assert operator.notifier.reminders == {}
+async def test_a_request_has_no_reminder_while_its_lifetime_stops() -> None:
+    notifier = FakeNotifier()
+    harness = ReconcilerHarness(notifier=notifier, **UNWATCHED)
+    for _ in range(2):
+        await harness.reconcile()
+    assert len(notifier.reminders) == 1
+    harness.policies.circumstances = under(policy(suspend=True))
+    for _ in range(2):
+        await harness.reconcile()
+    assert notifier.reminders == {}
 
 
 # --- Another process ------------------------------------------------------------------------------

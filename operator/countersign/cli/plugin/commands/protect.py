@@ -14,12 +14,12 @@ from countersign.cli.plugin.output.lines import Line, indented, line, sentences
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
 from countersign.errors import ApiError
-from countersign.schema.resources import SHELL_RISKS
+from countersign.schema.resources import IMPERSONATION_RISK, SHELL_RISKS
 from countersign.text.suggestions import suggested
 
 if TYPE_CHECKING:
     from countersign.client.api import Client
-    from countersign.client.protection.granted import Subject
+    from countersign.client.granted import Subject
     from countersign.client.protection.namespaces import ProtectionPlan
     from countersign.client.protection.write_access import WriteAccess
 
@@ -228,6 +228,10 @@ def _passing(access: WriteAccess, namespace: str) -> Iterator[Line]:
     yield from _section("Can open shells", (line(f"  {each}") for each in access.shell_holders))
     if access.shell_holders:
         yield indented("  ", SHELL_RISKS)
+    approvers = (line(f"  {each}") for each in access.impersonating_approvers)
+    yield from _section("Approvers who can act as its service accounts", approvers)
+    if access.impersonating_approvers:
+        yield indented("  ", IMPERSONATION_RISK)
 
 
 def _rejected(access: WriteAccess, verdict: str) -> Iterator[Line]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING
 
 import typer
@@ -14,7 +14,7 @@ from countersign.cli.plugin.output.lines import Line, columns, indented, line, s
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
 from countersign.client.times import timestamp
-from countersign.schema.resources import INSTALL_COMMAND
+from countersign.schema.resources import IMPERSONATION_RISK, INSTALL_COMMAND
 
 if TYPE_CHECKING:
     from countersign.client.installation import Installation, Versions
@@ -84,7 +84,16 @@ def _lines(found: Installation, options: str) -> Iterator[Line]:
         yield indented(*row.spans)
     for text in (*found.missing_features, *found.unseen):
         yield line((text, "dim"))
+    yield from _impersonation(found.impersonating_approvers)
     yield from _only_warning(found.protected.get("warn", ()))
+
+
+def _impersonation(approvers: Mapping[str, Sequence[str]]) -> Iterator[Line]:
+    """Teams keep their write access while they try Countersign, so this is no problem either."""
+    if names := [f"{name} in {where}" for where, found in approvers.items() for name in found]:
+        yield line()
+        who = f"These approvers can act as service accounts: {_shortened(names)}."
+        yield sentences(f"{who} {IMPERSONATION_RISK}")
 
 
 def _only_warning(namespaces: Sequence[str]) -> Iterator[Line]:

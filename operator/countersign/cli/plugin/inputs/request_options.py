@@ -51,6 +51,14 @@ class RequestFields:
             "May be repeated.",
         ),
     ] = None
+    author: Annotated[
+        str | None,
+        typer.Option(
+            metavar="USER",
+            help="The Kubernetes user name of the person behind a pipeline or an agent. That user "
+            "can deny the request, but cannot approve it.",
+        ),
+    ] = None
     risk: Annotated[
         str | None,
         typer.Option(
@@ -151,7 +159,10 @@ class RequestFields:
 
         if self.risk is not None and self.risk not in list(Risk):
             raise ClientError(f"--risk {self.risk!r}: expected low, medium, high or critical.")
+        if self.author is not None and not self.author.strip():  # Such as an unset variable.
+            raise ClientError("--author requires a user name. Nothing was proposed.")
         return {
+            "author": self.author and self.author.strip(),
             "description": self.description and one_line(self.description),
             "links": [read_link(each) for each in self.link] if self.link else None,
             "riskLevel": self.risk,

@@ -277,6 +277,8 @@ def _asked(request: ApprovalRequest, reason: str, now: datetime) -> Iterator[Lin
     spec, ago = request.spec, age(request.metadata.creation_timestamp, now)
     sure = "" if spec.confidence is None else f", confidence {spec.confidence:.0%}"
     yield from field("Requested by", f"{spec.requested_by or 'unknown'}, {ago} ago{sure}")
+    if spec.author is not None:
+        yield from field("Author", f"{spec.author}, who cannot approve it")
     if spec.cancelled:
         yield line(request.cancellation, hang=2)
 

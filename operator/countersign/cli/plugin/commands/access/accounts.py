@@ -18,7 +18,7 @@ from countersign.client.errors import ClientError
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import ALLOWED_OPERATIONS, allowed_operations, listed, strings
 from countersign.errors import ApiError
-from countersign.schema.resources import DEFAULT_NAMESPACE, GROUP, INDEX_READER
+from countersign.schema.resources import DEFAULT_NAMESPACE, GIT_APPROVALS_LABEL, GROUP, INDEX_READER
 from countersign.text.suggestions import suggested
 
 if TYPE_CHECKING:
@@ -37,7 +37,8 @@ _DAY = 24 * 60 * 60
 def executor(namespace: str, grants: Grants, live: JsonObject | None = None) -> list[JsonObject]:
     """The service account that actions run as, its role bindings, and the roles of its resources.
 
-    ``live`` is the current service account. The operations that it allows stay allowed.
+    ``live`` is the current service account. The operations that it lists stay allowed. One without
+    a list allows all, until ``grants`` names operations.
     """
     from countersign.operations.model.roles import EXECUTOR
 
@@ -45,7 +46,7 @@ def executor(namespace: str, grants: Grants, live: JsonObject | None = None) -> 
     before = allowed_operations(live)
     labels = labels_of("executor")
     metadata: JsonObject = {"name": EXECUTOR, "namespace": namespace, "labels": labels}
-    if live is None or before is not None:  # Without the annotation, all are allowed.
+    if live is None or before is not None or grants.allow:
         names = [*(before or ()), *(of.__name__ for of in meaning.operations)]
         metadata["annotations"] = {ALLOWED_OPERATIONS: ", ".join(dict.fromkeys(names))}
     account = {
@@ -83,11 +84,19 @@ async def record_operations(
     of_role = [of.__name__ for of in meanings()[OBJECTS.name].operations]
     for binding in (body for body in wanted if body["metadata"]["name"] == OBJECTS.cluster_role):
         if live := await existing(client, path_of(binding)):
-            allowed = allowed_operations(account)
-            names |= {*granted_by(live, of_role)} & {*(of_role if allowed is None else allowed)}
+            names |= {*granted_by(live, of_role)} & {*(allowed_operations(account) or ())}
         if not names.issuperset(of_role):
             text = ", ".join(name for name in of_role if name in names)
             binding["metadata"]["annotations"] = {GRANTED_OPERATIONS: text}
+
+
+async def allow_git_approvals(client: Client) -> None:
+    """Give the namespace the label with which an account that has all verbs records approvals."""
+    from countersign.cluster.connection import Call
+
+    path = ObjectPath("v1", "namespaces", None, client.namespace)
+    patch = {"metadata": {"labels": {GIT_APPROVALS_LABEL: "true"}}}
+    await client.connection.request(Call("PATCH", path.url, patch, PatchType.MERGE))
 
 
 def _resource_role(namespace: str, grant: ResourceGrant, subject: JsonObject) -> list[JsonObject]:

@@ -40,8 +40,8 @@ async def grants(where: ClusterOptions) -> None:
 
 async def _shell_lines(client: Client) -> list[Line]:
     """Return a line for each user and group that can open shells despite protection."""
+    from countersign.client.granted import Grants
     from countersign.client.permitted import PermittedReader
-    from countersign.client.protection.granted import Grants
 
     reader = PermittedReader(client)
     holders = await Grants(reader).shell_holders(client.namespace)

@@ -25,6 +25,7 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import allowed_operations
 from countersign.errors import ApiError
 from countersign.schema.resources import (
+    GIT_APPROVALS_LABEL,
     INDEX_READER,
     OWN_REQUESTS_ROLE,
     PORT_FORWARD_ROLE,
@@ -154,6 +155,14 @@ async def setup(
     identity: AgentOptions,
     options: GrantOptions,
     *,
+    git_approvals: Annotated[
+        bool,
+        typer.Option(
+            "--git-approvals",
+            help="Let accounts with all verbs, such as a default Argo CD or Flux, record approvals "
+            "from Git in the namespace.",
+        ),
+    ] = False,
     only_print: Annotated[
         bool, typer.Option("--print", help="Print the YAML instead of applying it.")
     ] = False,
@@ -188,9 +197,10 @@ async def setup(
     (docs/guides/agents.md). These groups and agents can also read the namespace index, if you can
     bind its Role in countersign-system.
 
-    You can run setup again to add more. It never removes a permission, and neither does the output
-    of --print. To remove one, use revoke, or for a group or agent, delete its RoleBindings. Service
-    accounts and bindings that other programs manage are left unchanged.
+    You can run setup again to add more. --allow limits an account that has no list of operations
+    yet. Otherwise, neither setup nor the output of --print removes a permission. To remove one, use
+    revoke, or for a group or agent, delete its RoleBindings. Service accounts and bindings that
+    other programs manage are left unchanged.
 
     As with kubectl, you can grant only permissions that you have. In a protected namespace, setup
     also requires the protect verb.
@@ -206,9 +216,20 @@ async def setup(
     for option, names in groups.given.items():
         if not all(name.strip() for name in names):
             raise ClientError(f"{option} requires the name of a group.")
-    has_other_task = agent or groups.given or options.given
+    if git_approvals and only_print:  # Applying a Namespace could remove its other labels.
+        raise ClientError(
+            "--git-approvals cannot be combined with --print. Add this label to the manifest of "
+            f'the namespace: {GIT_APPROVALS_LABEL}: "true"'
+        )
+    has_other_task = agent or groups.given or options.given or git_approvals
     allow = read_allow(options.allow or []) if options.allow or not has_other_task else ()
     async with where.connect() as client:
+        if git_approvals:
+            await accounts.allow_git_approvals(client)
+            screen.info(
+                f"Accounts with all verbs can record approvals in namespace {client.namespace} "
+                "now. Anyone who can make them apply a manifest there can approve any request."
+            )
         if not agent:
             kinds, objects = options.allow_kind or (), options.allow_object or ()
             grants = Grants(allow, await read_resources(client, kinds, objects))

@@ -82,6 +82,12 @@ class Grants:
             for subject in binding.subjects
         }
 
+    async def read_ahead(self, namespaces: Collection[str]) -> None:
+        """Read the bindings of several namespaces concurrently."""
+        self._bindings[None] = await self._read(None)  # It has the ClusterRoles.
+        found = await gather(*map(self._read, namespaces))
+        self._bindings |= dict(zip(namespaces, found, strict=True))
+
     async def shell_holders(self, namespace: str) -> list[Subject]:
         """The users and groups whose roles name the verb that protection accepts for a shell."""
         holders = await self.subjects(namespace, _opens_shells)

@@ -1,0 +1,61 @@
+"""Decides whether an approval is still good, by its date and by the operator's checks.
+
+``lifecycle/approval/signature_checks.py`` makes those checks, and stores them in the status.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.signature import CheckResult, Signature
+
+VALIDITY = timedelta(days=7)
+"""How long an approval with a date counts."""
+_AHEAD = timedelta(days=1)
+"""An approver's day can have begun before that of UTC."""
+REVOKED = "the user has lost the permission to give it"
+_FAILED_CHECKS: dict[CheckResult | None, str] = {
+    "Revoked": REVOKED,
+    "Used": "it has already counted for an earlier request of this name, which was deleted. To run "
+    "the action again, give the request a new name",
+    "MemoryFull": "too many approvals from Git were used in this namespace within a week",
+}
+
+
+def why_outdated(entry: Signature, request: ApprovalRequest, now: datetime) -> str | None:
+    """Return why an approval no longer counts, or does not count yet; None if it counts."""
+    if why := _FAILED_CHECKS.get(request.check_of(entry)):
+        return why
+    approval = request.status.approval
+    if not entry.needs_date or (approval is not None and entry.signer in approval.signers):
+        return None
+    line = f'date: "{now:%Y-%m-%d}"'
+    if entry.date is None:
+        advice = f"it has no date. To approve the request today, add this line to it: {line}"
+        return None if _was_counted(entry, request) else advice
+    if has_current_date(entry, now):
+        return None
+    if (given_at := entry.given_at) is None:
+        problem = "is not valid"
+    else:
+        problem = "is more than a day ahead" if given_at > now else "is seven or more days ago"
+    return f"its date {problem}. To approve the request today, write: {line}"
+
+
+def has_current_date(entry: Signature, now: datetime) -> bool:
+    return (given_at := entry.given_at) is not None and now - VALIDITY < given_at <= now + _AHEAD
+
+
+def date_changes(request: ApprovalRequest, now: datetime) -> Iterator[datetime]:
+    """Yield the coming times at which an approval begins or ceases to count because of its date."""
+    for entry in request.spec.signatures:
+        if entry.needs_date and (given_at := entry.given_at) and given_at > now - VALIDITY:
+            yield given_at + VALIDITY if has_current_date(entry, now) else given_at - _AHEAD
+
+
+def _was_counted(entry: Signature, request: ApprovalRequest) -> bool:
+    """Whether the timeline has the approval. Releases up to 0.11.0 required no date."""
+    events = request.status.timeline
+    return any(each.type == "sign" and entry.signer in (each.signers or ()) for each in events)
