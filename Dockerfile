@@ -1,6 +1,6 @@
 # The operator's image: docker build -t countersign:0.12.0 .
-# Pin the base by digest where builds have to be repeatable: --build-arg PYTHON=python:3.13-slim@sha256:…
-ARG PYTHON=python:3.13-slim
+# Pin the base by digest where builds have to be repeatable: --build-arg PYTHON=python:3.15-slim@sha256:…
+ARG PYTHON=python:3.15-slim
 
 FROM ${PYTHON} AS builder
 WORKDIR /src

@@ -1,7 +1,7 @@
-# The targets that you and CI run. Requires Python >= 3.11 and make; the rest goes into this folder
+# The targets that you and CI run. Requires Python >= 3.15 and make; the rest goes into this folder
 # (.tools, .venv) and the user's cache.
 PYTHON ?= python3
-UV_VERSION := 0.13.9
+UV_VERSION := 0.14.1
 NODE_VERSION := 24.19.0
 KIND_VERSION := 0.33.0
 ACTIONLINT_VERSION := 1.7.12
@@ -9,7 +9,7 @@ COSIGN_VERSION := 3.1.1
 KREW_VERSION := 0.4.3
 PIP_AUDIT_VERSION := 2.10.1
 MERMAID_VERSION := 11.17.2
-SPHINX := --from=sphinx==9.0.4 --with=myst-parser==5.2.1 --with=furo==2025.12.19
+SPHINX := --from=sphinx==9.2.0 --with=myst-parser==5.2.1 --with=furo==2025.12.19
 # Where a release is published.
 REPOSITORY ?= https://github.com/OWNER/countersign
 REGISTRY ?= ghcr.io/OWNER
@@ -188,19 +188,19 @@ format: $(SYNCED) ## Format the code
 	@$(RUN)/ruff format .
 
 lock: $(UV) ## Resolve all dependencies again
-	$(UV) pip compile -q --universal --generate-hashes --python-version 3.11 --no-header \
+	$(UV) pip compile -q --universal --generate-hashes --python-version 3.15 --no-header \
 	  --group dev --all-extras pyproject.toml -o requirements.lock $(ARGS)
-	$(UV) pip compile -q --universal --generate-hashes --python-version 3.11 --no-header \
+	$(UV) pip compile -q --universal --generate-hashes --python-version 3.15 --no-header \
 	  -c requirements.lock --all-extras pyproject.toml -o requirements-extras.lock
-	$(UV) pip compile -q --universal --generate-hashes --python-version 3.11 --no-header \
+	$(UV) pip compile -q --universal --generate-hashes --python-version 3.15 --no-header \
 	  -c requirements.lock --group build -o requirements-build.lock
 
 clean: ## Remove the files that make created in this directory
 	rm -rf .tools .venv .mypy_cache .ruff_cache .pytest_cache .import_linter_cache .hypothesis
 
 $(UV):
-	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' \
-	  || { echo "Python 3.11 or newer is needed: make PYTHON=/path/to/python3.11"; exit 1; }
+	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 15))' \
+	  || { echo "Python 3.15 or newer is needed: make PYTHON=/path/to/python3.15"; exit 1; }
 	@echo "Setting up: a few tools and libraries, into this folder (once, about a minute)"
 	@$(PYTHON) -m venv .tools
 	@.tools/bin/pip install -q --disable-pip-version-check uv==$(UV_VERSION)

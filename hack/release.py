@@ -27,8 +27,8 @@ _PLUGIN = f"""\
 #!/bin/sh
 # Runs the plugin, which the first call installs into a folder of its own.
 set -e
-python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' ||
-  {{ echo "kubectl countersign needs Python 3.11 or newer as python3." >&2; exit 1; }}
+python3 -c 'import sys; sys.exit(sys.version_info < (3, 15))' ||
+  {{ echo "kubectl countersign needs Python 3.15 or newer as python3." >&2; exit 1; }}
 place=${{XDG_CACHE_HOME:-$HOME/.cache}}/countersign/plugin-{VERSION}
 if [ ! -x "$place/bin/kubectl-countersign" ]; then
   echo "Installing kubectl countersign {VERSION}, once." >&2
@@ -80,7 +80,7 @@ def krew_manifest(archive: bytes, url: str, repository: str) -> str:
                 read what they would do, approve or deny them, and follow them. The cluster needs
                 the operator of the same project.
                 """),
-            "caveats": "It needs Python 3.11 or newer as python3.\n",
+            "caveats": "It needs Python 3.15 or newer as python3.\n",
             "platforms": [
                 {
                     "selector": {"matchExpressions": [platforms]},

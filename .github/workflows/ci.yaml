@@ -42,6 +42,8 @@ jobs:
       with:
         path: ${{ env.CACHED }}
         key: ${{ runner.os }}-${{ matrix.suite }}-${{ hashFiles('devcluster/build/**', 'devcluster/programs/pins.py') }}
+    - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405  # v6.2.0
+      with: {python-version-file: pyproject.toml}
     - run: .ci/run "$SUITE"
     # Also after a test has failed: the next push would have to build everything again.
     - if: ${{ !cancelled() && steps.cache.outputs.cache-hit != 'true' }}
@@ -55,6 +57,8 @@ jobs:
     timeout-minutes: 30
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
+    - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405  # v6.2.0
+      with: {python-version-file: pyproject.toml}
     - run: make test-unit
 
   kind:
@@ -68,4 +72,6 @@ jobs:
       COUNTERSIGN_KUBERNETES: ${{ matrix.kubernetes }}
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
+    - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405  # v6.2.0
+      with: {python-version-file: pyproject.toml}
     - run: make test-kind

@@ -21,4 +21,6 @@ jobs:
     - uses: docker/setup-qemu-action@96fe6ef7f33517b61c61be40b68a1882f3264fb8  # v4.2.0
       with: {platforms: arm64}
     - run: docker login ghcr.io --username="$OWNER" --password-stdin <<< "$GH_TOKEN"
+    - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405  # v6.2.0
+      with: {python-version-file: pyproject.toml}
     - run: make release REGISTRY="ghcr.io/${OWNER,,}"

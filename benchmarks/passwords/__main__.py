@@ -41,7 +41,7 @@ def _objects(file: Path) -> Iterator[dict[str, Any]]:
         documents = json.loads(
             json.dumps(list(yaml.load_all(file.read_bytes(), yaml.CSafeLoader)), default=str)
         )
-    except (yaml.YAMLError, ValueError, TypeError):
+    except yaml.YAMLError, ValueError, TypeError:
         return
     yield from filter(_is_object, documents)
 

@@ -196,7 +196,7 @@ def _objects(text: str) -> list[Any]:
         return []
     try:
         return [each for each in yaml.load_all(text, yaml.CSafeLoader) if each is not None]
-    except (yaml.YAMLError, ValueError):
+    except yaml.YAMLError, ValueError:
         return []
 
 

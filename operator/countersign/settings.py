@@ -157,7 +157,7 @@ class Settings(EnvironmentSettings):
     def _time_zone_exists(cls, value: str) -> str:
         try:
             return ZoneInfo(value).key
-        except (LookupError, ValueError, OSError):  # OSError: the name of a region, like Europe
+        except LookupError, ValueError, OSError:  # OSError: the name of a region, like Europe
             raise ValueError("must be an IANA time zone name, such as Asia/Taipei") from None
 
     @field_validator("store")

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from tests.argocd.test_waves import AFTER, WAVE, exists, is_done
 from tests.support.eventually import eventually
 from tests.support.services.gitops import merged, operation_of, request_in_git
+from tests.support.services.sync_waves import AFTER, WAVE, exists, is_done
 
 ONLY_OUT_OF_SYNC = "ApplyOutOfSyncOnly=true"
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from tests.support.cluster.policies import apply_policy, delete_policies
-from tests.support.cluster.team import JsonObject, Team
+from tests.support.cluster.team import Team
 from tests.support.services.gitops import (
     Application,
     Repository,
@@ -16,15 +16,9 @@ from tests.support.services.gitops import (
     said,
 )
 from tests.support.services.shop_page import shop_page
+from tests.support.services.sync_waves import AFTER, WAVE, exists, is_done
 
 Follow = Callable[..., Application]
-WAVE = "argocd.argoproj.io/sync-wave"
-AFTER: JsonObject = {
-    "apiVersion": "v1",
-    "kind": "ConfigMap",
-    "metadata": {"name": "after", "annotations": {WAVE: "1"}},
-    "data": {"colour": "red"},
-}
 
 
 def test_the_next_wave_starts_only_after_the_request_is_approved_and_executed(
@@ -104,12 +98,3 @@ def waiting(team: Team, repository: Repository, follow: Follow) -> Application:
         "the sync to wait",
     )
     return application
-
-
-def is_done(phase: str) -> Callable[[JsonObject], bool]:
-    """Whether the last sync has this phase."""
-    return lambda status: operation_of(status).get("phase") == phase
-
-
-def exists(team: Team, name: str) -> bool:
-    return team.kubectl("get", "configmap", name, check=False).returncode == 0

@@ -66,7 +66,7 @@ class History:
                         for line in answer.iter_lines():
                             self._note(json.loads(line))
                         continue
-            except (httpx.HTTPError, json.JSONDecodeError):
+            except httpx.HTTPError, json.JSONDecodeError:
                 pass  # The next watch goes on from the version that was seen last.
             # The server is down or restarting. CPython leaks a socket for each connection that is
             # reset before TLS has begun, so do not retry in a tight loop.

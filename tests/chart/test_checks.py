@@ -89,8 +89,7 @@ def monitoring(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> It
     folder, registry, port = tmp_path_factory.mktemp("checks"), CollectorRegistry(), free_port()
     gauge = Gauge("errors", "The error rate.", ("namespace", "app"), registry=registry)
     exporter, thread = start_http_server(0, "127.0.0.1", registry)
-    with pytest.MonkeyPatch.context() as patch:
-        ca, _ = old_authority(folder, patch)
+    ca, _ = old_authority(folder)
     pem = str(folder / "server.pem")
     job = {
         "job_name": "app",

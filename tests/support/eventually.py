@@ -7,16 +7,15 @@ import os
 import signal
 import time
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 import httpx
 
-T = TypeVar("T")
 PATIENCE = 120.0
 """Seconds that anything may take on a machine that others use as well."""
 
 
-def eventually(look: Callable[[], T | None], *, what: str) -> T:
+def eventually[T](look: Callable[[], T | None], *, what: str) -> T:
     """The first true value of ``look``; AssertionError after ``PATIENCE`` seconds."""
     started = time.monotonic()
     while True:
@@ -37,7 +36,7 @@ def answers(url: str) -> bool:
         return False
 
 
-async def answers_until_sigterm(running: asyncio.Task[T], url: str) -> T:
+async def answers_until_sigterm[T](running: asyncio.Task[T], url: str) -> T:
     """Wait until a task of this process serves a URL, then send SIGTERM. Returns its result."""
     await asyncio.to_thread(
         eventually, lambda: running.done() or answers(url), what=f"{url} to answer"

@@ -6,11 +6,8 @@ A Hypothesis profile's ``max_examples`` is a percentage here. See ``tests/confte
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import TypeVar
 
 from hypothesis import settings
-
-T = TypeVar("T")
 
 
 def examples(count: int) -> settings:
@@ -18,6 +15,6 @@ def examples(count: int) -> settings:
     return settings(max_examples=max(1, count * settings.default.max_examples // 100))
 
 
-def sampled(cases: Iterable[T]) -> list[T]:
+def sampled[T](cases: Iterable[T]) -> list[T]:
     """Return all cases in CI, and every twentieth with the profile "brief"."""
     return list(cases)[:: max(1, 100 // settings.default.max_examples)]

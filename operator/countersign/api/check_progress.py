@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Mapping
 from datetime import datetime
 from math import inf, isfinite, isnan
-from typing import Any, Literal, TypeAlias
+from typing import Any, Literal
 
 from pydantic import Field
 
@@ -18,7 +18,7 @@ from countersign.text.untrusted import clip
 _PROBLEM_LIMIT = 256
 _LAST_VALUES = 3
 _MOST_SERIES = 16
-Labels: TypeAlias = frozenset[tuple[str, str]]
+type Labels = frozenset[tuple[str, str]]
 
 
 class CheckProgress(Model):

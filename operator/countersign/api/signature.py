@@ -101,7 +101,7 @@ class Signature(Model):
         try:
             moment = datetime.fromisoformat(self.date or "")
             return moment.replace(tzinfo=moment.tzinfo or UTC).astimezone(UTC)
-        except (ValueError, OverflowError):
+        except ValueError, OverflowError:
             return None
 
     @property

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from http import HTTPStatus
-from typing import TypeVar
 
 from pydantic import ValidationError
 
@@ -15,10 +14,8 @@ from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
 from countersign.schema.models import Model
 
-Read = TypeVar("Read", bound=Model)
 
-
-def read_as(model: type[Read], what: str, answer: JsonObject) -> Read:
+def read_as[Read: Model](model: type[Read], what: str, answer: JsonObject) -> Read:
     """Convert a response to a model. Raises ``ApiError`` if it is invalid."""
     try:
         return model.model_validate(answer)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import wraps
-from typing import Literal, TypeVar
+from typing import Literal
 
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.conditions import SUSPENDED, ConditionType
@@ -13,8 +13,6 @@ from countersign.api.outcome import OverwrittenStep
 from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.api.upgrade import derived_progress
 from countersign.operations.model.plan import PlanStep
-
-T = TypeVar("T")
 
 StepState = Literal[
     "Waiting",
@@ -80,7 +78,7 @@ class Step:
         )
 
 
-def _once_per_status(
+def _once_per_status[T](
     derive: Callable[[ApprovalRequestStatus], T],
 ) -> Callable[[ApprovalRequestStatus], T]:
     """Decorate a function of a status so that it caches its result for the latest status.

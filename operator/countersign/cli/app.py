@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from difflib import get_close_matches
 from pathlib import Path
-from typing import Annotated, TypeVar
+from typing import Annotated
 
 import typer
 from pydantic import ValidationError
@@ -216,10 +216,7 @@ def crds() -> None:
 # --- Settings and errors --------------------------------------------------------------------------
 
 
-S = TypeVar("S", bound=EnvironmentSettings)
-
-
-def read_settings(kind: type[S]) -> S:
+def read_settings[S: EnvironmentSettings](kind: type[S]) -> S:
     """Read the environment variables. If they are invalid, print why and exit with status 2."""
     prefix = kind.model_config["env_prefix"]
     for each in _misspelt(kind, prefix):

@@ -49,7 +49,7 @@ def parse_command(
 def _parse_line(line: bytes) -> Operation | Foreign | Rejection:
     try:
         action = json.loads(line)["action"]
-    except (ValueError, LookupError, TypeError, RecursionError):
+    except ValueError, LookupError, TypeError, RecursionError:
         action = None
     if not isinstance(action, str):
         return Rejection(

@@ -24,7 +24,6 @@ from countersign.client.errors import (
 from countersign.client.person import Person, Tier
 from countersign.client.transport import listing
 from countersign.client.transport.decoding import (
-    Found,
     read,
     read_as,
     readable,
@@ -43,6 +42,7 @@ if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
     from countersign.api.incident import Incident
     from countersign.api.playbook import Playbook
+    from countersign.schema.models import Model
 
 
 MANAGER = "kubectl-countersign"
@@ -208,7 +208,7 @@ class Client:
 
         return await self._list(INCIDENT_PLURAL, namespace, newest, Incident, OPEN_INCIDENTS)
 
-    async def _list(
+    async def _list[Found: Model](
         self,
         plural: str,
         namespace: str,

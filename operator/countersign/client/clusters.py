@@ -11,7 +11,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from dataclasses import dataclass
 from http import HTTPStatus
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from countersign.client.api import Client
 from countersign.client.errors import ClientError, UnknownClusterError, UnreachableError
@@ -29,7 +29,6 @@ from countersign.text.untrusted import one_line
 CONTEXTS = "COUNTERSIGN_CONTEXTS"
 Connect = Callable[[str | None], AbstractAsyncContextManager[Client]]
 """Connects with a context; None is the current one."""
-Read = TypeVar("Read")
 
 
 @dataclass(frozen=True)
@@ -89,7 +88,7 @@ async def identify(client: Client) -> Cluster:
     return Cluster(name and one_line(name), client.connection.server.rstrip("/"), uid)
 
 
-async def read_each(
+async def read_each[Read](
     contexts: Sequence[str | None], connect: Connect, read: Callable[[Client], Awaitable[Read]]
 ) -> tuple[dict[str | None, Read], list[Unread]]:
     """Read with all contexts at the same time. Returns the results, and what has failed."""

@@ -11,7 +11,6 @@ import time
 from collections.abc import Awaitable, Callable, Collection, Mapping
 from dataclasses import dataclass
 from http import HTTPStatus
-from typing import Generic, TypeVar
 
 from countersign.client.api import Client
 from countersign.client.errors import ClientError
@@ -31,7 +30,6 @@ from countersign.schema.resources import (
     PLURAL,
 )
 
-Read = TypeVar("Read")
 NONE_READABLE = "No namespace was found that has requests and that you can read."
 GRANT_INDEX = (
     f"kubectl create rolebinding {INDEX_READER}:GROUP -n {DEFAULT_NAMESPACE} "
@@ -79,7 +77,7 @@ class PermissionCache:
 
 
 @dataclass(frozen=True)
-class Permitted(Generic[Read]):
+class Permitted[Read]:
     """The result for each namespace that the user could read, or for all of them (None)."""
 
     results: Mapping[str | None, Read]
@@ -92,7 +90,7 @@ class Permitted(Generic[Read]):
         return None if None in self.results else tuple(sorted(filter(None, self.results)))
 
 
-async def read_permitted(
+async def read_permitted[Read](
     client: Client,
     read: Callable[[str | None], Awaitable[Read]],
     cache: PermissionCache | None = None,
@@ -122,7 +120,7 @@ async def read_permitted(
     return Permitted(merged, lacks_index=indexed is None)
 
 
-async def read_scope(
+async def read_scope[Read](
     client: Client,
     namespace: str | None,
     read: Callable[[str | None], Awaitable[Read]],

@@ -7,7 +7,7 @@ from collections.abc import Coroutine, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
 from http import HTTPStatus
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.incident import Incident, IncidentPhase
@@ -34,8 +34,6 @@ if TYPE_CHECKING:
 _CHOICES_SHOWN = 5
 _SHOWN = 60
 """The most characters of a title or command in a list."""
-
-Found = TypeVar("Found")
 
 
 @dataclass(frozen=True)
@@ -200,7 +198,7 @@ async def missing_incident(client: Client, item: JsonObject, option: str) -> str
             f"There is no incident {name} in namespace {where}. For an incident in another "
             f"namespace, cancel this request and propose it with {option} NAMESPACE/NAME."
         )
-    except (ApiError, ClientError):
+    except ApiError, ClientError:
         pass  # The request exists, so a failed check must not fail the proposal.
     return ""
 
@@ -317,7 +315,7 @@ async def _draft(client: Client, request: ApprovalRequest, links: Links) -> Play
     return None
 
 
-async def _read_or_explain(call: Coroutine[Any, Any, Found] | None) -> Found | str | None:
+async def _read_or_explain[Found](call: Coroutine[Any, Any, Found] | None) -> Found | str | None:
     try:
         return None if call is None else await call
     except NotFoundError:

@@ -196,7 +196,7 @@ def operations_of(spec: JsonObject, namespace: str) -> list[Operation | Wait] | 
     written = spec.get("steps") or [spec]
     try:
         steps = [RequestStep.model_validate(each) for each in written]
-    except (ValidationError, TypeError):
+    except ValidationError, TypeError:
         return None
     actions = parse_steps([step.operation or step.action or "" for step in steps])
     parsed = [action.meaning for action in actions]

@@ -8,7 +8,6 @@ from contextlib import aclosing, suppress
 from dataclasses import dataclass
 from datetime import timedelta
 from http import HTTPStatus
-from typing import TypeVar
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import Condition, ConditionType
@@ -35,7 +34,6 @@ _NOT_COUNTED = "The operator has not counted the latest approvals yet."
 _RECONNECT_SECONDS = 1.0
 _OUTAGE_SECONDS, _RETRY_SECONDS = 60.0, 3.0
 _TASK_SECONDS = 5.0
-T = TypeVar("T")
 
 
 async def wait(
@@ -79,7 +77,7 @@ def how_to_go_on(request: ApprovalRequest, goal: Goal) -> str:
     return f"The request continues. To keep waiting: {command}.{how_to_stop(request)}"
 
 
-async def patiently(call: Callable[[], Awaitable[T]]) -> T:
+async def patiently[T](call: Callable[[], Awaitable[T]]) -> T:
     """Repeat a call for up to a minute while the login fails or the API server is unavailable."""
     outage = _Outage()
     while True:
@@ -203,7 +201,7 @@ def has_reached(request: ApprovalRequest, goal: Goal) -> bool:
 
 async def versions(
     client: Client, request: ApprovalRequest, *, is_patient: bool = False
-) -> AsyncGenerator[ApprovalRequest, None]:
+) -> AsyncGenerator[ApprovalRequest]:
     """Yield the request and each later version. Reconnects if the connection is lost.
 
     If it ``is_patient``, it also tries for a minute while the login fails, or while a restarting
@@ -240,7 +238,7 @@ async def versions(
 
 async def _watched(
     request: ApprovalRequest, events: AsyncIterator[JsonObject]
-) -> AsyncGenerator[ApprovalRequest, None]:
+) -> AsyncGenerator[ApprovalRequest]:
     """Yield the versions of a request that one watch reports."""
     async for event in events:
         match event.get("type"):
@@ -256,7 +254,7 @@ async def _watched(
 
 async def changes(
     client: Client, namespace: str | None, version: str
-) -> AsyncGenerator[JsonObject, None]:
+) -> AsyncGenerator[JsonObject]:
     """Yield each request that changes after a version of the list. Reconnects if necessary.
 
     Ends if the version is too old: then the requests have to be listed again.

@@ -101,7 +101,7 @@ def _exit_code(status: bytes) -> int:
         if codes:
             return int(codes[0])
         message = str(result.get("message"))
-    except (ValueError, KeyError, TypeError, AttributeError):
+    except ValueError, KeyError, TypeError, AttributeError:
         message = "the connection ended before the command did"
     _check_started(message)
     raise ApiError(f"the command's exit status is unknown: {message}")

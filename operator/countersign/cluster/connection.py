@@ -272,9 +272,7 @@ def selecting(url: str, *fields: str) -> Call:
     return Call("GET", url, query=(("fieldSelector", selector),) if selector else ())
 
 
-async def pages(
-    connection: Connection, call: Call, size: int = 500
-) -> AsyncGenerator[JsonObject, None]:
+async def pages(connection: Connection, call: Call, size: int = 500) -> AsyncGenerator[JsonObject]:
     """Yield each page of a list, with up to ``size`` items. Raises ``ApiError``."""
     query = first = (("limit", str(size)), *call.query)
     while True:
@@ -344,7 +342,7 @@ def api_error(code: int, headers: Mapping[str, str], body: bytes) -> ApiError:
         status = json.loads(body)
         message, reason = status.get("message"), status.get("reason")
         seconds = (status.get("details") or {}).get("retryAfterSeconds")
-    except (ValueError, AttributeError):
+    except ValueError, AttributeError:
         message, reason, seconds = body.decode("utf-8", "replace")[:300], None, None
     retry_after = headers.get("Retry-After", "")
     if retry_after.isdigit():

@@ -309,5 +309,5 @@ def _exit(terminated: JsonObject) -> Exit | None:
 def _time(fields: JsonObject, name: str) -> datetime | None:
     try:
         return datetime.fromisoformat(fields[name])
-    except (KeyError, TypeError, ValueError):
+    except KeyError, TypeError, ValueError:
         return None

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
-from typing import Any, NamedTuple, TypeAlias
+from typing import Any, NamedTuple
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.causes import CANCELLATIONS, Cause
@@ -54,7 +54,7 @@ class Value(NamedTuple):
     text: str | None
 
 
-Values: TypeAlias = Mapping[Value, Change]
+type Values = Mapping[Value, Change]
 """Each value with the change that sets it."""
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import date, datetime
 from http import HTTPStatus
-from typing import Literal, TypeVar
+from typing import Literal
 
 import structlog
 from pydantic import ValidationError
@@ -51,8 +51,6 @@ _PLURALS: Mapping[type[Model], str] = {
     Incident: INCIDENT_PLURAL,
     Playbook: PLAYBOOK_PLURAL,
 }
-_Readable = TypeVar("_Readable", ApprovalRequest, Incident, Playbook)
-_Writable = TypeVar("_Writable", ApprovalRequest, Incident, Playbook)
 
 
 class IncidentRepository:
@@ -166,15 +164,17 @@ class IncidentRepository:
                 return {}
             raise
 
-    async def _list(
-        self, model: type[_Readable], namespace: str | None, *query: tuple[str, str]
-    ) -> list[_Readable]:
+    async def _list[Readable: (ApprovalRequest, Incident, Playbook)](
+        self, model: type[Readable], namespace: str | None, *query: tuple[str, str]
+    ) -> list[Readable]:
         path = _path(model, namespace)
         answer = await self._connection.request(Call("GET", path.url, query=query))
         found = (_parse(model, path, each) for each in answer.get("items") or [])
         return [each for each in found if each is not None]
 
-    async def _read(self, model: type[_Readable], namespace: str, name: str) -> _Readable | None:
+    async def _read[Readable: (ApprovalRequest, Incident, Playbook)](
+        self, model: type[Readable], namespace: str, name: str
+    ) -> Readable | None:
         path = _path(model, namespace, name)
         try:
             answer = await self._connection.request(Call("GET", path.url))
@@ -184,9 +184,9 @@ class IncidentRepository:
             raise
         return _parse(model, path, answer)
 
-    async def _write(
-        self, written: _Writable, field: Literal["spec", "status"], changes: JsonObject
-    ) -> _Writable:
+    async def _write[Writable: (ApprovalRequest, Incident, Playbook)](
+        self, written: Writable, field: Literal["spec", "status"], changes: JsonObject
+    ) -> Writable:
         if not changes:
             return written
         model, metadata = type(written), written.metadata
@@ -197,7 +197,9 @@ class IncidentRepository:
         return read_as(model, model.__name__, answer)
 
 
-def _parse(model: type[_Readable], path: ObjectPath, answer: JsonObject) -> _Readable | None:
+def _parse[Readable: (ApprovalRequest, Incident, Playbook)](
+    model: type[Readable], path: ObjectPath, answer: JsonObject
+) -> Readable | None:
     try:
         return model.model_validate(answer)
     except ValidationError as error:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from contextlib import nullcontext
 from itertools import islice
-from typing import Annotated, TypeVar
+from typing import Annotated
 
 from mcp.server.mcpserver import Context
 from pydantic import Field
@@ -19,7 +19,6 @@ from countersign.mcp.server import LIMIT, Namespace, Text, Tools
 from countersign.schema.models import Model
 from countersign.stores.search import Query
 
-M = TypeVar("M", bound=Model)
 _ENTRIES = 5
 
 
@@ -71,5 +70,5 @@ class KnowledgeTools(Tools):
         return [answers.playbook(each) for each in _containing(text, found)]
 
 
-def _containing(text: str, found: Iterable[M]) -> Iterable[M]:
+def _containing[M: Model](text: str, found: Iterable[M]) -> Iterable[M]:
     return islice((each for each in found if contains(each.to_json(), text)), LIMIT)

@@ -139,7 +139,7 @@ def origin(url: str) -> str:
     try:
         parsed = httpx.URL(url)
         host = parsed.host
-    except (httpx.InvalidURL, ValueError):  # Its text quotes the host.
+    except httpx.InvalidURL, ValueError:  # Its text quotes the host.
         raise ValueError("it is not a URL") from None
     if parsed.scheme not in ("https", "http") or not host:
         raise ValueError("it is not an https:// URL")

@@ -16,7 +16,7 @@ from datetime import datetime
 from functools import partial
 from http import HTTPStatus
 from pathlib import Path
-from typing import Any, TypeAlias
+from typing import Any
 from urllib.parse import urlencode
 
 import structlog
@@ -30,9 +30,9 @@ _RESPONSE_LIMIT = 1 << 20
 _INVALID_QUERY = (HTTPStatus.BAD_REQUEST, HTTPStatus.UNPROCESSABLE_ENTITY)
 _NOTE = re.compile(r"(?:remote query warning \([^()]*\): )*PromQL info:")
 """In its distributed mode, Thanos starts a note with each querier that has passed it on."""
-Series: TypeAlias = dict[frozenset[tuple[str, str]], float]
+type Series = dict[frozenset[tuple[str, str]], float]
 """The value of each series, by its labels."""
-Query: TypeAlias = Callable[[str, datetime], Awaitable[Series]]
+type Query = Callable[[str, datetime], Awaitable[Series]]
 """Evaluates PromQL at a time. Raises ``QueryError``."""
 
 
@@ -79,7 +79,7 @@ class Prometheus:
         if self.token_file is not None:
             try:
                 token = self.token_file.read_text("utf-8-sig").strip()
-            except (OSError, ValueError):
+            except OSError, ValueError:
                 message = "the token file for Prometheus cannot be read"
                 raise QueryError(message, may_recover=True) from None
             return {"Authorization": f"Bearer {token}"}
@@ -106,7 +106,7 @@ def _values(response: HttpResponse) -> Series:
         kind, result = answer["data"]["resultType"], answer["data"]["result"]
         samples = {"scalar": [{"value": result}], "vector": result}[kind]
         series = {frozenset(s.get("metric", {}).items()): float(s["value"][1]) for s in samples}
-    except (AttributeError, LookupError, TypeError, ValueError):
+    except AttributeError, LookupError, TypeError, ValueError:
         raise QueryError("the result is not a scalar or an instant vector of numbers") from None
     if len(series) < len(samples):  # Otherwise, one value would hide another.
         raise QueryError("the result has several series with the same labels")
@@ -128,6 +128,6 @@ def _warnings(answer: dict[str, Any]) -> list[str]:
 def _envelope(body: bytes) -> dict[str, Any]:
     try:
         answer = json.loads(body)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return {}
     return answer if isinstance(answer, dict) else {}

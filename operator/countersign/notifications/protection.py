@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
-from typing import TypeAlias
 
 from pydantic import Field
 
@@ -47,7 +46,7 @@ class ProtectionNotification(Model):
         return self.namespace
 
 
-Message: TypeAlias = Notification | ProtectionNotification
+type Message = Notification | ProtectionNotification
 """Everything that a channel can send."""
 
 

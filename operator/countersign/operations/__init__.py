@@ -21,21 +21,18 @@ from collections.abc import Iterator, MutableMapping
 from functools import cache
 from importlib import import_module
 from pkgutil import iter_modules
-from typing import TypeVar
-
-_Type = TypeVar("_Type", bound=type)
 
 
-class Registry(MutableMapping[str, _Type]):
+class Registry[Type: type](MutableMapping[str, Type]):
     """The classes of operations by their names. It imports their modules only when it has to.
 
     Most are in the module of their name: ``SetEnv`` in ``set_env``.
     """
 
     def __init__(self) -> None:
-        self._classes: dict[str, _Type] = {}
+        self._classes: dict[str, Type] = {}
 
-    def __getitem__(self, name: str) -> _Type:
+    def __getitem__(self, name: str) -> Type:
         if name not in self._classes:
             module = re.sub(r"(?<=.)(?=[A-Z])", "_", name).lower()
             if module in _modules():
@@ -44,7 +41,7 @@ class Registry(MutableMapping[str, _Type]):
             _import_all()
         return self._classes[name]
 
-    def __setitem__(self, name: str, value: _Type) -> None:
+    def __setitem__(self, name: str, value: Type) -> None:
         self._classes[name] = value
 
     def __delitem__(self, name: str) -> None:

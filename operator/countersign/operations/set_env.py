@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any, TypeAlias
+from typing import Any
 
 from pydantic import Field, ValidationError, field_validator
 
@@ -199,7 +199,7 @@ class SetEnv(TemplateOperation):
         return Phrase("Set {key} of {name}").of(key=keys.pop())
 
 
-_Edited: TypeAlias = "list[tuple[Container, list[Edit]]]"
+type _Edited = list[tuple[Container, list[Edit]]]
 
 
 def _edits(operation: SetEnv, live: JsonObject) -> _Edited:

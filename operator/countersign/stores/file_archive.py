@@ -168,7 +168,7 @@ def _request(line: str) -> JsonObject | None:
             and isinstance(request["spec"], dict)
             and ended_at(request).tzinfo is not None
         )
-    except (ValueError, KeyError, TypeError, RecursionError):
+    except ValueError, KeyError, TypeError, RecursionError:
         return None
     return request if is_valid else None
 

@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import cache
-from typing import Literal, TypeVar
+from typing import Literal
 
 from pydantic import Field, ValidationError
 
@@ -29,8 +29,6 @@ _DIGEST_LENGTH = 24
 _DIGEST_PREFIX = "sha256:"
 _LOG = logging.getLogger(__name__)
 """Not structlog, which the plugin does not set up: it would write to standard output."""
-
-AnyModel = TypeVar("AnyModel", bound=Model)
 
 
 NOT_EXECUTED = "not_executed"
@@ -151,7 +149,7 @@ def encode(model: Model, *, ascii_only: bool = False) -> str:
     return json.dumps(json.loads(text), sort_keys=True) if ascii_only else text
 
 
-def decode(model: type[AnyModel], text: str) -> AnyModel | None:
+def decode[AnyModel: Model](model: type[AnyModel], text: str) -> AnyModel | None:
     """Parse a record. Returns None if this version cannot read it."""
     try:
         return model.model_validate_json(text)

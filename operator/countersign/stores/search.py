@@ -17,7 +17,7 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from functools import lru_cache
-from typing import Literal, TypeVar
+from typing import Literal
 
 from countersign.stores.records import LISTED_COMMAND, KnowledgeEntry
 
@@ -37,8 +37,6 @@ _SIMILAR_WEIGHT = 0.5
 _MIN_SIMILARITY = 0.5
 _MIN_SIMILAR_LENGTH = 3
 """Shorter words match only themselves."""
-
-Key = TypeVar("Key", str, int)
 
 
 @dataclass(frozen=True)
@@ -98,7 +96,7 @@ def search(entries: Iterable[KnowledgeEntry], query: Query) -> list[KnowledgeEnt
     return [newest_first[number] for number in best[: query.limit]]
 
 
-def score(
+def score[Key: (str, int)](
     wanted: Mapping[str, Mapping[str, float]], index: Mapping[str, Mapping[Key, int]], total: int
 ) -> dict[Key, float]:
     """Return the score of each entry that matches.
@@ -208,7 +206,7 @@ def _split(piece: str) -> tuple[str, ...]:
     found: list[str] = []
     for cjk, word in _CJK_OR_WORD.findall(piece):
         if cjk:
-            found += map(operator.add, cjk, cjk[1:]) if len(cjk) > 1 else cjk
+            found += map(operator.add, cjk, cjk[1:], strict=False) if len(cjk) > 1 else cjk
         elif len(word) <= _MAX_WORD_LENGTH:
             parts = _CAMEL_CASE_PART.findall(word)
             words = [word, *parts] if len(parts) > 1 else [word]

@@ -8,7 +8,7 @@ from __future__ import annotations
 import codecs
 from itertools import chain
 from pathlib import Path
-from typing import Any, BinaryIO, NamedTuple, cast
+from typing import Any, BinaryIO, NamedTuple
 
 import yaml
 
@@ -79,7 +79,7 @@ def read_yaml(text: str) -> list[Any]:
     except yaml.MarkedYAMLError as error:
         line = error.problem_mark.line + 1 if error.problem_mark else 1
         raise ConfigError(f"line {line} is not YAML{_cause(text, line)}") from None
-    except (yaml.YAMLError, ValueError, LookupError, OverflowError):  # Such as !!bool maybe.
+    except yaml.YAMLError, ValueError, LookupError, OverflowError:  # Such as !!bool maybe.
         raise ConfigError(_UNREADABLE) from None
 
 
@@ -111,14 +111,14 @@ class _Loader(yaml.SafeLoader):
         self._depth = 0
         self._added_by_aliases = 0
 
-    def compose_node(self, parent: yaml.Node | None, index: Any) -> yaml.Node | None:
+    def compose_node(self, parent: yaml.Node | None, index: Any) -> yaml.Node:
         event = self.peek_event()  # type: ignore[no-untyped-call]
         line = f"line {event.start_mark.line + 1}"
         self._check_depth(1, line)
         if not isinstance(event, yaml.AliasEvent):
             self.anchors.pop(event.anchor, None)  # As for kubectl, an anchor can be defined again.
         self._depth += 1
-        node = cast("yaml.Node", super().compose_node(parent, index))
+        node = super().compose_node(parent, index)
         self._depth -= 1
         if isinstance(event, yaml.AliasEvent):
             self._check_alias(node, line)
@@ -151,8 +151,8 @@ class _Loader(yaml.SafeLoader):
             1 + max((each.levels for each in inner), default=0),
         )
 
-    def resolve(self, kind: type[yaml.Node], value: Any, implicit: Any) -> str:
-        tag: str = super().resolve(kind, value, implicit)  # type: ignore[no-untyped-call]
+    def resolve(self, kind: Any, value: Any, implicit: Any) -> str:
+        tag: str = super().resolve(kind, value, implicit)
         is_time = kind is yaml.ScalarNode and ":" in value
         return _TEXT if is_time or tag in _NOT_TEXTS else tag
 
@@ -177,7 +177,7 @@ def _is_same(first: yaml.Node, second: yaml.Node) -> bool:
     if isinstance(first, yaml.ScalarNode):
         return bool(first.value == second.value)
     ours, theirs = _children(first), _children(second)
-    return len(ours) == len(theirs) and all(map(_is_same, ours, theirs))
+    return len(ours) == len(theirs) and all(map(_is_same, ours, theirs, strict=True))
 
 
 def _children(node: yaml.Node) -> list[yaml.Node]:

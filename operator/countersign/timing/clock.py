@@ -49,7 +49,7 @@ class ServerClock:
             return  # The response is from a cache, so its date is old.
         try:
             date = parsedate_to_datetime(headers["Date"]).replace(tzinfo=UTC).timestamp()
-        except (KeyError, ValueError):
+        except KeyError, ValueError:
             return
         offset = time.time() - received if self._offset is None else self._offset
         self._offset = min(max(offset, date - received), date + 1 - sent)

@@ -5,12 +5,11 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Coroutine
 from functools import cached_property
-from typing import Any, Literal, TypeVar
+from typing import Any, Literal
 
 from countersign.errors import CountersignError
 from countersign.text.untrusted import clip
 
-T = TypeVar("T")
 Response = Literal["roll back", "observe", "leave"]
 """What becomes of unfinished work. To ``observe`` it is to roll it back only on harm."""
 _REASON_LIMIT = 300
@@ -66,7 +65,7 @@ class Stop(asyncio.Event):
             stop.set()
 
 
-async def unless_stopped(coroutine: Coroutine[Any, Any, T], stop: asyncio.Event) -> T:
+async def unless_stopped[T](coroutine: Coroutine[Any, Any, T], stop: asyncio.Event) -> T:
     """Await a coroutine. Once ``stop`` is set, cancel it and raise ``StoppedError``."""
     task, stopping = asyncio.create_task(coroutine), asyncio.create_task(stop.wait())
     try:

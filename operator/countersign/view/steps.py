@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from typing import TypeAlias
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.outcome import ChangeState
@@ -20,7 +19,7 @@ from countersign.view.rollback import rollback_limits
 from countersign.view.title import step_title
 from countersign.view.waits import step_waits, waits_before
 
-OldValues: TypeAlias = Mapping[str, Mapping[str, str]]
+type OldValues = Mapping[str, Mapping[str, str]]
 """Values that a plan hides, by the UID of the target and by field."""
 _LABEL = Phrase("Step {number}")
 _LABELS: dict[StepState, Phrase] = {

@@ -217,11 +217,11 @@ def test_a_cluster_is_ready_only_after_its_policies_were_compiled_for_the_last_t
     audit: AuditTrail,
 ) -> None:
     """The sentinel is compiled after earlier writes. See ``wait_until_type_checked``."""
-    sentinel = next(asked for asked in audit.by_user(HARNESS.name) if "sentinel" in asked.uri)
+    marker = next(asked for asked in audit.by_user(HARNESS.name) if "sentinel" in asked.uri)
     type_checks = [
         asked
         for asked in audit.by_user(CONTROLLER_MANAGER.name)
-        if asked.resource == "validatingadmissionpolicies/status" and asked.at < sentinel.at
+        if asked.resource == "validatingadmissionpolicies/status" and asked.at < marker.at
     ]
     assert any("/countersign-signatures/" in asked.uri for asked in type_checks)
 

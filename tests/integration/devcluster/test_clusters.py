@@ -63,7 +63,6 @@ def test_a_python_client_needs_no_more_than_the_token_and_the_certificate(
     cluster: Cluster,
 ) -> None:
     context = ssl.create_default_context(cafile=cluster.ca_file)
-    context.verify_flags |= ssl.VERIFY_X509_STRICT  # the default from Python 3.13 on
     headers = {"Authorization": f"Bearer {cluster.token('eve')}"}
     url = f"{cluster.server}/api/v1/namespaces/default/secrets"
     answer = httpx.get(url, headers=headers, verify=context, trust_env=False)

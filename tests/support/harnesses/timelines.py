@@ -153,7 +153,7 @@ def _harness(timeline):
     commands = []
     if any(workload.change in _OF_CONFIG_MAP for workload in timeline.workloads):
         commands.append(patch_settings(VERSION="2"))
-    commands += filter(None, map(_command, timeline.workloads, clusters))
+    commands += filter(None, map(_command, timeline.workloads, clusters, strict=False))
     if timeline.then:
         commands += timeline.then.splitlines()
         _add_jobs(harness.cluster)

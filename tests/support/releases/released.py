@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import io
 import os
 import shutil
 import subprocess
 import sys
+import tarfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -70,8 +72,8 @@ def check_out(folder: Path, version: str = FIRST) -> Path:
             "'git fetch --unshallow'."
         )
     folder.mkdir(parents=True)
-    # Not tarfile, which has no filters in the Python 3.11.2 of Debian 12.
-    subprocess.run(["tar", "-x", "-f", "-"], cwd=folder, input=archive.stdout, check=True)
+    with tarfile.open(fileobj=io.BytesIO(archive.stdout)) as files:
+        files.extractall(folder)
     return folder
 
 

@@ -1,11 +1,12 @@
 """Builds container images with podman. They need no registry of images: `make image`.
 
-Debian's Python takes the place of the image python:3.13-slim, which is Debian's as well.
+Debian's Python takes the place of the image python:VERSION-slim that a Dockerfile names.
 """
 
 from __future__ import annotations
 
 import hashlib
+import re
 import ssl
 import subprocess
 import tempfile
@@ -16,13 +17,8 @@ from tests.support.releases.released import ROOT, check_out
 
 IMAGE = f"localhost/countersign:{version('countersign-operator')}"
 """The image of this checkout."""
-_BASE = (
-    "--variant=minbase",
-    "--include=ca-certificates,python3-venv",
-    # The commands `python` and `pip`, with packages that are not Debian's.
-    '--customize-hook=chroot "$1" python3 -m venv /usr/local',
-    "trixie",
-)
+_DEBIAN = {"3.13": "trixie", "3.15": "forky"}
+"""A release of Debian with each Python that this Dockerfile or that of a release names."""
 
 
 def build(source: Path = ROOT, name: str = IMAGE) -> str:
@@ -33,7 +29,7 @@ def build(source: Path = ROOT, name: str = IMAGE) -> str:
         "build",
         "--network=host",
         f"--volume={certificates}:/etc/ssl/certs/ca-certificates.crt:ro",
-        f"--build-arg=PYTHON={_base()}",
+        f"--build-arg=PYTHON={_base(source)}",
         f"--tag={name}",
         str(source),
     )
@@ -56,13 +52,21 @@ def save(name: str, archive: Path) -> None:
     _podman("save", f"--output={archive}", name)
 
 
-def _base() -> str:
-    """Make an image with Debian's Python, unless it is there."""
-    name = f"localhost/countersign-base:{hashlib.sha256(repr(_BASE).encode()).hexdigest()[:12]}"
+def _base(source: Path) -> str:
+    """Make an image with Debian's build of the checkout's Python, unless it is there."""
+    [python] = re.findall(r"(?m)^ARG PYTHON=python:(.+)-slim", (source / "Dockerfile").read_text())
+    options = (
+        "--variant=minbase",
+        f"--include=ca-certificates,python{python}-venv",
+        # The commands `python` and `pip`, with packages that are not Debian's.
+        f'--customize-hook=chroot "$1" python{python} -m venv /usr/local',
+        _DEBIAN[python],
+    )
+    name = f"localhost/countersign-base:{hashlib.sha256(repr(options).encode()).hexdigest()[:12]}"
     if not _exists(name):
         with tempfile.TemporaryDirectory() as folder:
             root = f"{folder}/root.tar"
-            _run("mmdebstrap", *_BASE, root)
+            _run("mmdebstrap", *options, root)
             _podman("import", root, name)
     return name
 

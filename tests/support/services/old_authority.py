@@ -7,7 +7,6 @@ import ssl
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-import pytest
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
@@ -17,10 +16,8 @@ CA, SERVER = (
 )
 
 
-def old_authority(
-    folder: Path, monkeypatch: pytest.MonkeyPatch, host: str = ""
-) -> tuple[Path, ssl.SSLContext]:
-    """Its certificate, and what a server for `host` or 127.0.0.1 needs. Makes Python as strict as 3.13."""
+def old_authority(folder: Path, host: str = "") -> tuple[Path, ssl.SSLContext]:
+    """Its certificate, and what a server for `host` or 127.0.0.1 needs."""
     authority, own = (ec.generate_private_key(ec.SECP256R1()) for _ in range(2))
     ca, pem = folder / "ca.crt", folder / "server.pem"
     ca.write_bytes(_certificate(CA, authority, authority))
@@ -32,14 +29,6 @@ def old_authority(
     pem.write_bytes(_certificate(SERVER, own, authority, host) + private)
     tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
     tls.load_cert_chain(pem)
-    create = ssl.create_default_context
-
-    def strict(*args: object, **options: object) -> ssl.SSLContext:
-        context = create(*args, **options)  # type: ignore[arg-type]
-        context.verify_flags |= ssl.VERIFY_X509_STRICT
-        return context
-
-    monkeypatch.setattr(ssl, "create_default_context", strict)
     return ca, tls
 
 

@@ -114,7 +114,7 @@ class Ways:
 
 @pytest.fixture
 async def ways(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Ways]:
-    authority, tls = old_authority(tmp_path, monkeypatch)
+    authority, tls = old_authority(tmp_path)
     async with (
         await asyncio.start_server(answer, "127.0.0.1", 0, ssl=tls) as server,
         line_to(server.sockets[0].getsockname()[1]) as line,

@@ -27,8 +27,8 @@ async def version(_: web.Request) -> web.Response:
 
 @pytest.fixture
 async def kubeconfig(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Path]:
-    """A kubeconfig for an old cluster, read by a Python that is as strict as 3.13."""
-    ca, tls = old_authority(tmp_path, monkeypatch)
+    """A kubeconfig for an old cluster."""
+    ca, tls = old_authority(tmp_path)
     file = tmp_path / "kubeconfig"
     monkeypatch.setenv("KUBECONFIG", str(file))
     app = web.Application()

@@ -113,7 +113,7 @@ def test_no_proxy_accepts_the_stars_that_kubectl_accepts(no_proxy, url, proxy) -
 async def test_an_old_authority_of_a_company_is_trusted_if_it_is_named(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    ca, tls = old_authority(tmp_path, monkeypatch)
+    ca, tls = old_authority(tmp_path)
     client, unnamed = HttpClient(), HttpClient()
     async with server(ssl=tls) as running:
         url = f"https://127.0.0.1:{running.port}/"

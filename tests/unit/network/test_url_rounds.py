@@ -47,7 +47,7 @@ async def test_each_request_has_a_new_connection_and_no_credentials():
 async def test_a_certificate_can_be_for_the_url_or_its_host(
     certified, failures, tmp_path, monkeypatch
 ):
-    ca, tls = old_authority(tmp_path, monkeypatch, certified)
+    ca, tls = old_authority(tmp_path, certified)
     monkeypatch.setenv("SSL_CERT_FILE", str(ca))
 
     async def answer(reader, writer):

@@ -126,7 +126,7 @@ async def test_a_message_arrives_through_xml_whatever_its_texts_are(
 async def test_a_company_s_authority_is_trusted_as_by_other_channels(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
-    ca, tls = old_authority(tmp_path, monkeypatch)
+    ca, tls = old_authority(tmp_path)
     for name in ("REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE"):
         monkeypatch.delenv(name, raising=False)
     app = web.Application()

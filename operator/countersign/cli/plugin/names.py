@@ -42,7 +42,7 @@ def _names(context: typer.Context, incomplete: str, plural: str) -> list[str]:
         return []  # Looking for the cluster could start a login for each context.
     try:
         return [name for name in asyncio.run(names()) if name.startswith(incomplete)]
-    except (CountersignError, TimeoutError):
+    except CountersignError, TimeoutError:
         return []  # The shell cannot show errors.
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import AsyncIterator, Callable, Collection, Iterable
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import TYPE_CHECKING, Generic, TypeVar
+from typing import TYPE_CHECKING
 
 from countersign.client.transport.decoding import is_listed_command, read_or_none
 from countersign.cluster.interface import JsonObject
@@ -14,8 +14,6 @@ from countersign.stores.archive import CLUSTER, ended_at
 if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
     from countersign.client.records.archive_report import Removed
-
-Kept = TypeVar("Kept")
 
 
 @dataclass(frozen=True)
@@ -59,7 +57,7 @@ class Selection:
 
 
 @dataclass
-class Latest(Generic[Kept]):
+class Latest[Kept]:
     """Collects the latest of the wanted requests, at most ``limit``.
 
     Memory never holds more than what ``keep`` makes of these, one page, and the UIDs of all.

@@ -181,7 +181,7 @@ def _is_from_git(item: JsonObject) -> bool:
 def _has_name(manifest: str) -> bool:
     try:
         return "name" in json.loads(manifest)["metadata"]
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return True
 
 

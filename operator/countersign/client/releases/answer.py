@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from typing import TypeAlias
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.outcome import ChangeState, Health
@@ -138,10 +137,10 @@ class NotHealthy:
     seen: PresentHealth | None
 
 
-Failure: TypeAlias = (
+type Failure = (
     Outdated | Blocked | ChangedSince | NotRestarted | EndedBadly | MaybeUnread | NotHealthy
 )
-Answer: TypeAlias = Cancel | Await | Follow | Repeat | Propose | Pass | Failure
+type Answer = Cancel | Await | Follow | Repeat | Propose | Pass | Failure
 
 
 def answer_for(situation: Situation) -> Answer:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.operations.model.plan import Plan
@@ -24,7 +24,7 @@ RELEASES = f"{GROUP}/run-releases"
 RECENT = timedelta(hours=1)
 """For so long, what a request has left unproven counts. It has seen more than a dry run can."""
 
-Key: TypeAlias = tuple[str, str]
+type Key = tuple[str, str]
 """The ``key`` of a step's target."""
 
 

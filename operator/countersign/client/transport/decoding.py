@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from contextlib import suppress
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from countersign.client.errors import ClientError
 from countersign.cluster.interface import JsonObject
@@ -16,8 +16,6 @@ from countersign.cluster.objects import part
 if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
     from countersign.schema.models import Model
-
-Found = TypeVar("Found", bound="Model")
 
 
 def read(item: JsonObject) -> ApprovalRequest:
@@ -40,7 +38,7 @@ def is_listed_command(item: JsonObject) -> bool:
     return bool(part(item, "status", "approval").get("listedCommand"))
 
 
-def readable(model: type[Found], items: Iterable[JsonObject]) -> list[Found]:
+def readable[Found: "Model"](model: type[Found], items: Iterable[JsonObject]) -> list[Found]:
     """The models of the objects that this version can read."""
     found = []
     for item in items:
@@ -49,7 +47,7 @@ def readable(model: type[Found], items: Iterable[JsonObject]) -> list[Found]:
     return found
 
 
-def read_as(model: type[Found], item: JsonObject) -> Found:
+def read_as[Found: "Model"](model: type[Found], item: JsonObject) -> Found:
     """The model of an object. Raises ``ClientError`` if this version cannot read it."""
     from pydantic import ValidationError
 

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Coroutine
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 __all__ = ["gather", "send"]
 
-Response = TypeVar("Response")
 _SENDING_SECONDS = 0.01
 """How long the event loop gets to pass a request to kubectl."""
 
@@ -28,7 +27,7 @@ else:
         return tuple(results)
 
 
-async def send(request: Awaitable[Response]) -> asyncio.Future[Response]:
+async def send[Response](request: Awaitable[Response]) -> asyncio.Future[Response]:
     """Start a request, and return its future response.
 
     kubectl logs in and waits in its own process, so the caller can import modules meanwhile.

@@ -88,7 +88,7 @@ def _in_pod() -> KubeContext:
     try:
         kubernetes_config.load_incluster_config(client_configuration=configuration)
         namespace = _POD_NAMESPACE.read_text().strip()
-    except (kubernetes_config.ConfigException, OSError):
+    except kubernetes_config.ConfigException, OSError:
         raise KubeconfigError(
             "There is no kubeconfig, and this pod has no service account token."
         ) from None
@@ -174,7 +174,7 @@ def _id_token(context: Context) -> str:
         payload = token.split(".")[1]
         claims = json.loads(base64.urlsafe_b64decode(f"{payload}=="))
         is_valid = claims["exp"] > time.time()
-    except (LookupError, ValueError, TypeError):
+    except LookupError, ValueError, TypeError:
         is_valid = False
     if not is_valid:
         raise KubeconfigError(
@@ -221,7 +221,7 @@ class LoginPlugin:
                 expires = status.get("expirationTimestamp")
                 self._expires = datetime.fromisoformat(expires) if expires else None
                 self._credentials = _fields(status)
-            except (ValueError, LookupError, TypeError, AttributeError):
+            except ValueError, LookupError, TypeError, AttributeError:
                 raise self._error("its output is not an ExecCredential with a status") from None
         return self._credentials
 

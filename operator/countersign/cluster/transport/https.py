@@ -151,7 +151,7 @@ class HttpsConnection(Connection):
                         # Not all was read. TLS's orderly shutdown could outlast the event loop.
                         answer.connection.transport.abort()
 
-    async def messages(self, call: Call, protocol: str) -> AsyncGenerator[bytes, None]:
+    async def messages(self, call: Call, protocol: str) -> AsyncGenerator[bytes]:
         """Open a WebSocket and return its binary messages until it is closed.
 
         An ``ApiError`` with a code means that the WebSocket was rejected, one with a reason that
@@ -202,7 +202,7 @@ async def _raise_server_error(
     try:
         async with asyncio.timeout(_ERROR_BODY_TIMEOUT):
             body = await response.read()
-    except (aiohttp.ClientError, OSError, TimeoutError):
+    except aiohttp.ClientError, OSError, TimeoutError:
         body = b""  # The code is sufficient.
     raise api_error(response.status, joined(response.headers.items()), body)
 

@@ -43,7 +43,7 @@ async def has_succeeded(api: Api, step: PlanStep) -> bool:
         return False
     try:
         return has_condition(await api.get(await path_of(api, step.target)), "Complete")
-    except (ApiError, RejectedError):
+    except ApiError, RejectedError:
         return False
 
 

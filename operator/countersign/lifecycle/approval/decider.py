@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import datetime
-from typing import TypeVar
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.lifecycle.approval.approvers import ApproverFinder
@@ -19,8 +18,6 @@ from countersign.policy.assessment import PolicyContext
 from countersign.policy.decide import decide, reconsider
 from countersign.policy.decision import Approve, Deny, PolicyDecision, Wait
 from countersign.timing.clock import Clock
-
-T = TypeVar("T")
 
 
 class Decider:
@@ -76,7 +73,7 @@ class Decider:
             return context
         return replace(context, undone=await self.undone.evidence(request))
 
-    async def _decide(
+    async def _decide[T](
         self,
         request: ApprovalRequest,
         function: Callable[[ApprovalRequest, PolicyContext, datetime], T],

@@ -128,7 +128,7 @@ class OtherRequests:
         api = self._cluster.acting_as(request.account_for(step))
         try:
             candidates = await step.operation.changes_by_revision(api)
-        except (ApiError, RejectedError):
+        except ApiError, RejectedError:
             return None
         for number, changes in sorted(candidates.items(), reverse=True):
             steps: list[PlanStep] = [step.model_copy(update={"all_changes": changes})]

@@ -10,7 +10,6 @@ import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
-from typing import TypeAlias
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import format_duration
@@ -72,9 +71,9 @@ _MAX_MEASUREMENTS = 4
 the operator run out of memory."""
 _RISK_IS_CURRENT = timedelta(minutes=1)
 """How long after planning the risk is not assessed again, which takes several requests."""
-Wanted: TypeAlias = tuple[Operation, str | None]
+type Wanted = tuple[Operation, str | None]
 """An operation, and the type of the operation that it undoes."""
-IsWriter: TypeAlias = Callable[[ServiceAccount], Awaitable[bool]]
+type IsWriter = Callable[[ServiceAccount], Awaitable[bool]]
 """Whether a service account is a writer of a protected namespace. Raises ``ApiError``."""
 
 

@@ -6,7 +6,6 @@ import asyncio
 from collections.abc import Callable, Sequence
 from datetime import datetime, timedelta
 from http import HTTPStatus
-from typing import TypeAlias
 
 from countersign.network.url_rounds import UrlRounds
 from countersign.operations.impact.stops import only_stops_workloads
@@ -17,7 +16,7 @@ from countersign.schema.models import format_seconds
 from countersign.schema.notices import URL_FAILING, Notice
 
 _OF_UNKNOWN_HOST = (HTTPStatus.BAD_REQUEST, HTTPStatus.MISDIRECTED_REQUEST)
-RoundsOf: TypeAlias = Callable[[PlannedUrlCheck], UrlRounds]
+type RoundsOf = Callable[[PlannedUrlCheck], UrlRounds]
 """Returns the object that sends the requests of a URL check."""
 
 

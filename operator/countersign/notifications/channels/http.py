@@ -76,6 +76,6 @@ def retry_after(header: str | None, now: datetime) -> float:
     except ValueError:
         try:
             seconds = (parsedate_to_datetime(header or "") - now).total_seconds()
-        except (ValueError, TypeError, OverflowError):
+        except ValueError, TypeError, OverflowError:
             return 0.0
     return max(0.0, seconds)  # In this order, it is also 0 for NaN.

@@ -192,5 +192,5 @@ def _is_after(until: str, now: datetime) -> bool:
     """Whether a deadline is after ``now``. For an unreadable one, the policy keeps nothing."""
     try:
         return datetime.fromisoformat(until) > now
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         return False

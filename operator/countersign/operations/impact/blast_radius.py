@@ -12,7 +12,7 @@ from collections import Counter
 from collections.abc import Awaitable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from http import HTTPStatus
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 import structlog
 
@@ -43,7 +43,6 @@ from countersign.text.untrusted import clip
 log = structlog.get_logger()
 
 _ERROR_LIMIT = 160
-T = TypeVar("T")
 
 
 @dataclass
@@ -71,7 +70,7 @@ class _Lists:
 
         return await self._or_unknown(what, namespace, listing())
 
-    async def _or_unknown(
+    async def _or_unknown[T](
         self, what: str, namespace: str | None, listing: Awaitable[list[T]]
     ) -> list[T]:
         """Return a list, or an empty one if the API server rejects the request for it.

@@ -171,7 +171,7 @@ def _path(field: str) -> Path:
 def _value(text: str | None) -> object:
     try:
         return ABSENT if text is None else json.loads(text)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return text
 
 

@@ -16,7 +16,7 @@ from __future__ import annotations
 from abc import ABC, abstractmethod
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Annotated, Any, Protocol, Self, TypeVar, runtime_checkable
+from typing import Annotated, Any, Protocol, Self, runtime_checkable
 
 from pydantic import (
     AfterValidator,
@@ -441,10 +441,7 @@ class _Typed(Model):
     type: OperationName
 
 
-_Type = TypeVar("_Type", bound=type[Operation])
-
-
-def register(cls: _Type) -> _Type:
+def register[Type: type[Operation]](cls: Type) -> Type:
     """Add a class to ``OPERATIONS``. Raises ``TypeError`` if it lacks a required part."""
     missing = {name for name in Definition.__class_vars__ if not hasattr(cls, name)}
     missing |= cls.__abstractmethods__

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from enum import StrEnum
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import built_in
@@ -27,7 +27,7 @@ class Risk(StrEnum):
         return list(Risk).index(self)
 
 
-Reason: TypeAlias = tuple[Risk, str]
+type Reason = tuple[Risk, str]
 """A risk, and a clause that explains why it is not lower."""
 
 

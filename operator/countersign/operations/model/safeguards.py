@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from datetime import timedelta
-from typing import TypeVar
 
 from pydantic import Field
 
@@ -21,7 +20,6 @@ from countersign.schema.models import LeanModel
 OBSERVE_SECONDS = 120
 """The default observation period. A setting changes it for requests, but not for policies."""
 _NAMED = 4
-Check = TypeVar("Check", PlannedCheck, PlannedUrlCheck)
 
 
 class Safeguards(LeanModel):
@@ -128,7 +126,7 @@ def _first_names(checks: Iterable[PlannedCheck | PlannedUrlCheck]) -> str:
     return ", ".join(names if len(names) <= _NAMED else [*names[:_NAMED], "…"])
 
 
-def in_order(checks: Iterable[Check]) -> tuple[Check, ...]:
+def in_order[Check: (PlannedCheck, PlannedUrlCheck)](checks: Iterable[Check]) -> tuple[Check, ...]:
     """Each check once, sorted by name and then by its other fields."""
     return tuple(sorted(set(checks), key=lambda each: each.model_dump_json()))
 

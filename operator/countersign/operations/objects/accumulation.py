@@ -8,13 +8,12 @@ wrong one stops the request instead of being applied.
 from __future__ import annotations
 
 from collections.abc import Hashable, Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 from countersign.cluster.interface import JsonObject
 from countersign.operations.model.change import compact
 from countersign.operations.objects.differences import ABSENT
 
-_Key = TypeVar("_Key", bound=Hashable)
 _MERGE_KEYS = {
     **dict.fromkeys(("containers", "initContainers", "ephemeralContainers", "env"), "name"),
     **dict.fromkeys(("volumes", "imagePullSecrets", "resourceClaims", "schedulingGates"), "name"),
@@ -149,7 +148,7 @@ def _in_order(key: str, merged: list[Any], patch: list[Any], old: list[Any]) -> 
     return [element for identity in order for element in groups[identity]]
 
 
-def ordered(wanted: list[_Key], others: list[_Key], live: list[_Key]) -> list[_Key]:
+def ordered[Key: Hashable](wanted: list[Key], others: list[Key], live: list[Key]) -> list[Key]:
     """Merge the keys of a list: ``wanted`` in the order of a patch or manifest, and ``others``.
 
     Each of the others stays ahead of the wanted keys that it preceded in the ``live`` list.

@@ -80,7 +80,7 @@ def _both(type_: type, before: Any, after: Any) -> bool:
 def _maps(before: Any, after: Any, path: Path, *, by_content: bool) -> Iterator[Difference]:
     if after == {} and path:
         yield Difference(path, ..., {})
-    was, will = (each if each is not ABSENT else {} for each in (before, after))
+    was, will = ({} if before is ABSENT else before), ({} if after is ABSENT else after)
     for key in sorted({*was, *will} - _named_by_path(path, was, will)):
         yield from compare(
             was.get(key, ABSENT), will.get(key, ABSENT), (*path, key), by_content=by_content
@@ -89,7 +89,7 @@ def _maps(before: Any, after: Any, path: Path, *, by_content: bool) -> Iterator[
 
 def _lists(before: Any, after: Any, path: Path, *, by_content: bool) -> Iterator[Difference]:
     """Compare elements by their ``name`` if all have one, else by index or by content."""
-    was, will = (each if each is not ABSENT else [] for each in (before, after))
+    was, will = ([] if before is ABSENT else before), ([] if after is ABSENT else after)
     if after == []:
         yield Difference(path, ..., [])
     old, new = _by_name(was), _by_name(will)
@@ -156,7 +156,7 @@ def is_same(before: Any, after: Any) -> bool:
             is_same(value, after[key]) for key, value in before.items()
         )
     if isinstance(before, list) and isinstance(after, list):
-        return len(before) == len(after) and all(map(is_same, before, after))
+        return len(before) == len(after) and all(map(is_same, before, after, strict=True))
     return isinstance(before, bool) == isinstance(after, bool) and bool(before == after)
 
 
@@ -271,6 +271,6 @@ def manifest_in(annotation: Any) -> JsonObject | None:
     """The manifest that kubectl has recorded; None if the annotation has none."""
     try:
         manifest = json.loads(annotation)
-    except (TypeError, ValueError, RecursionError):
+    except TypeError, ValueError, RecursionError:
         return None
     return manifest if isinstance(manifest, dict) else None

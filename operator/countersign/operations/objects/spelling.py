@@ -44,7 +44,9 @@ def means_the_same(written: Any, present: Any) -> bool:
         keys = {*written, *present}
         return all(means_the_same(written.get(key), present.get(key)) for key in keys)
     if isinstance(written, list) and isinstance(present, list):
-        return len(written) == len(present) and all(map(means_the_same, written, present))
+        return len(written) == len(present) and all(
+            map(means_the_same, written, present, strict=True)
+        )
     if is_same(written, present):
         return True
     # A controller writes a duration or a quantity as a string, even if it has read a number.

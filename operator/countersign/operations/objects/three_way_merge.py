@@ -82,7 +82,7 @@ def _previous(live: JsonObject, owned: JsonObject) -> JsonObject:
     """The manifest that was applied last, without the fields that a manifest cannot remove."""
     try:
         found = json.loads(strings(live, "metadata", "annotations")[LAST_APPLIED])
-    except (KeyError, ValueError, RecursionError):
+    except KeyError, ValueError, RecursionError:
         fields = applied_fields(live)
         found = _selected(live, fields, owned) if fields else {}
     if not isinstance(found, dict):

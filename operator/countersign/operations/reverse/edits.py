@@ -131,7 +131,7 @@ def _by_value(before: list[Any], after: list[Any], path: Path) -> Iterator[Edit]
 
 
 def _common(first: list[Any], second: list[Any]) -> int:
-    return sum(takewhile(bool, map(is_same, first, second)))
+    return sum(takewhile(bool, map(is_same, first, second, strict=False)))
 
 
 def _selector(before: list[Any], after: list[Any], index: int) -> JsonObject | None:

@@ -226,7 +226,7 @@ def _suggestion(sentence: str) -> str | None:
         return None
     try:
         _read(sentence)
-    except (ParseError, UnexpectedInput):
+    except ParseError, UnexpectedInput:
         return None
     return f'For example, use "{sentence}".'
 

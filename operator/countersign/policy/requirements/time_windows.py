@@ -126,7 +126,7 @@ class TimeWindow(LeanModel):
             raise ValueError(f"window {self.name}: write exactly one of weekly and absolute")
         try:
             ZoneInfo(self.time_zone)
-        except (LookupError, ValueError, OSError):  # OSError: the name of a region, like Europe
+        except LookupError, ValueError, OSError:  # OSError: the name of a region, like Europe
             raise ValueError(
                 f"window {self.name}: there is no time zone {self.time_zone}. Write an IANA name, "
                 "like Europe/Berlin"

@@ -43,7 +43,7 @@ class Cookies:
         try:
             packed = self._fernet.decrypt(value, ttl=max_age)
             text = lzma.decompress(packed, format=lzma.FORMAT_RAW, filters=_FILTERS)
-        except (InvalidToken, lzma.LZMAError):  # Version 0.1.0 packed it in another way.
+        except InvalidToken, lzma.LZMAError:  # Version 0.1.0 packed it in another way.
             return None
         content = json.loads(text)
         return content if content.get("cookie") == purpose else None

@@ -26,7 +26,6 @@ from countersign.stores.configmap.shards import Data, size_of
 from countersign.stores.records import (
     LISTED_COMMAND,
     NOT_EXECUTED,
-    AnyModel,
     Execution,
     KnowledgeEntry,
     content_hash,
@@ -142,7 +141,9 @@ def _page_order(page: _Page) -> tuple[datetime, int, int]:
     return first.time, _EVENT_TYPES.index(first.type), -simultaneous
 
 
-def _all(model: type[AnyModel], part: str, shards: Iterable[Data]) -> Iterator[AnyModel]:
+def _all[AnyModel: Model](
+    model: type[AnyModel], part: str, shards: Iterable[Data]
+) -> Iterator[AnyModel]:
     texts = (text for data in shards for key, text in data.items() if split_key(key)[1] == part)
     return filter(None, (decode(model, text) for text in texts))
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import hashlib
 from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping
-from typing import Generic, TypeVar
 
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
@@ -14,7 +13,6 @@ from countersign.timing.limiter import KeyedLimiter
 
 Data = Mapping[str, str]
 """The data of a ConfigMap."""
-Value = TypeVar("Value")
 _MAX_WRITES, _MAX_WRITES_PER_SHARD = 16, 4
 """Concurrent writes. The response to each one is the whole ConfigMap."""
 
@@ -98,7 +96,7 @@ class Shards:
         return data
 
 
-class Cache(Generic[Value]):
+class Cache[Value]:
     """Records by id. They are read once, and then updated with our own writes.
 
     This is enough because only the operator writes to these ConfigMaps.

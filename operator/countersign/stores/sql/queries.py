@@ -10,7 +10,8 @@ from typing import Any
 from sqlalchemy import Select, func, or_, select
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from countersign.stores.records import AnyModel, ExecutionFilter, KnowledgeEntry, decode, key_of
+from countersign.schema.models import Model
+from countersign.stores.records import ExecutionFilter, KnowledgeEntry, decode, key_of
 from countersign.stores.search import (
     Query,
     needs_similar,
@@ -45,7 +46,7 @@ def executions(wanted: ExecutionFilter) -> Select[Any]:
     return statement.order_by(columns.finished_at.desc(), columns.id.desc())
 
 
-async def selected(
+async def selected[AnyModel: Model](
     connection: AsyncConnection, model: type[AnyModel], documents: Select[Any], limit: int
 ) -> list[AnyModel]:
     """Return the first ``limit`` selected records that this version can read."""
@@ -64,7 +65,7 @@ async def _documents(connection: AsyncConnection, numbers: Sequence[int]) -> Seq
     return [found[number] for number in numbers]
 
 
-async def _first(
+async def _first[AnyModel: Model](
     page: Callable[[int], Awaitable[Sequence[str]]], model: type[AnyModel], limit: int
 ) -> list[AnyModel]:
     """Return the first ``limit`` records that this version can read.

@@ -10,7 +10,6 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from math import ceil
-from typing import TypeAlias
 
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
@@ -55,7 +54,7 @@ TASKS = ("Pod", "Job", "CronJob")
 _ROWS, _COLUMNS = 16, 37
 """What fits below the title on a phone. That also fits into a terminal of 24 lines."""
 _MOST_VALUES = 3
-_Changed: TypeAlias = tuple[PlanStep, NetObject]
+type _Changed = tuple[PlanStep, NetObject]
 """All lines of an object, with its first step."""
 _WORST = len(RULES) + 1
 _TEXT = re.compile(r"\.env\[|\.resources\.|metadata\.(?:labels|annotations)")

@@ -176,5 +176,5 @@ def _parsed(text: str) -> Any:
     """Return the JSON value for a text of a plan, which quotes only strings that look like JSON."""
     try:
         return json.loads(text)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return text

@@ -163,7 +163,7 @@ async def _wait_for_output(
     except TimeoutError:
         why = "It has not run yet." if reported else waiting.message_of(request)
         raise WaitTimeoutError(f"{why} {left}") from None
-    except (asyncio.CancelledError, ApiError):
+    except asyncio.CancelledError, ApiError:
         screen.info(left)
         raise
     return request

@@ -57,7 +57,7 @@ def _categories(context: typer.Context, incomplete: str) -> list[str]:
 
     try:
         return sorted(each for each in asyncio.run(categories()) if each.startswith(incomplete))
-    except (CountersignError, TimeoutError):
+    except CountersignError, TimeoutError:
         return []
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
-from typing import TypeAlias
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.outcome import Health
@@ -39,7 +38,7 @@ from countersign.view.request import view_of
 from countersign.view.restarts import restart_commands
 from countersign.view.title import title
 
-_Explained: TypeAlias = Outdated | Blocked | ChangedSince | NotRestarted | MaybeUnread | NotHealthy
+type _Explained = Outdated | Blocked | ChangedSince | NotRestarted | MaybeUnread | NotHealthy
 _TOO_OLD = (
     "This cluster's Countersign does not report whether unchanged objects work. Ask an "
     "administrator to upgrade it."

@@ -6,7 +6,6 @@ import asyncio
 from collections.abc import Awaitable, Callable, Iterable
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
-from typing import TypeAlias
 
 from countersign.api.causes import Cause, Problem
 from countersign.api.check_progress import CheckProgress, values_outside
@@ -23,7 +22,7 @@ _PAUSE = timedelta(seconds=5)
 _BATCH = 20
 """The most measurements of a check between two status writes."""
 _NOT_CONFIGURED = "the operator has no Prometheus address (COUNTERSIGN_PROMETHEUS_URL)"
-Record: TypeAlias = Callable[..., Awaitable[None]]
+type Record = Callable[..., Awaitable[None]]
 """Writes fields of ``status.progress``. Raises ``TakenOverError``."""
 
 

@@ -41,7 +41,7 @@ async def release_helm_fields(execution: Execution) -> list[Notice]:
             continue
         try:
             await _release(api, target, changes, journal.request.metadata.uid)
-        except (ApiError, RejectedError):
+        except ApiError, RejectedError:
             text = f"A helm upgrade that changes {target.described} may need --force-conflicts."
             warnings.append(Notice.of("Helm", text, target.described))
     return warnings
@@ -51,7 +51,7 @@ async def _read(api: Api, target: ObjectReference) -> JsonObject | None:
     """Return a target as it is now; None if it does not exist or cannot be read."""
     try:
         return await api.get(await path_of(api, target))
-    except (ApiError, RejectedError):
+    except ApiError, RejectedError:
         return None
 
 

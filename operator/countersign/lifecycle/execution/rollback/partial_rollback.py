@@ -205,7 +205,7 @@ class _ChoiceOfSparedSteps:
         api = self.execution.cluster.acting_as(journal.request.service_account)
         try:
             awaited = await awaited_workloads(api, wait)
-        except (ApiError, RejectedError):
+        except ApiError, RejectedError:
             return False
         return bool(awaited) and all(w is not None and w.described in improved for w in awaited)
 

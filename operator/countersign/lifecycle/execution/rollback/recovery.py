@@ -214,6 +214,6 @@ class _Wait:
         try:
             if await delete_stuck_pod(self.execution.cluster, journal, pod):
                 self.deleted.append(pod.name)
-        except (ApiError, RejectedError):
+        except ApiError, RejectedError:
             return False
         return True

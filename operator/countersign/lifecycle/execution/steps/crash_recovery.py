@@ -90,5 +90,5 @@ class CrashRecovery:
         api = self.cluster.acting_as(self.journal.account(ref))
         try:
             return await step.operation.trace(api, step.planned, self.journal.context(ref))
-        except (ApiError, RejectedError):
+        except ApiError, RejectedError:
             return None

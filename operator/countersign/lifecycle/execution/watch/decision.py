@@ -5,12 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
-from typing import Generic, Literal, TypeAlias, TypeVar
+from typing import Literal
 
 from countersign.api.causes import Problem
 from countersign.lifecycle.execution.watch.stages import OFF, ROLES, Stage
-
-T = TypeVar("T")
 
 
 class Interruption(Enum):
@@ -23,15 +21,15 @@ class Interruption(Enum):
 
 
 @dataclass(frozen=True)
-class Done(Generic[T]):
+class Done[T]:
     """What a stage has waited for is complete."""
 
     result: T
 
 
-SourceState: TypeAlias = Literal["running", "settled"] | Problem | Done[object]
+type SourceState = Literal["running", "settled"] | Problem | Done[object]
 """A settled source has ended without a problem. ``Done`` also ends all the others."""
-Ending: TypeAlias = Done[T] | Problem | Interruption
+type Ending[T] = Done[T] | Problem | Interruption
 
 
 def decide(

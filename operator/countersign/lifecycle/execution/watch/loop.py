@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Coroutine, Iterable, Iterator
 from dataclasses import dataclass, fields
-from typing import Any, TypeAlias, TypeVar, cast
+from typing import Any, cast
 
 import structlog
 
@@ -16,8 +16,7 @@ from countersign.lifecycle.execution.watch.stages import DECIDES, REPORTS, ROLES
 from countersign.timing.stopping import Stop
 
 log = structlog.get_logger()
-T = TypeVar("T")
-Loop: TypeAlias = Coroutine[Any, Any, Problem | Done[object] | None]
+type Loop = Coroutine[Any, Any, Problem | Done[object] | None]
 """Takes samples and notes them in the journal, until it has a problem, or no more to tell.
 
 It also ends as soon as it sees that the request has to wait for a later one.
@@ -40,7 +39,7 @@ class Sources:
             yield from loops
 
 
-async def watch(
+async def watch[T](
     execution: Execution,
     stage: Stage,
     work: Coroutine[Any, Any, T] | None = None,
