@@ -6,7 +6,7 @@ import subprocess
 import textwrap
 
 import pytest
-from hypothesis import given
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from countersign.client import split_steps
@@ -213,6 +213,7 @@ def test_other_here_documents_and_generators_are_rejected(text, message):
 _PIECES = st.sampled_from([*"a \t\n'\"#\\$`&|;()", "EOF", "\\$", "\\\\", "$a", "&&", "<<"])
 
 
+@example("EOF", ["$", "\\", "\n"])
 @given(st.sampled_from(["EOF", "'EOF'", "\\EOF", "-EOF"]), st.lists(_PIECES, max_size=12))
 def test_a_here_document_that_is_accepted_has_the_content_that_bash_reads(delimiter, pieces):
     script = f"cat <<{delimiter}\nx{''.join(pieces)}x\nEOF"

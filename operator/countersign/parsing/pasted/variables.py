@@ -87,7 +87,9 @@ class Variables:
 
     def _in_quotes(self, token: Token) -> Token:
         if token.kind == "document" and not token.is_literal:
-            return replace(token, content=_EXPANSION.sub(self._in_document, token.content))
+            # A shell joins continued lines first, even in the middle of a variable's name.
+            joined = re.sub(r"(\\\\)|\\\n", r"\1", token.content)
+            return replace(token, content=_EXPANSION.sub(self._in_document, joined))
         if token.text.startswith('"'):
             return replace(token, text=self._fill(token.text, _escaped))
         return token
@@ -104,7 +106,7 @@ class Variables:
 
     def _in_document(self, expansion: re.Match[str]) -> str:
         if escaped := expansion["escaped"]:
-            return escaped.strip("\n") if escaped in "$`\\\n" else expansion[0]
+            return escaped if escaped in "$`\\" else expansion[0]
         if expansion["name"] not in self._values:
             raise ParseError(
                 f"A shell would expand {quote(expansion[0])} in the here-document. Write its "
