@@ -7,6 +7,7 @@ import pytest
 
 from countersign.schema.models import format_seconds
 from countersign.view.offers import KEEP, ROLL_BACK, Permissions, offers
+from tests.support.cluster.steps import smoke
 from tests.support.fakes.incident_pods import Behavior
 from tests.support.fakes.pod_controller import PodController
 from tests.support.harnesses.incidents import KEPT, PARTLY_ROLLED_BACK, ROLLED_BACK, VERIFIED
@@ -23,8 +24,8 @@ pytestmark = pytest.mark.slow
 CRASHING, LATE = Behavior(ready_after=inf, crashes_after=1), Behavior(crashes_after=13)
 
 
-async def executed(*workloads, choice=None, rollback="requested"):
-    harness = await proposed(Timeline("", (), *workloads, rollback=rollback))
+async def executed(*workloads, choice=None, **fields):
+    harness = await proposed(Timeline("", (), *workloads, **fields))
     commands = [step.action for step in harness.request.spec.steps]
     harness.propose(commands, rollbackOnFailure=choice)
     await harness.approve()
@@ -58,6 +59,20 @@ async def test_a_release_is_rolled_back_only_if_that_can_help(web, verdict):
 async def test_a_late_crash_fails_a_request_without_a_rollback_too():
     harness = await executed(Workload(3, new=LATE), choice=False)
     assert (harness.verdict, harness.request.status.outcome.health) == (KEPT, "Failing")
+
+
+@pytest.mark.parametrize(
+    ("web", "choice", "verdict"),
+    [
+        (Workload(3), None, KEPT),
+        (Workload(3), True, ROLLED_BACK),
+        (Workload(3, new=Behavior(crashes_after=90)), None, ROLLED_BACK),
+    ],
+)
+@in_virtual_time
+async def test_after_a_failed_test_the_default_rolls_back_only_on_harm(web, choice, verdict):
+    harness = await executed(web, choice=choice, then=smoke("example/fails"))
+    assert (harness.phase, harness.verdict) == ("Failed", verdict), harness.message
 
 
 @in_virtual_time
