@@ -114,7 +114,7 @@ async def test_an_agent_uses_every_tool_through_any_replica(
 async def test_only_a_valid_token_that_was_issued_for_this_server_is_accepted(
     team: Team, server: Replicas
 ) -> None:
-    key = (team.cluster.state / "service-account.key").read_text()
+    key = jwt.Key.load((team.cluster.state / "service-account.key").read_text(), "ES256")
     valid = token(team, "default", "--audience", server.url)
     claims = jwt.decode(valid, options={"verify_signature": False})
     others = {
@@ -122,7 +122,7 @@ async def test_only_a_valid_token_that_was_issued_for_this_server_is_accepted(
         "for the API server": token(team, "default"),
         "for another server": token(team, "default", "--audience", server.address),
         "expired": jwt.encode(claims | {"exp": int(time.time()) - 60}, key, "ES256"),
-        "forged": jwt.encode(claims, "another key" * 5, "HS256"),
+        "forged": jwt.encode(claims, jwt.Key.load("another key" * 5, "HS256"), "HS256"),
         "of a person": team.cluster.token("alice"),
     }
 

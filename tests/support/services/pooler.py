@@ -9,15 +9,11 @@ import subprocess
 import tempfile
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from datetime import UTC, datetime, timedelta
 from pathlib import Path
-
-from cryptography import x509
-from cryptography.hazmat.primitives import hashes, serialization
-from cryptography.hazmat.primitives.asymmetric import ec
 
 from devcluster.system.ports import free_port
 from tests.support.eventually import eventually
+from tests.support.services.certificates import write_certificate
 
 PGBOUNCER = shutil.which("pgbouncer") or shutil.which("pgbouncer", path="/usr/sbin")
 _KNOWS_PREPARED_STATEMENTS = 21
@@ -37,7 +33,7 @@ def pooled(
     with tempfile.TemporaryDirectory(prefix="countersign-pgbouncer-") as root:
         folder, port = Path(root), free_port()
         certificate, key, users = (folder / name for name in ("tls.crt", "tls.key", "users"))
-        _write_certificate(certificate, key, names)
+        write_certificate(certificate, key, names)
         users.write_text('"{}" "{}"\n'.format(*login))
         settings = {
             "listen_addr": "127.0.0.1",
@@ -72,25 +68,3 @@ def pooled(
         finally:
             process.terminate()
             process.wait()
-
-
-def _write_certificate(certificate: Path, key: Path, names: Sequence[str]) -> None:
-    """Write a self-signed certificate."""
-    private, now = ec.generate_private_key(ec.SECP256R1()), datetime.now(UTC)
-    name = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "pooler")])
-    builder = x509.CertificateBuilder(
-        issuer_name=name,
-        subject_name=name,
-        public_key=private.public_key(),
-        serial_number=x509.random_serial_number(),
-        not_valid_before=now - timedelta(hours=1),
-        not_valid_after=now + timedelta(hours=1),
-    )
-    hosts = x509.SubjectAlternativeName([x509.DNSName(each) for each in names])
-    builder = builder.add_extension(x509.BasicConstraints(ca=True, path_length=None), critical=True)
-    signed = builder.add_extension(hosts, critical=False).sign(private, hashes.SHA256())
-    certificate.write_bytes(signed.public_bytes(serialization.Encoding.PEM))
-    plain = serialization.NoEncryption()
-    format_ = serialization.PrivateFormat.PKCS8
-    key.touch(mode=0o600)
-    key.write_bytes(private.private_bytes(serialization.Encoding.PEM, format_, plain))

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import json
 import logging
+import ssl
 import sys
 import threading
 from collections.abc import Iterator
@@ -29,6 +30,7 @@ from countersign.notifications.message import NotificationStatus, NotificationSt
 from countersign.notifications.notifier import notifier_from
 from tests.support.fakes.reconciler_parts import FakeMeter
 from tests.support.objects.messages import HOSTILE, hostile, message
+from tests.support.services.certificates import write_certificate
 from tests.support.services.http_receivers import (
     Act,
     Receiver,
@@ -38,7 +40,6 @@ from tests.support.services.http_receivers import (
     say_nothing,
     status,
 )
-from tests.support.services.old_authority import old_authority
 from tests.support.virtual_time import FakeClock
 
 WELL = DeliveryResult(200)
@@ -126,14 +127,17 @@ async def test_a_message_arrives_through_xml_whatever_its_texts_are(
 async def test_a_company_s_authority_is_trusted_as_by_other_channels(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
-    ca, tls = old_authority(tmp_path)
+    ca, key = tmp_path / "tls.crt", tmp_path / "tls.key"
+    write_certificate(ca, key, ["localhost"])
+    tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
+    tls.load_cert_chain(ca, key)
     for name in ("REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE"):
         monkeypatch.delenv(name, raising=False)
     app = web.Application()
     app.router.add_post("/", status(200))
     server = TestServer(app)
     await server.start_server(ssl=tls)
-    url = f"jsons://127.0.0.1:{server.port}/"
+    url = f"jsons://localhost:{server.port}/"
     assert await Pager(monkeypatch, url).channel.send(message()) == NOT
     assert await Pager(monkeypatch, f"{url}?verify=no").channel.send(message()) == WELL
     monkeypatch.setenv("SSL_CERT_FILE", str(ca))

@@ -78,7 +78,7 @@ class Endpoints:
         now = int(time.time())
         right = {"iss": self.issuer, "aud": "us", "sub": "alice", "nonce": "nonce", "iat": now}
         claims = {**right, "exp": now + 60, **self.claims}
-        signed = jwt.encode(claims, self.key, algorithm="ES256", headers=self.header)
+        signed = jwt.encode(claims, jwt.Key.load(self.key, "ES256"), "ES256", headers=self.header)
         return web.json_response({"id_token": signed})
 
 
@@ -111,7 +111,8 @@ async def test_the_id_token_identifies_the_user() -> None:
     endpoints = Endpoints()
     identity = await logged_in(endpoints)
     assert identity.claims["sub"] == "alice"
-    assert jwt.decode(identity.token, KEY.public_key(), ["ES256"], audience="us") == identity.claims
+    public = jwt.Key.load(KEY.public_key(), "ES256")
+    assert jwt.decode(identity.token, public, ["ES256"], audience="us") == identity.claims
     [form] = endpoints.forms
     assert (form["code"], form["code_verifier"]) == ("code", "verifier")
     assert form["redirect_uri"] == "https://page/callback"

@@ -8,8 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import groupby, pairwise
-from os.path import commonprefix
+from itertools import groupby, pairwise, takewhile
 
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
@@ -229,7 +228,8 @@ def _differing(values: Sequence[str | None]) -> Sequence[str | None]:
     if len(texts) < len(values) or max(map(len, texts)) <= _WIDTH:
         return values
     for _ in ("beginning", "end"):
-        common = commonprefix(texts)  # noqa: RUF071 - these are not paths
+        same = takewhile(lambda column: len({*column}) == 1, zip(*texts, strict=False))
+        common = "".join(column[0] for column in same)
         boundary = re.compile(r"\W").search(common, max(len(common) - _CONTEXT, 0))
         cut = boundary.start() if boundary and len(common) > _CONTEXT else len(common) - _CONTEXT
         texts = [(f"…{text[cut:]}" if cut > 1 else text)[::-1] for text in texts]
