@@ -1218,9 +1218,9 @@ spec:
                   rule: self == oldSelf
               author:
                 description: User name of the person behind a pipeline or an agent,
-                  such as the author of a commit. That user can deny the request,
-                  but cannot approve it. It is the requester's declaration, and is
-                  not verified.
+                  such as the author of a commit. That user cannot approve the request,
+                  but keeps any permission to deny it. It is the requester's declaration,
+                  and is not verified.
                 maxLength: 512
                 pattern: ^\S(.*\S)?$
                 type: string
@@ -13129,8 +13129,9 @@ spec:
   - expression: '[''plan'', ''operation'', ''target'', ''riskLevel'', ''undo'', ''undoneOperation'',
       ''policies'', ''requiredSignatures'', ''signed'', ''approval'', ''approvedAt'',
       ''expiresAt'', ''attempts'', ''progress'', ''appliedSteps'', ''result'', ''quorumReachedAt'',
-      ''denials'', ''message''].filter(f, f in dyn(variables).before ? !(f in dyn(variables).after)
-      || dyn(variables).after[f] != dyn(variables).before[f] : f in dyn(variables).after)'
+      ''signatureChecks'', ''denials'', ''message''].filter(f, f in dyn(variables).before
+      ? !(f in dyn(variables).after) || dyn(variables).after[f] != dyn(variables).before[f]
+      : f in dyn(variables).after)'
     name: changed
   - expression: '[dyn(variables).before, dyn(variables).after].map(s, has(s.conditions)
       ? s.conditions.filter(c, !(c.type in [''Reverted'', ''Recorded'', ''Ready'',

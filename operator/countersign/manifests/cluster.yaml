@@ -3302,8 +3302,9 @@ spec:
   - expression: '[''plan'', ''operation'', ''target'', ''riskLevel'', ''undo'', ''undoneOperation'',
       ''policies'', ''requiredSignatures'', ''signed'', ''approval'', ''approvedAt'',
       ''expiresAt'', ''attempts'', ''progress'', ''appliedSteps'', ''result'', ''quorumReachedAt'',
-      ''denials'', ''message''].filter(f, f in dyn(variables).before ? !(f in dyn(variables).after)
-      || dyn(variables).after[f] != dyn(variables).before[f] : f in dyn(variables).after)'
+      ''signatureChecks'', ''denials'', ''message''].filter(f, f in dyn(variables).before
+      ? !(f in dyn(variables).after) || dyn(variables).after[f] != dyn(variables).before[f]
+      : f in dyn(variables).after)'
     name: changed
   - expression: '[dyn(variables).before, dyn(variables).after].map(s, has(s.conditions)
       ? s.conditions.filter(c, !(c.type in [''Reverted'', ''Recorded'', ''Ready'',

@@ -39,6 +39,7 @@ FINAL: dict[str, tuple[Any, Any]] = {
     "approvedAt": (THEN, LATER),
     "expiresAt": (LATER, THEN),
     "quorumReachedAt": (THEN, LATER),
+    "signatureChecks": ([{"signer": "alice", "entry": "a", "result": "Permitted"}], []),
     "attempts": ([{"startedAt": THEN}], [{"startedAt": LATER}]),
     "appliedSteps": ([0], [0, 1]),
     "progress": ({"writer": "a"}, {"writer": "b"}),
@@ -72,6 +73,7 @@ LEARNED_LATER = {
 ONLY_WHILE_OPEN = {
     "missingSignatures",
     "ignoredSignatures",
+    "lifetime",
     "approvers",
     "blocks",
     "expiresBeforeStart",

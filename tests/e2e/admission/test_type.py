@@ -38,6 +38,7 @@ FIXED: dict[str, tuple[object, object]] = {
     "requestedBy": ("agent", "alice"),
     "requesterGroups": (["agents"], ["sre"]),
     "submittedBy": ("agent", "alice"),
+    "author": ("bob", "carol"),
     "riskLevel": ("high", "low"),
     "confidence": (0.5, 0.9),
     "requiredSignatures": (2, 1),

@@ -36,7 +36,7 @@ spec:
     expression: >-
       ['plan', 'operation', 'target', 'riskLevel', 'undo', 'undoneOperation', 'policies', 'requiredSignatures',
       'signed', 'approval', 'approvedAt', 'expiresAt', 'attempts', 'progress', 'appliedSteps', 'result',
-      'quorumReachedAt', 'denials', 'message'].filter(f,
+      'quorumReachedAt', 'signatureChecks', 'denials', 'message'].filter(f,
       f in dyn(variables).before
       ? !(f in dyn(variables).after) || dyn(variables).after[f] != dyn(variables).before[f] : f in dyn(variables).after)
   - name: finalConditions
