@@ -195,7 +195,7 @@ def test_a_storm_of_hostile_alerts_is_one_small_incident(sender: Sender, monitor
     [
         ("", 400, "Expecting value"),
         ('{"groupKey": "x", "alerts": [{}', 400, "Expecting ',' delimiter"),
-        ("[" * 100_000, 400, "maximum recursion depth"),
+        pytest.param("[" * 5_000_000, 400, "not an Alertmanager webhook payload", id="deep"),
         ("[]", 400, "alerts is missing"),
         ('{"groupKey": "x", "alerts": [{}]}', 400, "Invalid isoformat string"),
         (" " * 9_000_000, 413, "max_alerts"),

@@ -115,9 +115,11 @@ def test_a_target_that_is_deleted_after_the_plan_is_a_failure_unless_it_was_to_b
     for name, case in TARGETS.items():
         status = team.ended(name)
         assert status["phase"] == case.gone, status["message"]
-        assert status["result"]["changed"] is False
+        # A plan with a rollback is checked before its first write, and then planned again.
+        assert "result" not in status or status["result"]["changed"] is False
         if case.gone == "Failed":
-            assert condition(status, "Executed")["reason"] == "TargetNotFound"
+            stage = "Executed" if "result" in status else "Planned"
+            assert condition(status, stage)["reason"] == "TargetNotFound"
             assert case.target(team)[1] in status["message"]
         else:
             assert "was already deleted" in detailed_result(team, name)
