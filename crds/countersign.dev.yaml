@@ -1939,8 +1939,8 @@ spec:
               author:
                 type: string
                 description: User name of the person behind a pipeline or an agent, such as the author
-                  of a commit. That user can deny the request, but cannot approve it. It is the requester's
-                  declaration, and is not verified.
+                  of a commit. That user cannot approve the request, but keeps any permission to deny
+                  it. It is the requester's declaration, and is not verified.
                 pattern: ^\S(.*\S)?$
                 maxLength: 512
                 x-kubernetes-validations:

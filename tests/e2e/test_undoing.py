@@ -10,6 +10,7 @@ from tests.support.cluster.policies import apply_policy
 from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.cluster.users import grant
 from tests.support.eventually import eventually
+from tests.support.objects.workloads import workload
 
 SCALE = "kubectl scale deployment/web --replicas=2"
 
@@ -129,3 +130,13 @@ def test_the_plugin_lists_your_groups_so_that_you_can_undo_alone(web: Team) -> N
     made = undo(web, "alice", "more")
     assert made["spec"]["requesterGroups"] == ["sre"]
     assert web.ended(made["metadata"]["name"])["approval"]["mode"] == "Automatic"
+
+
+@pytest.mark.parametrize(("kind", "warns"), [("StatefulSet", True), ("Deployment", False)])
+def test_the_undo_of_an_image_warns_if_stored_data_may_be_upgraded(team, kind, warns):
+    team.allow("SetImage")
+    team.add(workload(kind, replicas=1))
+    team.executed("fix", action=f"kubectl set image {kind.lower()}/web '*=example/web:9'")
+    assert People(team).run("alice", "undo", "fix", "--name=back", "-o", "name").status == 0
+    warnings = team.planned("back")["plan"].get("warnings", ())
+    assert any("may have upgraded stored data" in text for text in warnings) == warns

@@ -11,7 +11,7 @@ from pydantic import AfterValidator, ConfigDict
 
 from countersign.api.approval_request_spec import ApprovalRequestSpec, Verify, cancelled
 from countersign.api.approval_request_status import ApprovalRequestStatus, Block
-from countersign.api.causes import Cause, response_to
+from countersign.api.causes import CANCELLATIONS, Cause, response_to
 from countersign.api.command_output import CommandOutput
 from countersign.api.conditions import ConditionType
 from countersign.api.metadata import Metadata
@@ -287,6 +287,13 @@ class ApprovalRequest(Model):
         return bool(progress and progress.observed_since and progress.failure is None)
 
     @property
+    def is_observed_after_cancellation(self) -> bool:
+        """Whether a plain cancellation is its only failure, and its changes are still observed."""
+        failure = self.progress.failure if self.progress and self.phase in MOVING else None
+        is_canceled = failure is not None and failure.observe and failure.may_be(*CANCELLATIONS)
+        return bool(is_canceled) and not self.is_rolling_back
+
+    @property
     def ended_at(self) -> datetime | None:
         """When the request has reached its final phase; None until then."""
         finished = self.status.condition(ConditionType.FINISHED)
@@ -337,8 +344,9 @@ class ApprovalRequest(Model):
         """A message on the first sign that the running request may fail; None without one."""
         if self.phase not in MOVING:
             return None
-        if self.progress is not None and self.progress.failure is not None:
-            return self.progress.failure.message
+        failure = self.progress.failure if self.progress is not None else None
+        if failure is not None and not self.is_observed_after_cancellation:
+            return failure.message
         return next(filter(None, (workload.trouble for workload in self.status.workloads)), None)
 
     @property

@@ -386,8 +386,8 @@ class ApprovalRequestSpec(Model):
     author: str | None = Field(
         default=None,
         description="User name of the person behind a pipeline or an agent, such as the author of "
-        "a commit. That user can deny the request, but cannot approve it. It is the requester's "
-        "declaration, and is not verified.",
+        "a commit. That user cannot approve the request, but keeps any permission to deny it. "
+        "It is the requester's declaration, and is not verified.",
         max_length=USER_NAME_LIMIT,
         pattern=r"^\S(.*\S)?$",
     )

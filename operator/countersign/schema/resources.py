@@ -50,8 +50,9 @@ SHELL_RISKS = (
     "in the pod of an exempt controller bypasses approval."
 )
 IMPERSONATION_RISK = (
-    "They can propose as a service account, and then approve that request themselves. The roles "
-    "edit and admin include that permission."
+    "If one of those accounts can propose, they can propose as it, and approve that themselves. "
+    "Remove their binding to a role such as edit or admin. In a protected namespace, first run "
+    "protect --warn."
 )
 WRITERS_ANNOTATION = f"{GROUP}/writers"
 """The annotation of a namespace with the accounts that may write there as running pods."""

@@ -11,7 +11,11 @@ from countersign.api.duration import format_duration
 from countersign.api.progress import ExecutionProgress, RollbackOutcome
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
-from countersign.operations.impact.affected_workloads import all_affected, workloads_of
+from countersign.operations.impact.affected_workloads import (
+    all_affected,
+    untouched_workloads,
+    workloads_of,
+)
 from countersign.operations.impact.controlled_objects import only_reports_failure
 from countersign.operations.model.no_rollback import Obstacle
 from countersign.operations.model.plan import Plan, PlanStep
@@ -93,8 +97,15 @@ def rollback_summary(plan: Plan, language: Language) -> Phrase:
         if is_partial:
             return Phrase("Rolls back only if a step or a check fails, and only in part.")
         return Phrase("Rolls back only if a step or a check fails.")
-    if is_partial:
-        return Phrase("Rolls back on failure, but only in part.")
+    return Phrase("Rolls back on failure, but only in part.") if is_partial else _complete(plan)
+
+
+def _complete(plan: Plan) -> Phrase:
+    """Promise the rollback. The default one can leave two workloads with different versions."""
+    changed = {*workloads_of(plan)}.difference(untouched_workloads(plan))
+    is_default = plan.safeguards.rollback_by_default and not plan.safeguards.url_checks
+    if is_default and len(changed) > 1 and len(plan.steps) > 1:
+        return Phrase("Rolls back on failure, but a healthy workload may keep its change.")
     return Phrase("Rolls back on failure.")
 
 

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part
-from countersign.lifecycle.planning.dependencies import pod_spec_of
+from countersign.lifecycle.planning.dependencies import Drafted, pod_spec_of
 from countersign.operations.impact.affected_workloads import (
     all_affected,
     can_fail_after_a_change,
@@ -37,6 +37,15 @@ def obstacle_to_rollback(
     asked again once it has one.
     """
     return next(_obstacles(request, plan, drafts, warnings), None)
+
+
+def stored_data_warnings(request: ApprovalRequest, drafts: Sequence[Drafted]) -> Iterator[Notice]:
+    """Warn of a way back that the default rollback would not risk because of stored data."""
+    for operation, draft in drafts:
+        goes_back = request.spec.undoes or operation.restores_revision
+        if goes_back and _changes_image_with_data(draft):
+            text = "The present image may have upgraded stored data, which the old one cannot read."
+            yield Notice.of("SideEffect", text, draft.target.described)
 
 
 def _obstacles(

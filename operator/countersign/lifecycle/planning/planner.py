@@ -18,7 +18,10 @@ from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.lifecycle.planning.actions import in_action, parse_actions
 from countersign.lifecycle.planning.affected_workloads import with_affected
 from countersign.lifecycle.planning.config_map_users import with_config_map_users
-from countersign.lifecycle.planning.default_rollback import obstacle_to_rollback
+from countersign.lifecycle.planning.default_rollback import (
+    obstacle_to_rollback,
+    stored_data_warnings,
+)
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.lifecycle.planning.dry_runs import explained, split
 from countersign.lifecycle.planning.file_warnings import file_warnings
@@ -149,6 +152,7 @@ class Planner:
             *await url_warnings(safeguards, steps, self._rounds_of, now),
             *holds,
             *(Notice.of("DoubtfulCheck", text) for text in waits.warnings),
+            *stored_data_warnings(request, drafts),
             *builder.warnings,
             *file_warnings(steps, drafts),
             *overwriting.warnings_of(cautions),

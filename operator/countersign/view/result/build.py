@@ -204,7 +204,7 @@ def _outlook(facts: Facts) -> Phrase | None:
     is_decided = request.response_to_cancellation not in (None, "observe")
     if is_decided or request.is_rolling_back or is_gone:
         return None
-    if failure is not None and failure.observe and failure.may_be(*CANCELLATIONS):
+    if request.is_observed_after_cancellation:
         return Phrase("It is still observed, and is rolled back if it does harm.")
     if failure is not None:
         deciding = Phrase("The operator is deciding whether to roll it back.")

@@ -129,7 +129,8 @@ class Facts:
     @property
     def observation(self) -> ObservationPeriod | None:
         start, end = self.progress.observed_since, self.progress.observed_until
-        return ObservationPeriod(start, end) if self.request.is_observed and start and end else None
+        is_running = self.request.is_observed or self.request.is_observed_after_cancellation
+        return ObservationPeriod(start, end) if is_running and start and end else None
 
     @property
     def has_later_news(self) -> bool:

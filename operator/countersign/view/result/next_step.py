@@ -13,6 +13,7 @@ from countersign.api.progress import RollbackOutcome
 from countersign.evidence.readings import UrlReading
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.affected_workloads import untouched_workloads
+from countersign.operations.model.no_rollback import Obstacle
 from countersign.schema.notices import CHECK_TARGET, Notice
 from countersign.view.model import Tone
 from countersign.view.result.change import incomplete_rollbacks, lasting_deletions
@@ -25,10 +26,6 @@ _CHECK = Phrase("Check whether it works.")
 _PROPOSE_AGAIN = Phrase("Decide whether to propose the change again.")
 _WAIT_FOR_JOB = Phrase("Wait for the Job, or stop it.")
 _WAIT_FOR_COMMAND = Phrase("Wait for the command, or stop it.")
-_RESTART = Phrase(
-    "Its pods read the change only after a restart. Restart them, and undo this request if they "
-    "fail."
-)
 
 
 def advice_as_next_step(advice: Iterable[Notice], tone: Tone) -> Notice | None:
@@ -90,7 +87,7 @@ def _can_be_undone(facts: Facts) -> bool:
 def _against_outage(facts: Facts) -> Phrase:
     if facts.failure is not None and facts.failure.cause == Cause.UNTRIED:
         again = Phrase("Propose it again with a restart of its pods.")
-        return again if facts.progress.rolled_back else _RESTART
+        return again if facts.progress.rolled_back else _restart(facts)
     if facts.request.has_planned_downtime and not was_failing_before(facts):
         return Phrase("If that is not intended, undo the change.")
     if facts.repaired_until_canceled or facts.is_reverted_later:
@@ -100,7 +97,23 @@ def _against_outage(facts: Facts) -> Phrase:
     if was_failing_before(facts) or facts.progress.is_kept_for_helping:
         return Phrase("It needs another fix.")
     is_to_blame = is_left_by_failure(facts) and _can_be_undone(facts)
-    return Phrase("It needs an undo or a fix.") if is_to_blame else Phrase("Check it now.")
+    return _undo_or_fix(facts) if is_to_blame else Phrase("Check it now.")
+
+
+def _undo_or_fix(facts: Facts) -> Phrase:
+    obstacle = facts.plan.no_rollback
+    if obstacle is not None and obstacle.reason == Obstacle.STORED_DATA:
+        return Phrase("It needs a fix or an undo. The old image may not read upgraded data.")
+    return Phrase("It needs an undo or a fix.")
+
+
+def _restart(facts: Facts) -> Phrase:
+    if not _can_be_undone(facts):
+        return Phrase("Its pods read the change only after a restart. Restart them.")
+    return Phrase(
+        "Its pods read the change only after a restart. Restart them, and undo this request if "
+        "they fail."
+    )
 
 
 def _is_only_untouched(facts: Facts) -> bool:
@@ -155,4 +168,4 @@ def _against_doubt(facts: Facts) -> Phrase | None:
     needs_restart = any(
         each.needs_restart for each in facts.readings.workloads if each.name in untried
     )
-    return _RESTART if needs_restart else _CHECK
+    return _restart(facts) if needs_restart else _CHECK

@@ -7,6 +7,7 @@ import pytest
 
 from countersign.schema.models import format_seconds
 from countersign.view.offers import KEEP, ROLL_BACK, Permissions, offers
+from countersign.view.request import view_of
 from tests.support.cluster.steps import smoke
 from tests.support.fakes.incident_pods import Behavior
 from tests.support.fakes.pod_controller import PodController
@@ -87,6 +88,13 @@ async def test_only_the_default_spares_a_workload_that_has_not_failed(choice, ve
     harness = await executed(Workload(3), Workload(3, new=CRASHING), choice=choice)
     assert harness.verdict == verdict
     assert (harness.container["image"] == NEW_IMAGE) == (choice is None)
+    assert ("a healthy workload may keep" in view_of(harness.request).rollback) == (choice is None)
+
+
+@in_virtual_time
+async def test_the_advice_to_undo_the_image_of_a_database_names_the_danger():
+    harness = await executed(Workload(3, new=CRASHING, kind="StatefulSet"))
+    assert "The old image may not read upgraded data." in harness.message
 
 
 @pytest.mark.parametrize(("is_lost", "pool"), [(False, "9"), (True, "5")])
@@ -146,6 +154,8 @@ async def decide(harness, **fields):
 async def test_after_a_plain_cancellation_only_harm_is_rolled_back(crashes_at, image, restarts):
     harness, pods = await canceled(crashes_at)
     assert "It is still observed" in harness.message
+    assert harness.request.trouble is None
+    assert "healthy so far" in harness.message
     if restarts:
         await harness.controller.drain(0)
         harness.start()

@@ -347,8 +347,8 @@ async def cancel(
     requires its rollback, that runs immediately. Without a rollback, the changes remain.
 
     To decide now, add --roll-back, or as an approver of its risk, --keep. Both also work after a
-    plain cancellation, and --keep stops a running rollback. If all steps are complete and nothing
-    shows harm, --keep lets the request succeed without being verified.
+    plain cancellation, and --keep stops a running rollback. If all steps are complete, nothing
+    shows harm, and it was not canceled before, --keep lets the request succeed unverified.
     """
     from countersign.api.phase import MOVING
     from countersign.client import api, proposals
@@ -372,4 +372,4 @@ async def cancel(
     follow = api.command_on(request, "wait")
     screen.info("To see what it has done: ", (follow, "cyan"))
     if request.can_roll_back:
-        screen.info("To decide now, run the command again with --roll-back or --keep.")
+        screen.info("To decide now, add --roll-back, or as an approver of it, --keep.")

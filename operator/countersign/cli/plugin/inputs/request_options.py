@@ -56,7 +56,7 @@ class RequestFields:
         typer.Option(
             metavar="USER",
             help="The Kubernetes user name of the person behind a pipeline or an agent. That user "
-            "can deny the request, but cannot approve it.",
+            "cannot approve the request, but keeps any permission to deny it.",
         ),
     ] = None
     risk: Annotated[

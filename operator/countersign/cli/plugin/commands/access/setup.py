@@ -228,7 +228,8 @@ async def setup(
             await accounts.allow_git_approvals(client)
             screen.info(
                 f"Accounts with all verbs can record approvals in namespace {client.namespace} "
-                "now. Anyone who can make them apply a manifest there can approve any request."
+                "now. Anyone who can make them apply a manifest there can approve any request. "
+                f"To end that: kubectl label namespace {client.namespace} {GIT_APPROVALS_LABEL}-"
             )
         if not agent:
             kinds, objects = options.allow_kind or (), options.allow_object or ()
