@@ -31,6 +31,7 @@ def shop(cluster: Cluster, operator: OperatorProcess) -> Team:
     team.deploy("web", replicas=2)
     team.settled()
     may_do_everything(team, "alice")
+    team.kubectl("label", "namespace", team.namespace, "countersign.dev/git-approvals=true")
     protect(team)
     return team
 

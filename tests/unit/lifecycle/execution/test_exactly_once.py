@@ -144,7 +144,8 @@ def test_an_operation_is_executed_at_most_once_and_its_status_is_true(
         harness = runner.run(live_through(what, writes, reads, rounds, limit))
     effects, wanted = harness.journal.count("effect"), EFFECTS.get(what, 1)
     assert effects <= wanted
-    if harness.form == "steps" and harness.condition("Executed") is None:
+    if harness.condition("Executed") is None:  # The check before the first write has failed.
+        assert harness.form == "steps" or len(harness.request.status.plan.steps) > 1
         assert (harness.phase, effects) == (Phase.FAILED, 0)
         return
     if harness.phase is Phase.SUCCEEDED and what != DRAIN:  # Evictions can be blocked.
