@@ -43,6 +43,10 @@ def select_all(
         raise ParseError(
             "Both a name and --all are given. Use only one of them.", RejectionClass.AMBIGUOUS
         )
+    if arguments.is_set("all") and arguments.flags.get("selector", [ALL]) != [ALL]:
+        raise ParseError(
+            "Both a selector and --all are given. Use only one of them.", RejectionClass.AMBIGUOUS
+        )
     if arguments.is_set("all") or is_implied:
         arguments.flags.setdefault("selector", [ALL])
 

@@ -89,6 +89,7 @@ def test_a_wait_is_sent_as_written(line, wait):
         (f"{SCALE}\nkubectl auth reconcile -f roles.yaml", "not supported"),
         (f"{SCALE}\necho done > /tmp/state", "writes a file"),
         (f"{SCALE}\nkubectl get cm a -o yaml > a.yaml", "writes a file"),
+        ("kubectl annotate pods --all -l app=web a=b", "Both a selector and --all"),
         (f"for d in a b; do\n  {RESTART}\ndone", "Line 1: .* select them with -l or --all"),
     ],
 )
