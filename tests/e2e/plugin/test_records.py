@@ -82,6 +82,7 @@ def test_an_auditor_gets_a_table_of_who_approved_what_and_when(people: People) -
         "Health at the end": "Healthy",
         "Counts at the end": "Ready pods: before 1/1, at the end 1/1",
         "State": "Succeeded, healthy",
+        "Author": "",
     }
     assert restarted["Began at"] <= restarted["Ended at"] <= denied["Signed at"]
     assert denied["Signed by"] == "bob (denied)"
