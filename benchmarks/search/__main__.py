@@ -50,8 +50,7 @@ async def compare(
     """Save the same corpus in each store, then measure one after the other."""
     context = await load_context(str(cluster.kubeconfig))
     connection = HttpsConnection(context.configuration, timeout=30)
-    # The limit applies to each ConfigMap, and entries are not spread evenly: so it is doubled.
-    options = StoreOptions(connection=connection, entries=2 * entries)
+    options = StoreOptions(connection=connection)
     stores = {
         "ConfigMap": open_store("configmap", options),
         "SQLite": open_store("sql", StoreOptions(url=sqlite_url)),

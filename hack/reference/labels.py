@@ -82,7 +82,8 @@ KEYS = (
         set_by="the operator and the archive",
         example="knowledge",
         description="Marks the ConfigMaps that hold the [knowledge base](../guides/knowledge.md): "
-        "`knowledge` for entries, and `anomalies` for occurrences of incidents. The value "
+        "`knowledge` for recent entries, `knowledge-old` for compressed ones, and `anomalies` for "
+        "occurrences of incidents. The value "
         "`archive` marks the archive's report.",
     ),
     Key(

@@ -101,8 +101,8 @@ class Settings(EnvironmentSettings):
     """Time zone of the times in them, as an IANA name."""
     knowledge_shards: int = Field(default=32, ge=1, le=64)
     """Number of ConfigMaps for the knowledge base; small ones are faster to write."""
-    knowledge_entries: int = Field(default=1000, ge=64)
-    """Maximum number of knowledge entries; the oldest are deleted."""
+    knowledge_entries: int | None = Field(default=None, ge=64)
+    """If set, ConfigMaps delete the oldest knowledge entries beyond this number."""
 
     @property
     def prometheus(self) -> Prometheus | None:

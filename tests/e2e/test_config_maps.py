@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import asyncio
 import uuid
 from collections.abc import AsyncIterator
+from itertools import count, islice
 
 import pytest
 
@@ -15,6 +17,8 @@ from countersign.stores.configmap.store import ConfigMapStore
 from countersign.stores.records import ExecutionFilter, Frequency
 from countersign.stores.search import Query
 from devcluster import Cluster
+from tests.support.cluster.plugin import People
+from tests.support.eventually import eventually
 from tests.support.objects.builders import after
 from tests.support.objects.store_records import (
     ANOMALY,
@@ -57,3 +61,44 @@ async def test_the_next_operator_finds_all_records(
     assert await again.frequency(ANOMALY, after(40)) == Frequency(40, 40, 40)
     assert 27 <= len(await again.latest(100)) <= 31
     assert await again.timeline(uid(1)) == []
+
+
+async def test_concurrent_saves_lose_nothing_while_old_records_are_compressed(
+    cluster: Cluster, connection: Connection
+) -> None:
+    namespace = f"store-{uuid.uuid4().hex[:8]}"
+    cluster.kubectl("create", "namespace", namespace)
+    store, again = (
+        ConfigMapStore(ConfigMaps(connection), namespace=namespace, shards=64) for _ in range(2)
+    )
+    in_one_shard = (n for n in count() if store._shards.name_of(uid(n)).endswith("-00"))
+    numbers = [*islice(in_one_shard, 60)]
+    for content in ("first", "\x00 \x1b 重啟"):
+        saves = (
+            store.save(entry(n, content=content), execution(n), [happening(n)]) for n in numbers
+        )
+        await asyncio.gather(*saves)
+    assert await again.latest(100) == [entry(n, content=content) for n in reversed(numbers)]
+    assert len(await again.executions(ExecutionFilter())) == 60
+    assert await again.timeline(uid(numbers[0])) == [happening(numbers[0])]
+    shard = await ConfigMaps(connection).get(namespace, "countersign-knowledge-00")
+    assert len(shard["data"]) < 30 * 3
+
+
+def test_an_operator_that_starts_with_a_database_copies_the_records(team, tmp_path, monkeypatch):
+    team.deploy()
+    team.executed("before", action="kubectl rollout restart deployment/web")
+    url = f"sqlite:///{tmp_path}/knowledge.db"
+    with team.cluster.operators_stopped():
+        env = {"COUNTERSIGN_STORE": "sql", "COUNTERSIGN_STORE_URL": url}
+        operator = team.cluster.start_operator(name="switched", env=env)
+        try:
+            eventually(
+                lambda: "copied the knowledge base" in operator.log_path.read_text(),
+                what="the copy",
+            )
+        finally:
+            operator.terminate()
+    monkeypatch.setenv("COUNTERSIGN_STORE_URL", url)
+    shown = People(team).run("eve", "search", "--show", f"{team.namespace}/before")
+    assert "kubectl rollout restart deployment/web" in shown.out, shown.err

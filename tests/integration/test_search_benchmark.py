@@ -12,7 +12,8 @@ from benchmarks.search.corpus import (
     relevant_entries,
     unrelated_entries,
 )
-from countersign.stores.search import Query, search
+from countersign.stores.search import Query
+from tests.support.objects.searching import search
 
 
 def test_every_question_has_relevant_entries_and_half_of_them_are_held_out() -> None:

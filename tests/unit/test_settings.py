@@ -25,7 +25,7 @@ def test_without_any_variable_everything_has_a_default() -> None:
     assert settings.watch_namespaces == []
     assert (settings.probe_host, settings.probe_port) == ("0.0.0.0", 8080)
     assert (settings.lease_seconds, settings.parallel) == (15, 32)
-    assert (settings.knowledge_shards, settings.knowledge_entries) == (32, 1000)
+    assert (settings.knowledge_shards, settings.knowledge_entries) == (32, None)
     assert settings.notifications is None
 
 

@@ -31,7 +31,7 @@ from countersign.schema.resources import (
     PLURAL,
 )
 from countersign.settings import Settings
-from countersign.stores.opening import warn_of_unused_config_maps
+from countersign.stores.opening import take_over_config_maps
 from countersign.telemetry.logs import set_up_logs
 from countersign.telemetry.metrics import PrometheusMeter
 from countersign.text.suggestions import set_cluster_name
@@ -93,7 +93,7 @@ async def _serve(parts: Parts, stop: asyncio.Event, readiness: Readiness) -> Non
         asyncio.create_task(parts.expiry.run(settings.sweep_seconds)),
         asyncio.create_task(_drain_then_stop(parts, stop, kopf_stop)),
         asyncio.create_task(
-            warn_of_unused_config_maps(settings.store, parts.connection, settings.namespace)
+            take_over_config_maps(parts.store, parts.connection, settings.namespace)
         ),
     ]
     if parts.notifier is not None:

@@ -7,15 +7,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import structlog
-
 from countersign.cluster.connection import Connection
-from countersign.errors import ApiError, StoreError, to_install
+from countersign.errors import StoreError, to_install
 from countersign.stores.archive import Archive
 from countersign.stores.file_archive import FileArchive
 from countersign.stores.store import Store, StoreOptions
 
-log = structlog.get_logger()
 STORES = ("configmap", "sql")
 """The values of ``COUNTERSIGN_STORE``."""
 
@@ -34,25 +31,18 @@ def open_store(name: str, options: StoreOptions) -> Store:
     return in_database(options)
 
 
-async def warn_of_unused_config_maps(name: str, connection: Connection, namespace: str) -> None:
-    """Log a warning if the store ``name`` is a database, and ConfigMaps still hold knowledge."""
-    if name == "configmap":
-        return
-    from countersign.stores.configmap.records import entries_of
-    from countersign.stores.configmap.shards import ConfigMaps, Shards
+async def take_over_config_maps(store: Store, connection: Connection, namespace: str) -> None:
+    """If the store is a database, copy into it what ConfigMaps still have."""
+    from countersign.stores.configmap.store import ConfigMapStore
+    from countersign.stores.configmap.store import open_store as in_config_maps
 
-    shards = Shards(ConfigMaps(connection), namespace=namespace, kind="knowledge", count=1)
-    try:
-        entries = entries_of(await shards.read())
-    except ApiError as error:
-        log.warning("failed to check for knowledge entries in ConfigMaps", error=str(error))
+    if isinstance(store, ConfigMapStore):
         return
-    if entries:
-        log.warning(
-            "knowledge in ConfigMaps is not copied to the database; search and trust ignore it",
-            entries=len(entries),
-            namespace=namespace,
-        )
+    from countersign.stores.sql.store import SqlStore
+    from countersign.stores.switching import copy_once
+
+    if isinstance(store, SqlStore):
+        await copy_once(in_config_maps(StoreOptions(connection, namespace)), store)
 
 
 def open_archive(url: str, file: Path | None = None, *, migrate: bool = True) -> Archive:

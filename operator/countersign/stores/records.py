@@ -6,14 +6,15 @@ import hashlib
 import json
 import logging
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import cache
-from typing import Literal
+from typing import Literal, Protocol
 
 from pydantic import Field, ValidationError
 
+from countersign.api.status import TimelineEvent
 from countersign.schema.models import Model, Time
 
 Disposition = Literal["human_approved", "auto_executed"]
@@ -89,12 +90,43 @@ class Occurrence(Model):
 
 
 @dataclass(frozen=True)
+class Records:
+    """All that a store has. Each field can be iterated once."""
+
+    executions: Iterable[Execution]
+    occurrences: Iterable[Occurrence]
+    entries: Iterable[KnowledgeEntry]
+    """About the oldest first, because a database prefers later rows among equal results."""
+    timelines: Iterable[tuple[str, Sequence[TimelineEvent]]]
+    """An ID with some of its events."""
+
+
+@dataclass(frozen=True)
 class Frequency:
     """How often an anomaly has occurred."""
 
     last_hour: int = 0
     last_day: int = 0
     last_week: int = 0
+
+
+class Selectable(Protocol):
+    """The fields of an execution that a filter reads."""
+
+    @property
+    def id(self) -> str: ...
+    @property
+    def namespace(self) -> str: ...
+    @property
+    def operation(self) -> str: ...
+    @property
+    def targets(self) -> tuple[str, ...]: ...
+    @property
+    def playbook(self) -> str | None: ...
+    @property
+    def anomaly(self) -> str | None: ...
+    @property
+    def finished_at(self) -> datetime: ...
 
 
 @dataclass(frozen=True)
@@ -113,7 +145,7 @@ class ExecutionFilter:
     namespace: str | None = None
     """The namespace of the request."""
 
-    def matches(self, execution: Execution) -> bool:
+    def matches(self, execution: Selectable) -> bool:
         return (
             self.operation in (None, execution.operation)
             and (self.target is None or self.target in execution.targets)
@@ -124,7 +156,7 @@ class ExecutionFilter:
             and self.namespace in (None, execution.namespace)
         )
 
-    def select(self, executions: Iterable[Execution]) -> list[Execution]:
+    def select[T: Selectable](self, executions: Iterable[T]) -> list[T]:
         """Return the executions that match, newest first."""
         newest_first = sorted(
             filter(self.matches, executions),

@@ -8,12 +8,13 @@ than in a tag or in the content.
 
 from __future__ import annotations
 
+import heapq
 import math
 import operator
 import re
 import unicodedata
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from functools import lru_cache
@@ -29,6 +30,7 @@ _MIN_STEM_LENGTH = 3
 _MAX_WORD_LENGTH = 64
 """Longer words are hashes, keys or base64, and not indexed."""
 _MAX_QUERY_TERMS = 48
+_KNOWN_PIECES = 1 << 15
 _TITLE_WEIGHT, _TAG_WEIGHT, _CONTENT_WEIGHT = 3, 2, 1
 _CONTAINED_WEIGHT = 0.6
 """The weight of a term that contains the one in the query."""
@@ -79,21 +81,52 @@ class Query:
         )
 
 
-def search(entries: Iterable[KnowledgeEntry], query: Query) -> list[KnowledgeEntry]:
-    """Search entries in memory. Returns the best first, or the newest first without a text."""
-    newest_first = sorted(
-        filter(query.matches, entries), key=lambda entry: entry.created_at, reverse=True
-    )
+def best_ids(entries: Iterable[KnowledgeEntry], query: Query) -> list[str]:
+    """Return the IDs of the best entries, or of the newest without a text. It keeps no entry."""
+    relevant = _RelevantTerms(query.terms)
+    index: defaultdict[str, dict[str, int]] = defaultdict(dict)
+    times: dict[str, datetime] = {}
+    for entry in filter(query.matches, entries):
+        times[entry.id] = entry.created_at
+        for term, weight in indexed_terms(entry, relevant.of).items() if query.text else ():
+            index[term][entry.id] = weight
     if not query.text.strip():
-        return newest_first[: query.limit]
-    index: defaultdict[str, dict[int, int]] = defaultdict(dict)
-    for number, entry in enumerate(newest_first):
-        for term, weight in indexed_terms(entry).items():
-            index[term][number] = weight
-    wanted = {term: similar_terms(term, index) for term in query.terms}
-    scores = score(wanted, index, len(newest_first))
-    best = sorted(scores, key=lambda number: (-scores[number], number))
-    return [newest_first[number] for number in best[: query.limit]]
+        return heapq.nlargest(query.limit, times, key=times.__getitem__)
+    scores = score({term: similar_terms(term, index) for term in query.terms}, index, len(times))
+    return heapq.nlargest(query.limit, scores, key=lambda id_: (scores[id_], times[id_]))
+
+
+class _RelevantTerms:
+    """Finds the terms of a text that can match a query. To find all takes several times as long."""
+
+    def __init__(self, wanted: Sequence[str]) -> None:
+        self._wanted = wanted
+        same = {each for term in wanted for each in same_terms(term)}
+        parts = {each for term in same for each in trigrams(term)}
+        self._has_part = re.compile("|".join(map(re.escape, parts))).search
+        self._same = same
+        self._irrelevant: set[str] = set()
+        """Texts without spaces that are known to have no such term."""
+        self._of_piece = lru_cache(maxsize=_KNOWN_PIECES)(self._split)
+
+    def of(self, text: str) -> list[str]:
+        if len(self._irrelevant) > _KNOWN_PIECES:  # Most of them are IDs and times.
+            self._irrelevant.clear()
+        found: list[str] = []
+        for piece in {*_pieces(text)} - self._irrelevant:
+            if self._has_part(piece.casefold()) and (relevant := self._of_piece(piece)):
+                found += relevant
+            else:
+                self._irrelevant.add(piece)
+        return found
+
+    def _split(self, piece: str) -> list[str]:
+        return [
+            term
+            for term in _split(piece)
+            if term in self._same
+            or (self._has_part(term) and any(_similarity(each, term) for each in self._wanted))
+        ]
 
 
 def score[Key: (str, int)](
@@ -176,24 +209,28 @@ def _padded_trigrams(term: str) -> frozenset[str]:
 # --- Terms of a text ------------------------------------------------------------------------------
 
 
-def indexed_terms(entry: KnowledgeEntry) -> dict[str, int]:
-    """Return the terms of an entry. Each has the weight of the best place where it occurs."""
-    tags = (*entry.tags, entry.category, entry.namespace, entry.request, entry.related_incident)
-    found = dict.fromkeys(terms(entry.content), _CONTENT_WEIGHT)
-    found |= dict.fromkeys(terms(" ".join(filter(None, tags))), _TAG_WEIGHT)
-    return found | dict.fromkeys(terms(entry.title), _TITLE_WEIGHT)
-
-
 def terms(text: str) -> list[str]:
     """Return the terms of a text in order."""
-    if not text.isascii():
-        text = unicodedata.normalize("NFKC", text)
     found: list[str] = []
-    for piece in text.split():
+    for piece in _pieces(text):
         # Long pieces are rare, and would fill the cache.
         split = _cached_split if len(piece) <= _MAX_WORD_LENGTH else _split
         found += split(piece)
     return found
+
+
+def indexed_terms(
+    entry: KnowledgeEntry, terms_of: Callable[[str], list[str]] = terms
+) -> dict[str, int]:
+    """Return the terms of an entry. Each has the weight of the best place where it occurs."""
+    tags = (*entry.tags, entry.category, entry.namespace, entry.request, entry.related_incident)
+    found = dict.fromkeys(terms_of(entry.content), _CONTENT_WEIGHT)
+    found |= dict.fromkeys(terms_of(" ".join(filter(None, tags))), _TAG_WEIGHT)
+    return found | dict.fromkeys(terms_of(entry.title), _TITLE_WEIGHT)
+
+
+def _pieces(text: str) -> list[str]:
+    return unicodedata.normalize("NFKC", text).split()
 
 
 def is_cjk(term: str) -> bool:

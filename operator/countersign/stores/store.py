@@ -86,7 +86,8 @@ class StoreOptions:
     """The connection to the API server, for ConfigMaps."""
     namespace: str = "countersign-system"
     shards: int = 32
-    entries: int = 1000
+    entries: int | None = None
+    """The number of records beyond which ConfigMaps delete the oldest."""
     url: str = ""
     """The URL of the database."""
     migrate: bool = True

@@ -5,3 +5,4 @@
 "fields until choices was": A check that objects exist was stored as a condition that no object has.
 "Client members pages parameters": The field selectors are positional. The manual does not show this method.
 "fields rollback_on_failure type was 'boolean', is 'boolean or null'": Without a value, the default rollback applies.
+"COUNTERSIGN_KNOWLEDGE_ENTRIES type was": The knowledge base deletes nothing by default.

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from countersign.stores.configmap import store as config_map_store
 from countersign.stores.configmap.shards import ConfigMaps
 from countersign.stores.configmap.store import ConfigMapStore
 from countersign.stores.sql.engine import database
@@ -86,7 +87,14 @@ def migrated_sqlite(sqlite: str, _migrated_file: Path) -> str:
 
 # --- Stores ---------------------------------------------------------------------------------------
 
-STORES = ["memory", "configmap", "configmap in one shard", "sqlite", "postgresql"]
+STORES = [
+    "memory",
+    "configmap",
+    "configmap in one shard",
+    "compressed configmap",
+    "sqlite",
+    "postgresql",
+]
 
 
 @pytest.fixture(params=STORES)
@@ -98,9 +106,11 @@ def opened(request: pytest.FixtureRequest) -> Callable[[], Store]:
         return lambda: SqlStore(database(url))
     if kind == "memory":
         return MemoryStore
-    shards = 1 if "one" in kind else 4
+    shards = 4 if kind == "configmap" else 1
+    if "compressed" in kind:  # Only the newest record stays in the shard.
+        request.getfixturevalue("monkeypatch").setattr(config_map_store, "UNCOMPRESSED", 1)
     config_maps = ConfigMaps(FakeApiServer())
-    return lambda: ConfigMapStore(config_maps, namespace="x", shards=shards, entries=1000)
+    return lambda: ConfigMapStore(config_maps, namespace="x", shards=shards)
 
 
 @pytest.fixture

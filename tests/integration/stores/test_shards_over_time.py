@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import AsyncIterator, Iterable
 from typing import Any
 
 from countersign.errors import ApiError
@@ -44,6 +44,10 @@ class MemoryConfigMaps(ConfigMaps):
     async def list(self, namespace: str, selector: str) -> Iterable[Any]:
         self.requests += 1
         return self.objects.values()
+
+    async def each(self, namespace: str, selector: str) -> AsyncIterator[Any]:
+        for item in ():  # Under a limit, nothing is compressed.
+            yield item
 
     def size(self, name: str) -> int:
         data = self.objects[name]["data"]

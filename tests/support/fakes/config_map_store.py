@@ -9,7 +9,7 @@ from tests.support.fakes.api_server import FakeApiServer
 
 
 class Harness:
-    def __init__(self, *, shards: int = 1, entries: int = 100) -> None:
+    def __init__(self, *, shards: int = 1, entries: int | None = 100) -> None:
         self.server = FakeApiServer()
         self.config_maps = ConfigMaps(self.server)
         self.entries = entries

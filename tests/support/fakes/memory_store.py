@@ -14,8 +14,9 @@ from countersign.stores.records import (
     Occurrence,
     frequency_of,
 )
-from countersign.stores.search import Query, search
+from countersign.stores.search import Query
 from countersign.stores.store import Store
+from tests.support.objects.searching import search
 
 
 class MemoryStore(Store):

@@ -62,8 +62,7 @@ Actions in   team-00, team-01, team-02, team-03, team-04, team-05, team-06,
 Protected    shop; test (warn only)
 Requests     0 stored
 Archive      last succeeded 2026-11-27 03:17:09Z, and left 3 managed requests
-Knowledge    reaches back to 2026-11-17; ConfigMaps keep only the newest
-             entries, and PostgreSQL keeps all
+Knowledge    reaches back to 2026-11-17
 """
 ONLY_WARNS = """
 Namespace test only warns of direct changes. To reject them, set the chart value

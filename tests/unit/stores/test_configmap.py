@@ -8,11 +8,9 @@ from collections import Counter
 from typing import Any
 
 import pytest
-from structlog.testing import capture_logs
 
 from countersign.errors import ApiError
 from countersign.stores.configmap.records import ENTRY_BYTES, SHARD_BYTES, keys_to_prune
-from countersign.stores.opening import warn_of_unused_config_maps
 from countersign.stores.records import LISTED_COMMAND, NOT_EXECUTED, encode, warn_unreadable
 from tests.support.fakes.config_map_store import Harness
 from tests.support.for_each import for_each
@@ -308,17 +306,3 @@ async def test_listed_commands_displace_only_each_other(count: int) -> None:
     assert len(harness.data()) <= 10
     assert {each.id for each in repairs} <= harness.data().keys()
     assert (entry(39).id in harness.data()) is (count == 5)
-
-
-@pytest.mark.parametrize(
-    ("store", "entries", "warned"), [("sql", 2, [2]), ("sql", 0, []), ("configmap", 2, [])]
-)
-async def test_a_switch_to_a_database_warns_of_entries_that_stay_in_config_maps(
-    store: str, entries: int, warned: list[int]
-) -> None:
-    harness = Harness(shards=4)
-    for number in range(entries):
-        await harness.store.save(entry(number))
-    with capture_logs() as logs:
-        await warn_of_unused_config_maps(store, harness.server, "system")
-    assert [line["entries"] for line in logs] == warned

@@ -90,7 +90,7 @@ async def test_executions_are_read_once() -> None:
     await store.save(entry(1), execution(1))
     assert harness.calls() == ["patch configmaps"]
     assert await store.executions(ExecutionFilter()) == [execution(1), execution(0)]
-    assert harness.calls() == ["list configmaps"]
+    assert harness.calls() == ["list configmaps"] * 2  # The shards, and the compressed records.
     await store.save(entry(2), execution(2))
     assert await store.executions(ExecutionFilter(target=WEB)) == [
         execution(2),

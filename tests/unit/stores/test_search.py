@@ -11,9 +11,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from countersign.stores.records import ExecutionFilter, Frequency, KnowledgeEntry, frequency_of
-from countersign.stores.search import Query, is_cjk, search, stem, terms
+from countersign.stores.search import Query, is_cjk, stem, terms
 from tests.support.for_each import for_each
 from tests.support.objects.builders import after
+from tests.support.objects.searching import search
 from tests.support.objects.store_records import BASE, entry, execution
 from tests.support.virtual_time import START
 

@@ -1,4 +1,4 @@
-"""The format of records in a ConfigMap, and which records to remove when it is full.
+"""The format of records in a ConfigMap, and which records have to leave it when it is full.
 
 A record has several keys:
 
@@ -42,6 +42,7 @@ TIMELINE_BYTES = 32 * 1024
 """Maximum size of a request's timeline: a few hundred events."""
 PAGE_BYTES = TIMELINE_BYTES // 2
 """Maximum size of a page, so that the newest two always fit."""
+_MOVED_BYTES = SHARD_BYTES // 2
 _PART = re.compile(r"(?P<owner>.+)\.(?P<part>[a-z]+)(?:-[0-9a-f]+)?", re.DOTALL)
 """Any part, because later versions may add some."""
 _NEVER = datetime.min.replace(tzinfo=UTC)
@@ -116,11 +117,6 @@ def entries_of(shards: Iterable[Data]) -> list[KnowledgeEntry]:
     return list({each.id: each for each in oldest_first}.values())
 
 
-def executions_of(shards: Iterable[Data]) -> dict[str, Execution]:
-    """Return all executions by id."""
-    return {each.id: each for each in _all(Execution, "execution", shards)}
-
-
 def timeline_of(shards: Iterable[Data], owner: str) -> list[TimelineEvent]:
     """Return the events of a record, oldest first."""
     texts = {key: text for data in shards for key, text in data.items()}
@@ -148,20 +144,47 @@ def _all[AnyModel: Model](
     return filter(None, (decode(model, text) for text in texts))
 
 
-# --- Pruning --------------------------------------------------------------------------------------
+# --- Making room ----------------------------------------------------------------------------------
+
+
+def keys_to_move(data: Data, max_records: int) -> list[str]:
+    """Return the keys to compress: the older half of a full ConfigMap, or else old pages.
+
+    They have little more than ``_MOVED_BYTES``, so that they fit into any ConfigMap that has room.
+    """
+    records = by_owner(data)
+    has_room = len(records) <= max_records and size_of(data) <= SHARD_BYTES
+    if has_room or len(records) == 1:
+        groups = ([key] for record in records.values() for key in _old_pages(record))
+    else:
+        times = {owner: _written_at(record, owner) for owner, record in records.items()}
+        groups = ([*records[owner]] for owner in oldest_first(times)[: len(records) // 2])
+    moved, size = list[str](), 0
+    for keys in groups:
+        if size >= _MOVED_BYTES:
+            break
+        moved += keys
+        size += size_of({key: data[key] for key in keys})
+    return moved
+
+
+def by_owner(data: Data) -> dict[str, dict[str, str]]:
+    """Group keys and values by the ID of their record."""
+    records: defaultdict[str, dict[str, str]] = defaultdict(dict)
+    for key, text in data.items():
+        records[split_key(key)[0]][key] = text
+    return records
 
 
 def keys_to_prune(data: Data, max_records: int) -> list[str]:
-    """Return the keys to remove: old pages of long timelines, then the oldest records.
+    """Return the keys to delete under a limit: old pages of long timelines, then old records.
 
     If there are too many records, a tenth is removed at once, to save writes. The newest record is
     always kept. Requests that were not executed go first: they need no approval, so a requester
     could otherwise displace the executions that trust is computed from. The same applies to listed
     commands, and a new one displaces only its own kind.
     """
-    records: defaultdict[str, dict[str, str]] = defaultdict(dict)
-    for key, text in data.items():
-        records[split_key(key)[0]][key] = text
+    records = by_owner(data)
     pruned = [key for record in records.values() for key in _old_pages(record)]
     size = size_of(data) - size_of({key: data[key] for key in pruned})
     if len(records) <= max_records and size <= SHARD_BYTES:

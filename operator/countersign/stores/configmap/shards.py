@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import asyncio
 import hashlib
-from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping
+from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Iterable, Mapping
 
-from countersign.cluster.connection import Call, Connection
+from countersign.cluster.connection import Call, Connection, pages
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
+from countersign.cluster.objects import strings
 from countersign.errors import ApiError
 from countersign.timing.limiter import KeyedLimiter
 
@@ -15,6 +16,7 @@ Data = Mapping[str, str]
 """The data of a ConfigMap."""
 _MAX_WRITES, _MAX_WRITES_PER_SHARD = 16, 4
 """Concurrent writes. The response to each one is the whole ConfigMap."""
+_PAGE_SIZE = 4
 
 
 class ConfigMaps:
@@ -28,6 +30,30 @@ class ConfigMaps:
         url = ObjectPath("v1", "configmaps", namespace, name).url
         return await self._connection.request(Call("PATCH", url, body, PatchType.MERGE))
 
+    async def remove_unchanged(self, live: JsonObject, data: Data) -> None:
+        """Remove keys from a ConfigMap that was read, except those that have other values now.
+
+        A JSON patch cannot test the values: the API server compares how they are escaped.
+        """
+        namespace, name = live["metadata"]["namespace"], live["metadata"]["name"]
+        while True:
+            same = (key for key, text in strings(live, "data").items() if data.get(key) == text)
+            version = {"resourceVersion": live["metadata"]["resourceVersion"]}
+            try:
+                await self.patch(
+                    namespace, name, {"metadata": version, "data": dict.fromkeys(same)}
+                )
+            except ApiError as error:
+                if not error.conflict:
+                    raise
+                live = await self.get(namespace, name)
+            else:
+                return
+
+    async def get(self, namespace: str, name: str) -> JsonObject:
+        url = ObjectPath("v1", "configmaps", namespace, name).url
+        return await self._connection.request(Call("GET", url))
+
     async def create(self, namespace: str, body: JsonObject) -> JsonObject:
         url = ObjectPath("v1", "configmaps", namespace).url
         return await self._connection.request(Call("POST", url, body))
@@ -37,6 +63,22 @@ class ConfigMaps:
         url = ObjectPath("v1", "configmaps", namespace).url
         call = Call("GET", url, query=(("labelSelector", selector),))
         return (await self._connection.request(call)).get("items") or []
+
+    async def each(self, namespace: str, selector: str) -> AsyncIterator[JsonObject]:
+        """Like ``list``, but hold only a few large ConfigMaps in memory at once."""
+        url = ObjectPath("v1", "configmaps", namespace).url
+        call = Call("GET", url, query=(("labelSelector", selector),))
+        async for page in pages(self._connection, call, _PAGE_SIZE):
+            for item in page.get("items") or ():
+                yield item
+
+
+def labels_of(kind: str) -> dict[str, str]:
+    return {"app.kubernetes.io/part-of": "countersign", "countersign.dev/store": kind}
+
+
+def selector_of(kind: str) -> str:
+    return ",".join(f"{key}={value}" for key, value in labels_of(kind).items())
 
 
 class Shards:
@@ -48,7 +90,6 @@ class Shards:
         self._kind = kind
         self._count = count
         self._limiter = KeyedLimiter(in_all=_MAX_WRITES, of_each=_MAX_WRITES_PER_SHARD)
-        self._labels = {"app.kubernetes.io/part-of": "countersign", "countersign.dev/store": kind}
 
     def name_of(self, owner: str) -> str:
         """Return the name of the ConfigMap for the data of ``owner``."""
@@ -76,8 +117,7 @@ class Shards:
 
     async def read(self) -> list[Data]:
         """Return the data of every ConfigMap, in one request."""
-        selector = ",".join(f"{key}={value}" for key, value in self._labels.items())
-        found = await self._config_maps.list(self._namespace, selector)
+        found = await self._config_maps.list(self._namespace, selector_of(self._kind))
         return [each.get("data") or {} for each in found]
 
     async def _patch(self, name: str, data: Mapping[str, str | None]) -> Data:
@@ -85,7 +125,7 @@ class Shards:
         return answer.get("data") or {}
 
     async def _create(self, name: str, data: Data) -> Data:
-        metadata = {"name": name, "namespace": self._namespace, "labels": self._labels}
+        metadata = {"name": name, "namespace": self._namespace, "labels": labels_of(self._kind)}
         body = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": dict(data)}
         try:
             await self._config_maps.create(self._namespace, body)

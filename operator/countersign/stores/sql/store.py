@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import UTC, datetime
-from typing import Any
+from itertools import batched
 
-from sqlalchemy import Table, delete, func, select
-from sqlalchemy.ext.asyncio import AsyncConnection
+from sqlalchemy import func, select
 
 from countersign.api.status import KnowledgeReference, TimelineEvent
 from countersign.stores.records import (
@@ -17,27 +16,35 @@ from countersign.stores.records import (
     Frequency,
     KnowledgeEntry,
     Occurrence,
-    content_hash,
+    Records,
     decode,
-    encode,
     key_of,
 )
-from countersign.stores.search import Query, indexed_terms
+from countersign.stores.search import Query
 from countersign.stores.sql import queries
-from countersign.stores.sql.connections import INSERT, SqlConnections
+from countersign.stores.sql.connections import SqlConnections
 from countersign.stores.sql.engine import database
+from countersign.stores.sql.rows import (
+    add_entry,
+    add_executions,
+    add_rows,
+    occurrence_row,
+    replace_row,
+    save_entry,
+    save_events,
+    save_execution,
+)
 from countersign.stores.sql.schema import (
     EVENTS,
     EXECUTIONS,
     KNOWLEDGE,
     OCCURRENCES,
-    TAGS,
-    TARGETS,
-    TERMS,
-    VOCABULARY,
 )
 from countersign.stores.store import Store, StoreOptions
-from countersign.text.untrusted import one_line
+
+_COPIED_AT_ONCE = 100
+_COPIES = "copied from another store"
+"""The record whose events are the completed copies. A table would need a migration."""
 
 
 def open_store(options: StoreOptions) -> SqlStore:
@@ -56,26 +63,47 @@ class SqlStore(SqlConnections, Store):
         timeline: Sequence[TimelineEvent] = (),
     ) -> KnowledgeReference:
         async with self._writing() as connection:
-            await _save_entry(connection, entry)
+            await save_entry(connection, entry)
             if execution is not None:
-                await _save_execution(connection, execution)
-            await _save_events(connection, entry.id, timeline)
+                await save_execution(connection, execution)
+            await save_events(connection, entry.id, timeline)
         location = f"table {KNOWLEDGE.name}, id {entry.id}"
         return KnowledgeReference(store="sql", entry=entry.id, location=location)
 
     async def add_events(self, entry_id: str, timeline: Sequence[TimelineEvent]) -> None:
         async with self._writing() as connection:
-            await _save_events(connection, entry_id, timeline)
+            await save_events(connection, entry_id, timeline)
 
     async def add_occurrence(self, occurrence: Occurrence) -> None:
-        row = {
-            "id": key_of(occurrence.id),
-            "anomaly": key_of(occurrence.anomaly),
-            "namespace": key_of(occurrence.namespace),
-            "at": occurrence.at,
-        }
         async with self._writing() as connection:
-            await _replace(connection, OCCURRENCES, row)
+            await replace_row(connection, OCCURRENCES, occurrence_row(occurrence))
+
+    async def has_copied(self, source: str) -> bool:
+        """Whether ``copy`` has completed for a source."""
+        found = select(EVENTS.c.number).where(EVENTS.c.record == _COPIES, EVENTS.c.digest == source)
+        async with self._reading() as connection:
+            return await connection.scalar(found) is not None
+
+    async def copy(self, source: str, records: Records) -> None:
+        """Add the records of another store, but replace none. This can be interrupted and repeated.
+
+        ``source`` is a checksum of that store.
+        """
+        async with self._writing() as connection:  # Trust must not see only a part.
+            for executions in batched(records.executions, _COPIED_AT_ONCE, strict=False):
+                await add_executions(connection, executions)
+            await add_rows(connection, OCCURRENCES, [*map(occurrence_row, records.occurrences)])
+        for entries in batched(records.entries, _COPIED_AT_ONCE, strict=False):
+            async with self._writing() as connection:
+                for entry in entries:
+                    await add_entry(connection, entry)
+        for timelines in batched(records.timelines, _COPIED_AT_ONCE, strict=False):
+            async with self._writing() as connection:
+                for entry_id, events in timelines:
+                    await save_events(connection, entry_id, events)
+        done = {"record": _COPIES, "digest": source, "time": datetime.now(UTC), "document": "{}"}
+        async with self._writing() as connection:
+            await add_rows(connection, EVENTS, [done])
 
     # --- Reading ------------------------------------------------------------------------------
 
@@ -118,76 +146,3 @@ class SqlStore(SqlConnections, Store):
     async def search(self, query: Query) -> list[KnowledgeEntry]:
         async with self._reading() as connection:
             return await queries.search(connection, query)
-
-
-# --- Rows -----------------------------------------------------------------------------------------
-
-
-async def _save_entry(connection: AsyncConnection, entry: KnowledgeEntry) -> None:
-    """Insert or replace an entry, its tags and its terms."""
-    row = {
-        "id": key_of(entry.id),
-        "created_at": entry.created_at,
-        "namespace": one_line(entry.namespace),
-        "category": one_line(entry.category),
-        "document": encode(entry, ascii_only=True),
-    }
-    number = await _replace(connection, KNOWLEDGE, row, "number")
-    tags = [{"entry": number, "tag": tag} for tag in dict.fromkeys(map(one_line, entry.tags))]
-    terms = [
-        {"entry": number, "term": term, "weight": weight}
-        for term, weight in sorted(indexed_terms(entry).items())
-    ]
-    for table, rows in ((TAGS, tags), (TERMS, terms)):
-        await connection.execute(delete(table).where(table.c.entry == number))
-        await _add(connection, table, rows)
-    await _add(connection, VOCABULARY, [{"term": each["term"]} for each in terms])
-
-
-async def _save_execution(connection: AsyncConnection, execution: Execution) -> None:
-    id_ = key_of(execution.id)
-    row = {
-        "id": id_,
-        "finished_at": execution.finished_at,
-        "namespace": key_of(execution.namespace),
-        "operation": key_of(execution.operation),
-        "playbook": key_of(execution.playbook) if execution.playbook is not None else None,
-        "anomaly": key_of(execution.anomaly) if execution.anomaly is not None else None,
-        "document": encode(execution, ascii_only=True),
-    }
-    await _replace(connection, EXECUTIONS, row)
-    await connection.execute(delete(TARGETS).where(TARGETS.c.execution == id_))
-    targets = dict.fromkeys(map(key_of, execution.targets))
-    await _add(connection, TARGETS, [{"target": each, "execution": id_} for each in targets])
-
-
-async def _save_events(
-    connection: AsyncConnection, record: str, timeline: Sequence[TimelineEvent]
-) -> None:
-    rows = [
-        {
-            "record": key_of(record),
-            "digest": content_hash(event),
-            "time": event.time,
-            "document": encode(event, ascii_only=True),
-        }
-        for event in timeline
-    ]
-    await _add(connection, EVENTS, rows)
-
-
-async def _replace(
-    connection: AsyncConnection, table: Table, row: Mapping[str, Any], returning: str = "id"
-) -> Any:
-    """Insert a row, or replace the one with the same id. Returns the column ``returning``."""
-    changed = {name: value for name, value in row.items() if name != "id"}
-    insert = INSERT[connection.dialect.name](table).values(**row)
-    upsert = insert.on_conflict_do_update(index_elements=["id"], set_=changed)
-    return await connection.scalar(upsert.returning(table.c[returning]))
-
-
-async def _add(connection: AsyncConnection, table: Table, rows: Sequence[Any]) -> None:
-    """Insert the rows that do not exist yet."""
-    if rows:
-        insert = INSERT[connection.dialect.name](table)
-        await connection.execute(insert.on_conflict_do_nothing(), rows)

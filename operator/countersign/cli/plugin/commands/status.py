@@ -138,10 +138,7 @@ def _knowledge(found: Storage) -> str:
         return "unknown"
     if found.knowledge_since is None:
         return "no executions at the operator's last check"
-    reach = f"reaches back to {found.knowledge_since}"
-    if found.knowledge_store == "configmap":
-        return f"{reach}; ConfigMaps keep only the newest entries, and PostgreSQL keeps all"
-    return reach
+    return f"reaches back to {found.knowledge_since}"
 
 
 def _shortened(names: Sequence[str]) -> str:
