@@ -110,3 +110,10 @@ def web(team: Team) -> Team:
     team.deploy()
     team.settled()
     return team
+
+
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    """Only Canaille uses Authlib, and does so in ways that are deprecated."""
+    ignored = pytest.mark.filterwarnings("ignore::authlib.deprecate.AuthlibDeprecationWarning")
+    for item in items:
+        item.add_marker(ignored)

@@ -45,6 +45,7 @@ MORE_FOR_THE_TEAM = {
     "knowledgeReaders": ["shop-sre"],
     "incidentJudges": ["shop-sre"],
     "playbookApprovers": ["shop-sre"],
+    "gitApprovals": True,
     "labels": {"tier": "production"},
     "annotations": {"owner": "shop"},
 }

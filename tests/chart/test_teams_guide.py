@@ -52,7 +52,7 @@ def test_in_the_recommended_team_one_approver_sees_the_workload_and_undoes_alone
         assert {"rollbackRequired", "urlChecks"} <= shop.planned("fix")["plan"]["safeguards"].keys()
         run("nina", "approve", "fix", "-y")
         shop.when("fix", lambda status: status.get("progress", {}).get("observedSince"))
-        run("nina", "cancel", "fix")
+        run("nina", "cancel", "fix", "--keep")
         shop.ended("fix")
         run("nina", "undo", "fix", "--name=back")
         status = shop.when("back", lambda status: status.get("progress", {}).get("observedSince"))

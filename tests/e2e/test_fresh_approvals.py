@@ -265,7 +265,7 @@ def test_protect_and_status_name_the_approvers_who_can_act_as_a_service_account(
     protect = people.run("admin", "protect", team.namespace, "--dry-run").out
     status = people.run("admin", "status", "-o", "json").json
 
-    assert "Approvers who can act as its service accounts:\n  group ops\n  They" in protect
+    assert "Approvers who can act as its service accounts:\n  group ops\n  If one" in protect
     assert status["impersonatingApprovers"] == {team.namespace: ["group ops"]}
     assert f"group ops in {team.namespace}" in " ".join(people.run("admin", "status").out.split())
 
