@@ -10,6 +10,7 @@ from datetime import datetime, timedelta
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.signature import CheckResult, Signature
+from countersign.api.upgrade import signers_of
 
 VALIDITY = timedelta(days=7)
 """How long an approval with a date counts."""
@@ -57,5 +58,5 @@ def date_changes(request: ApprovalRequest, now: datetime) -> Iterator[datetime]:
 
 def _was_counted(entry: Signature, request: ApprovalRequest) -> bool:
     """Whether the timeline has the approval. Releases up to 0.11.0 required no date."""
-    events = request.status.timeline
-    return any(each.type == "sign" and entry.signer in (each.signers or ()) for each in events)
+    events = (each for each in request.status.timeline if each.type == "sign")
+    return any(entry.signer in signers_of(each, [entry]) for each in events)
