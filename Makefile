@@ -120,7 +120,7 @@ test-image: $(SYNCED) ## Test the container image and upgrades from the first an
 	@$(RUN)/python -m devcluster build
 	@$(RUN)/pytest tests/image --timeout 900  # The first time, the images are built.
 
-image: $(SYNCED) ## Build the container image on Debian's Python (apt install podman mmdebstrap)
+image: $(SYNCED) ## Build the container image on Debian, with a copy of your Python (apt install podman mmdebstrap)
 	@$(RUN)/python -m tests.support.services.images
 
 site: $(UV) ## Build the documentation site in dist/site; fails on broken links

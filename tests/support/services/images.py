@@ -1,14 +1,15 @@
 """Builds container images with podman. They need no registry of images: `make image`.
 
-Debian's Python takes the place of the image python:VERSION-slim that a Dockerfile names.
+Debian takes the place of the image python:VERSION-slim. Unless it has that version, the Python that
+runs the tests is copied into it.
 """
 
 from __future__ import annotations
 
 import hashlib
-import re
 import ssl
 import subprocess
+import sys
 import tempfile
 from importlib.metadata import version
 from pathlib import Path
@@ -17,8 +18,8 @@ from tests.support.releases.released import ROOT, check_out
 
 IMAGE = f"localhost/countersign:{version('countersign-operator')}"
 """The image of this checkout."""
-_DEBIAN = {"3.13": "trixie", "3.15": "forky"}
-"""A release of Debian with each Python that this Dockerfile or that of a release names."""
+_OF_DEBIAN = "3.13"
+"""The Python of Debian 13, and of the releases up to 0.11.0."""
 
 
 def build(source: Path = ROOT, name: str = IMAGE) -> str:
@@ -53,14 +54,23 @@ def save(name: str, archive: Path) -> None:
 
 
 def _base(source: Path) -> str:
-    """Make an image with Debian's build of the checkout's Python, unless it is there."""
-    [python] = re.findall(r"(?m)^ARG PYTHON=python:(.+)-slim", (source / "Dockerfile").read_text())
+    """Make an image with the Python that a checkout's Dockerfile names, unless it is there."""
+    python, copy = "python3", []
+    if f"python:{_OF_DEBIAN}-slim" not in (source / "Dockerfile").read_text():
+        prefix = Path(sys.base_prefix).resolve()
+        if prefix in (Path("/usr"), Path("/usr/local")):
+            raise RuntimeError(
+                "The image needs a Python in a folder of its own: set make's PYTHON."
+            )
+        python = f"{prefix}/bin/python3"
+        copy = [f'mkdir -p "$1"{prefix}', f"sync-in {prefix} {prefix}"]
+    # The commands `python` and `pip`, with packages that are not Debian's.
+    hooks = (*copy, f'chroot "$1" {python} -m venv /usr/local')
     options = (
         "--variant=minbase",
-        f"--include=ca-certificates,python{python}-venv",
-        # The commands `python` and `pip`, with packages that are not Debian's.
-        f'--customize-hook=chroot "$1" python{python} -m venv /usr/local',
-        _DEBIAN[python],
+        "--include=ca-certificates,python3-venv",  # It brings the libraries that any Python needs.
+        *(f"--customize-hook={hook}" for hook in hooks),
+        "trixie",
     )
     name = f"localhost/countersign-base:{hashlib.sha256(repr(options).encode()).hexdigest()[:12]}"
     if not _exists(name):
