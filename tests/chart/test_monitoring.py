@@ -77,7 +77,7 @@ def test_the_queries_name_only_metrics_and_labels_that_the_operator_has() -> Non
 @pytest.fixture
 def prometheus(cluster: Cluster, rules: Path, tmp_path: Path) -> Iterator[str]:
     """The URL of a Prometheus that reads a leader, which has done something, and a standby."""
-    with Hook() as hook:
+    with cluster.operators_stopped(), Hook() as hook:  # Otherwise, neither would lead.
         hook.answer = 410  # Permanently gone, so messages are dropped.
         operator = cluster.start_operator(env=hook.environment(tmp_path))
         standby = cluster.start_operator(name="standby")

@@ -18,6 +18,7 @@ from tests.support.releases.released import ROOT, check_out
 
 IMAGE = f"localhost/countersign:{version('countersign-operator')}"
 """The image of this checkout."""
+_CERTIFICATES = "/etc/ssl/certs/ca-certificates.crt"
 _OF_DEBIAN = "3.13"
 """The Python of Debian 13, and of the releases up to 0.11.0."""
 
@@ -29,7 +30,7 @@ def build(source: Path = ROOT, name: str = IMAGE) -> str:
     _podman(
         "build",
         "--network=host",
-        f"--volume={certificates}:/etc/ssl/certs/ca-certificates.crt:ro",
+        f"--volume={certificates}:{_CERTIFICATES}:ro",
         f"--build-arg=PYTHON={_base(source)}",
         f"--tag={name}",
         str(source),
@@ -65,7 +66,10 @@ def _base(source: Path) -> str:
         python = f"{prefix}/bin/python3"
         copy = [f'mkdir -p "$1"{prefix}', f"sync-in {prefix} {prefix}"]
     # The commands `python` and `pip`, with packages that are not Debian's.
-    hooks = (*copy, f'chroot "$1" {python} -m venv /usr/local')
+    commands = f'chroot "$1" {python} -m venv /usr/local'
+    # A copy can have an OpenSSL of its own, which does not read Debian's certificates.
+    trust = f'chroot "$1" /usr/local/bin/pip config --global set global.cert {_CERTIFICATES}'
+    hooks = (*copy, commands, trust)
     options = (
         "--variant=minbase",
         "--include=ca-certificates,python3-venv",  # It brings the libraries that any Python needs.
