@@ -229,7 +229,8 @@ def test_a_failed_or_deleted_request_announces_that_its_changes_are_no_longer_he
     sync(team)
     sync(team, config_map())
     team.settled()
-    status = held(team, "fails", set_color(), FAILING_ROLLOUT, verify={"enabled": True})
+    stays = {"verify": {"enabled": True}, "rollbackOnFailure": False}
+    status = held(team, "fails", set_color(), FAILING_ROLLOUT, **stays)
     assert "The hold ends with the request" in status["result"]["note"]["state"]
     assert "did not succeed. Unless Git has the change" in announcements(team, "fails")[0]
 
@@ -243,7 +244,7 @@ def test_a_failed_or_deleted_request_announces_that_its_changes_are_no_longer_he
 def test_a_loss_during_the_execution_is_announced(team, phase):
     sync(team, config_map())
     gate = "kubectl wait --for=create configmap/gate --timeout=60s"
-    team.propose("fix", **steps(set_color(), gate, hold="1h"))
+    team.propose("fix", **steps(set_color(), gate, hold="1h", rollbackOnFailure=False))
     team.planned("fix")
     team.approve("fix")
     team.becomes("ConfigMap", "settings", lines, "to be held")

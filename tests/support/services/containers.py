@@ -132,6 +132,7 @@ def running(
     **env: str,
 ) -> Iterator[Pod]:
     """Run a pod of a Deployment during the block, in which it is ready."""
+    env = {"COUNTERSIGN_OBSERVE_SECONDS": "0"} | env  # Pods are simulated here.
     pod = Pod(
         cluster, deployment, image, port_setting=port_setting, user=user, files=files, env=env
     )
