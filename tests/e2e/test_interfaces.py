@@ -147,7 +147,7 @@ ROLLBACK = {"rollbackOnFailure": True}
 SEQUENCES = {
     "one-object": steps(DOWN, ACTIONS["variable"], UP, **ROLLBACK),
     "restart": steps(LABEL, ACTIONS["restart"], **ROLLBACK),
-    "no-workload": steps(LABEL, **ROLLBACK),
+    "no-workload": steps(LABEL, observeFor="2m", **ROLLBACK),
     "command": steps(ACTIONS["exec"], ACTIONS["scale-up"], ACTIONS["setting"]),
 }
 
