@@ -19,7 +19,7 @@ from tests.support.fakes.installed_admission import admission_lists
 from tests.support.for_each import for_each
 from tests.support.objects.archives import reported
 from tests.support.objects.builders import NOW, item, policy_body
-from tests.support.virtual_time import FakeClock
+from tests.support.virtual_time import FakeClock, in_virtual_time
 
 FORBIDDEN = ApiError("forbidden", code=403, reason="Forbidden")
 LED = {"spec": {"holderIdentity": "a", "renewTime": "9999-01-01T00:00:00.000000Z"}}
@@ -65,6 +65,14 @@ async def test_missing_features_of_an_older_api_server_are_not_a_problem() -> No
         "MutatingAdmissionPolicy is not available",
         "Constrained impersonation is not available",
     ]
+
+
+@in_virtual_time
+async def test_status_waits_for_the_standby_that_follows_a_rollout() -> None:
+    released = {"spec": {"holderIdentity": "", "renewTime": NOW.isoformat()}}
+    leases = iter([released, released, LED])
+    assert (await found(**{"countersign-operator": lambda _: next(leases)})).healthy
+    assert not (await found(**{"countersign-operator": released})).healthy
 
 
 async def test_without_an_operator_status_shows_how_to_change_protected_namespaces() -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -65,6 +66,8 @@ _WITHOUT_MUTATION = (
     "with plain kubectl, you set all fields. To add them, install Countersign again for this "
     "version of Kubernetes."
 )
+_HANDOVER_SECONDS = 5
+"""A standby looks at the Lease every two seconds."""
 
 
 @dataclass(frozen=True)
@@ -234,13 +237,26 @@ class _InventoryReader(PermittedReader):
         times = [str(each.get("time")) for each in entries if each.get("subresource") != "status"]
         return datetime.fromisoformat(max(times)) if times else None
 
+    async def _lease(self, namespace: str) -> JsonObject | None:
+        """Read the Lease. If a rollout has just freed it, let the next operator take it."""
+        path = ObjectPath("coordination.k8s.io/v1", "leases", namespace, LEASE)
+        for _ in range(_HANDOVER_SECONDS):
+            spec = part(lease := await self.get(path), "spec")
+            if spec.get("holderIdentity") or not spec.get("renewTime"):
+                return lease
+            free_for = self.client.now() - datetime.fromisoformat(spec["renewTime"])
+            if abs(free_for.total_seconds()) >= _HANDOVER_SECONDS:
+                return lease
+            await asyncio.sleep(1)
+        return await self.get(path)
+
     async def operator(self, namespace: str) -> Operator:
         """Return the leading operator's version, problem and report on notifications.
 
         They come from its Lease. For users who may not read that, its Deployment gives a part of
         them.
         """
-        lease = await self.get(ObjectPath("coordination.k8s.io/v1", "leases", namespace, LEASE))
+        lease = await self._lease(namespace)
         if lease is not None:
             spec, now = part(lease, "spec"), self.client.now()
             if not spec.get("renewTime"):
