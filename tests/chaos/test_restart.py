@@ -114,8 +114,9 @@ def test_a_new_operator_reads_no_request_that_was_complete_long_before(
         ("list", "configmaps"),
         ("list", "incidents"),
     ]
-    # Those, and the marker's own Event. Around midnight UTC, there is one more day to list.
-    assert len(others) <= 5 + len(set(selectors))
+    # Those, the compressed knowledge, and the marker's own Event. Around midnight UTC, there is one
+    # more day to list.
+    assert len(others) <= 6 + len(set(selectors))
 
 
 def test_executions_before_a_restart_count_for_flapping_cooldowns_and_rates(
