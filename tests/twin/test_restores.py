@@ -102,7 +102,7 @@ def _take_back(ours, ending):
     return ours.team.ended("repair", recorded=False)
 
 
-def _judged(repair, status, start, left, configurations, reversal) -> Comparison:
+def _judged(repair, status, start, left, configurations, reversal) -> Comparison:  # noqa: PLR0911
     message = (
         f"{'rollback' if reversal['uid'] == status['uid'] else 'undo'}: {reversal['message']}\n"
     )
@@ -115,6 +115,8 @@ def _judged(repair, status, start, left, configurations, reversal) -> Comparison
     named = {_name(step) for step in lasting if step["operation"]["type"] != "RestartRollout"}
     if "/settings now, so it was left as it is" in message:  # The other writer has started pods.
         return Comparison(repair, "on purpose: a created object is kept for its new user")
+    if any(each.get("keptSteps") for each in status["progress"].get("improved", ())):
+        return Comparison(repair, "on purpose: a change is kept for what was down before")
     expected, actual = (_comparable(state, named) for state in (start, left))
     if difference := difference_of(expected, actual):
         return Comparison(repair, "not restored", message + difference)

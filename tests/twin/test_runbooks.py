@@ -114,7 +114,7 @@ def _propose_and_approve(side: Twin, seed):
     text = runbook.text
     for name in runbook.files:  # The plugin shares its working directory with the other threads.
         text = text.replace(name, str(side.directory / name))
-    status = side.request_by("runbook", "propose", text)
+    status = side.request_by("runbook", "propose", text, "--no-rollback-on-failure")  # As bash.
     return side.approved("runbook") if "plan" in status else status
 
 

@@ -76,6 +76,14 @@ async def test_after_a_failed_test_the_default_rolls_back_only_on_harm(web, choi
     assert (harness.phase, harness.verdict) == ("Failed", verdict), harness.message
 
 
+@pytest.mark.parametrize(("choice", "verdict"), [(None, KEPT), (True, ROLLED_BACK)])
+@in_virtual_time
+async def test_the_default_keeps_a_repair_although_a_wait_for_something_else_fails(choice, verdict):
+    wait = "kubectl wait --for=create configmap/never --timeout=10s"
+    harness = await executed(Workload(3, CRASHING, kind="Recreate"), choice=choice, then=wait)
+    assert (harness.phase, harness.verdict) == ("Failed", verdict), harness.message
+
+
 @in_virtual_time
 async def test_a_required_rollback_still_reverts_a_workload_that_was_down():
     harness = await executed(Workload(3, CRASHING, CRASHING), rollback="required")

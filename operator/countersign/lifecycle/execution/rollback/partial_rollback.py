@@ -120,7 +120,9 @@ class _ChoiceOfSparedSteps:
         is_unproven = _lacks_comparison(journal, self.failure) and not settled.has_earned_gain
         if is_unproven or not _may_spare_steps(journal, self.failure):
             return _without_spared_steps(improved)
-        if not await self._is_wait_about({workload.workload for workload in improved}):
+        # Only a requester who has asked for the rollback has made a wait its condition.
+        is_chosen = not journal.plan.safeguards.rollback_by_default
+        if is_chosen and not await self._is_wait_about({each.workload for each in improved}):
             return _without_spared_steps(improved)
         if not journal.plan.safeguards.checks:
             return improved
