@@ -450,7 +450,7 @@ def test_the_commands_cost_few_requests(people: People, audit: AuditTrail) -> No
         ("dave", "list", "--to-sign"): 2,  # No request is left that needs an access review.
         ("dave", "withdraw", "r"): 3,
         ("dave", "list", "--to-sign", "-o", "name"): 4,  # Also whether it can still run.
-        ("dave", "history"): 3,  # The requests, the archive's report and the knowledge base.
+        ("dave", "history"): 4,  # The requests, the archive's report, and new and old knowledge.
         # Whether another user proposes the same or it was denied today, the request, and a watch
         # until it is planned.
         ("bob", "propose", RESTART, "--name", "s"): 4,
