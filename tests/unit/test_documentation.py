@@ -23,6 +23,7 @@ WORDS = {
     "prometheus_url": "none",
     "prometheus_username": "none",
     "store_url": "–",
+    "knowledge_entries": "–",
     "watch_namespaces": "`[]` (all)",
 }
 """Defaults that are no plain value."""
