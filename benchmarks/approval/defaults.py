@@ -171,7 +171,7 @@ async def _observe_many(cluster: Cluster, operator: psutil.Process, count: int) 
         ]
     print(f"\n{len(observed)} requests are still observed.")
     print(f"Operator: {load:.0%} of a core, {operator.memory_info().rss / 2**20:.0f} MiB")
-    print(f"Changes of the Lease's holder: {lease['spec'].get('leaseTransitions', 0)}")
+    print(f"Changes of the Lease's holder: {lease['spec']['leaseTransitions'] - 1}")
     print(
         f"Plan and first write of another: median {median(starts):.2f} s, most {max(starts):.2f} s"
     )
