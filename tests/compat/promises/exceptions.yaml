@@ -6,3 +6,4 @@
 "Client members pages parameters": The field selectors are positional. The manual does not show this method.
 "fields rollback_on_failure type was 'boolean', is 'boolean or null'": Without a value, the default rollback applies.
 "COUNTERSIGN_KNOWLEDGE_ENTRIES type was": The knowledge base deletes nothing by default.
+"COUNTERSIGN_KNOWLEDGE_ENTRIES default is gone": It has no limit by default.
