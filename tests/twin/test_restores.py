@@ -102,7 +102,7 @@ def _take_back(ours, ending):
     return ours.team.ended("repair", recorded=False)
 
 
-def _judged(repair, status, start, left, configurations, reversal) -> Comparison:  # noqa: PLR0911
+def _judged(repair, status, start, left, configurations, reversal) -> Comparison:
     message = (
         f"{'rollback' if reversal['uid'] == status['uid'] else 'undo'}: {reversal['message']}\n"
     )
@@ -115,8 +115,9 @@ def _judged(repair, status, start, left, configurations, reversal) -> Comparison
     named = {_name(step) for step in lasting if step["operation"]["type"] != "RestartRollout"}
     if "/settings now, so it was left as it is" in message:  # The other writer has started pods.
         return Comparison(repair, "on purpose: a created object is kept for its new user")
-    if any(each.get("keptSteps") for each in status["progress"].get("improved", ())):
-        return Comparison(repair, "on purpose: a change is kept for what was down before")
+    # Only what had no ready pod before may keep its change. All other objects are still compared.
+    was_down = (each for each in status["progress"].get("improved", ()) if not each["readyBefore"])
+    named |= {_name(steps[index]) for each in was_down for index in each.get("keptSteps", ())}
     expected, actual = (_comparable(state, named) for state in (start, left))
     if difference := difference_of(expected, actual):
         return Comparison(repair, "not restored", message + difference)

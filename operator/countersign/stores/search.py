@@ -107,7 +107,7 @@ class _RelevantTerms:
         self._same = same
         self._irrelevant: set[str] = set()
         """Texts without spaces that are known to have no such term."""
-        self._of_piece = lru_cache(maxsize=_KNOWN_PIECES)(self._split)
+        self._of_piece = lru_cache(maxsize=_KNOWN_PIECES)(self._relevant_in)
 
     def of(self, text: str) -> list[str]:
         if len(self._irrelevant) > _KNOWN_PIECES:  # Most of them are IDs and times.
@@ -120,7 +120,7 @@ class _RelevantTerms:
                 self._irrelevant.add(piece)
         return found
 
-    def _split(self, piece: str) -> list[str]:
+    def _relevant_in(self, piece: str) -> list[str]:
         return [
             term
             for term in _split(piece)

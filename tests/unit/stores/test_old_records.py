@@ -125,6 +125,20 @@ async def test_a_record_is_saved_although_no_config_map_can_be_created(harness, 
     await assert_has_each_once(harness.opened(), 9)
 
 
+async def test_a_shard_that_has_overflowed_makes_room_for_the_retry(harness):
+    await save(harness.store, range(4))
+    harness.data().update(entry_part(entry(4)))
+
+    def too_long():
+        raise ApiError("Too long: may not be more than 1048576 bytes", code=422)
+
+    harness.server.faults["patch configmaps"].append(too_long)
+    with pytest.raises(ApiError, match="Too long"):
+        await save(harness.store, [5])
+    assert uid(0) not in harness.data()
+    assert await harness.store.get(uid(0)) == entry(0)
+
+
 @pytest.mark.slow
 async def test_no_config_map_overflows_with_texts_that_cannot_be_compressed():
     harness, randomness = Harness(entries=None), random.Random(1)

@@ -14,7 +14,7 @@ from __future__ import annotations
 import itertools
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import UTC, datetime
 from typing import get_args
 
@@ -113,7 +113,9 @@ def entries_of(shards: Iterable[Data]) -> list[KnowledgeEntry]:
 
     If the number of shards has changed, two may have the same entry. The newer one is returned.
     """
-    oldest_first = sorted(_all(KnowledgeEntry, "entry", shards), key=lambda each: each.created_at)
+    texts = (text for data in shards for key, text in data.items() if split_key(key)[1] == "entry")
+    entries = filter(None, (decode(KnowledgeEntry, text) for text in texts))
+    oldest_first = sorted(entries, key=lambda each: each.created_at)
     return list({each.id: each for each in oldest_first}.values())
 
 
@@ -135,13 +137,6 @@ def _page_order(page: _Page) -> tuple[datetime, int, int]:
     first = page.events[0]
     simultaneous = sum(event.time == first.time for event in page.events)
     return first.time, _EVENT_TYPES.index(first.type), -simultaneous
-
-
-def _all[AnyModel: Model](
-    model: type[AnyModel], part: str, shards: Iterable[Data]
-) -> Iterator[AnyModel]:
-    texts = (text for data in shards for key, text in data.items() if split_key(key)[1] == part)
-    return filter(None, (decode(model, text) for text in texts))
 
 
 # --- Making room ----------------------------------------------------------------------------------
