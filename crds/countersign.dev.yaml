@@ -655,8 +655,7 @@ spec:
                           optionalOldSelf: true
                       valuesFrom:
                         type: object
-                        description: 'Only for an undo: the ConfigMap with the old values that the patch
-                          restores.'
+                        description: 'Only for an undo: where the old values are that the patch restores.'
                         properties:
                           name:
                             type: string
@@ -667,6 +666,9 @@ spec:
                             type: string
                             description: Its UID. Absent until the step has run.
                             maxLength: 64
+                          revision:
+                            type: boolean
+                            description: If true, name is a workload, and uid identifies its revision.
                         required:
                         - name
                     required:
@@ -1477,8 +1479,8 @@ spec:
                                 rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
                             valuesFrom:
                               type: object
-                              description: 'Only for an undo: the ConfigMap with the old values that the
-                                patch restores.'
+                              description: 'Only for an undo: where the old values are that the patch
+                                restores.'
                               properties:
                                 name:
                                   type: string
@@ -1489,6 +1491,9 @@ spec:
                                   type: string
                                   description: Its UID. Absent until the step has run.
                                   maxLength: 64
+                                revision:
+                                  type: boolean
+                                  description: If true, name is a workload, and uid identifies its revision.
                               required:
                               - name
                           required:
@@ -2942,6 +2947,8 @@ spec:
                                     uid:
                                       type: string
                                       maxLength: 64
+                                    revision:
+                                      type: boolean
                                   required:
                                   - name
                               required:
@@ -3491,6 +3498,8 @@ spec:
                                     uid:
                                       type: string
                                       maxLength: 64
+                                    revision:
+                                      type: boolean
                                   required:
                                   - name
                               required:
@@ -3720,6 +3729,21 @@ spec:
                           description: 'For a rollout undo: the revision that it restores. Absent in older
                             plans.'
                           minimum: 1
+                        templateVersion:
+                          type: object
+                          description: Set if the step hides the old value of a variable or command. With
+                            another template, the plan is stale.
+                          properties:
+                            generation:
+                              type: integer
+                              description: The object's metadata.generation.
+                              default: 0
+                              minimum: 0
+                            revision:
+                              type: string
+                              description: The revision of the template, if its controller has reported
+                                one.
+                              maxLength: 253
                         shown:
                           type: object
                           description: What summaries show instead of changes, if those would mislead
@@ -4175,9 +4199,9 @@ spec:
                           minimum: 1
                         removesPassword:
                           type: boolean
-                          description: True if it removes a password from a ConfigMap. Its old values
-                            are then saved only for a rollback, and deleted when the request ends. Not
-                            part of the digest.
+                          description: True if it removes a password that a copy would keep. The copy
+                            is then made only for a rollback, and deleted when the request ends. Not part
+                            of the digest.
                         needsEarlierStep:
                           type: boolean
                           description: True if the API server rejected the dry run for a reason that an
@@ -4475,8 +4499,8 @@ spec:
                     minimum: 1
                   keepsOldValuesSeconds:
                     type: integer
-                    description: How long after the end of the request the saved values of ConfigMaps
-                      are deleted. If it is absent, they stay until the request is deleted.
+                    description: How long after the end of the request the copies of old values are deleted.
+                      If it is absent, they stay until the request is deleted.
                     minimum: 1
                   managedBy:
                     type: array
@@ -4832,8 +4856,8 @@ spec:
                           maxLength: 64
                         copyUid:
                           type: string
-                          description: The UID of the ConfigMap in which the step saved the values that
-                            it replaced.
+                          description: Identifies the ConfigMap or revision with the values that the step
+                            replaced.
                           maxLength: 64
                         verifyingSince:
                           type: string
@@ -5420,8 +5444,8 @@ spec:
                           maxLength: 64
                         copyUid:
                           type: string
-                          description: The UID of the ConfigMap in which the step saved the values that
-                            it replaced.
+                          description: Identifies the ConfigMap or revision with the values that the step
+                            replaced.
                           maxLength: 64
                         verifyingSince:
                           type: string
@@ -5600,8 +5624,8 @@ spec:
                           maxLength: 64
                         copyUid:
                           type: string
-                          description: The UID of the ConfigMap in which the step saved the values that
-                            it replaced.
+                          description: Identifies the ConfigMap or revision with the values that the step
+                            replaced.
                           maxLength: 64
                         verifyingSince:
                           type: string
@@ -6858,6 +6882,8 @@ spec:
                           uid:
                             type: string
                             maxLength: 64
+                          revision:
+                            type: boolean
                         required:
                         - name
                     required:
@@ -9207,8 +9233,8 @@ spec:
                                 rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
                             valuesFrom:
                               type: object
-                              description: 'Only for an undo: the ConfigMap with the old values that the
-                                patch restores.'
+                              description: 'Only for an undo: where the old values are that the patch
+                                restores.'
                               properties:
                                 name:
                                   type: string
@@ -9219,6 +9245,9 @@ spec:
                                   type: string
                                   description: Its UID. Absent until the step has run.
                                   maxLength: 64
+                                revision:
+                                  type: boolean
+                                  description: If true, name is a workload, and uid identifies its revision.
                               required:
                               - name
                           required:

@@ -16,8 +16,8 @@ import pytest
 from countersign.cli.plugin.output.screen import Screen
 from countersign.cluster.interface import OUTPUT_LIMIT
 from countersign.operations.model.parameters import MANIFEST_LIMIT
-from countersign.operations.objects.differences import differences
 from countersign.operations.objects.documents import DocumentError, documents
+from countersign.operations.objects.hiding import differences
 from countersign.operations.objects.output import labelled
 from countersign.operations.objects.secrets import without_secrets
 from countersign.parsing import parse

@@ -1748,14 +1748,18 @@ spec:
                         - json
                         type: string
                       valuesFrom:
-                        description: 'Only for an undo: the ConfigMap with the old
-                          values that the patch restores.'
+                        description: 'Only for an undo: where the old values are that
+                          the patch restores.'
                         properties:
                           name:
                             description: Name of the ConfigMap.
                             maxLength: 253
                             pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                             type: string
+                          revision:
+                            description: If true, name is a workload, and uid identifies
+                              its revision.
+                            type: boolean
                           uid:
                             description: Its UID. Absent until the step has run.
                             maxLength: 64
@@ -2910,14 +2914,18 @@ spec:
                               - json
                               type: string
                             valuesFrom:
-                              description: 'Only for an undo: the ConfigMap with the
-                                old values that the patch restores.'
+                              description: 'Only for an undo: where the old values
+                                are that the patch restores.'
                               properties:
                                 name:
                                   description: Name of the ConfigMap.
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                                   type: string
+                                revision:
+                                  description: If true, name is a workload, and uid
+                                    identifies its revision.
+                                  type: boolean
                                 uid:
                                   description: Its UID. Absent until the step has
                                     run.
@@ -4516,8 +4524,8 @@ spec:
                     maxLength: 1024
                     type: string
                   keepsOldValuesSeconds:
-                    description: How long after the end of the request the saved values
-                      of ConfigMaps are deleted. If it is absent, they stay until
+                    description: How long after the end of the request the copies
+                      of old values are deleted. If it is absent, they stay until
                       the request is deleted.
                     minimum: 1
                     type: integer
@@ -5252,6 +5260,8 @@ spec:
                                       maxLength: 253
                                       pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                                       type: string
+                                    revision:
+                                      type: boolean
                                     uid:
                                       maxLength: 64
                                       type: string
@@ -5573,9 +5583,9 @@ spec:
                             Not part of the digest.'
                           type: boolean
                         removesPassword:
-                          description: True if it removes a password from a ConfigMap.
-                            Its old values are then saved only for a rollback, and
-                            deleted when the request ends. Not part of the digest.
+                          description: True if it removes a password that a copy would
+                            keep. The copy is then made only for a rollback, and deleted
+                            when the request ends. Not part of the digest.
                           type: boolean
                         replacesStuckPods:
                           description: The pods of this StatefulSet that the step
@@ -5749,6 +5759,21 @@ spec:
                           - kind
                           - name
                           type: object
+                        templateVersion:
+                          description: Set if the step hides the old value of a variable
+                            or command. With another template, the plan is stale.
+                          properties:
+                            generation:
+                              default: 0
+                              description: The object's metadata.generation.
+                              minimum: 0
+                              type: integer
+                            revision:
+                              description: The revision of the template, if its controller
+                                has reported one.
+                              maxLength: 253
+                              type: string
+                          type: object
                         timeoutSeconds:
                           description: The --timeout of its drain or deletion, or
                             of a wait for it that is longer than spec.verify.timeout.
@@ -5902,6 +5927,8 @@ spec:
                                       maxLength: 253
                                       pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                                       type: string
+                                    revision:
+                                      type: boolean
                                     uid:
                                       maxLength: 64
                                       type: string
@@ -6913,8 +6940,8 @@ spec:
                             that is unknown.
                           type: boolean
                         copyUid:
-                          description: The UID of the ConfigMap in which the step
-                            saved the values that it replaced.
+                          description: Identifies the ConfigMap or revision with the
+                            values that the step replaced.
                           maxLength: 64
                           type: string
                         deletedPods:
@@ -7110,8 +7137,8 @@ spec:
                             that is unknown.
                           type: boolean
                         copyUid:
-                          description: The UID of the ConfigMap in which the step
-                            saved the values that it replaced.
+                          description: Identifies the ConfigMap or revision with the
+                            values that the step replaced.
                           maxLength: 64
                           type: string
                         deletedPods:
@@ -7302,8 +7329,8 @@ spec:
                             that is unknown.
                           type: boolean
                         copyUid:
-                          description: The UID of the ConfigMap in which the step
-                            saved the values that it replaced.
+                          description: Identifies the ConfigMap or revision with the
+                            values that the step replaced.
                           maxLength: 64
                           type: string
                         deletedPods:
@@ -8222,6 +8249,8 @@ spec:
                             maxLength: 253
                             pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                             type: string
+                          revision:
+                            type: boolean
                           uid:
                             maxLength: 64
                             type: string
@@ -9559,14 +9588,18 @@ spec:
                               - json
                               type: string
                             valuesFrom:
-                              description: 'Only for an undo: the ConfigMap with the
-                                old values that the patch restores.'
+                              description: 'Only for an undo: where the old values
+                                are that the patch restores.'
                               properties:
                                 name:
                                   description: Name of the ConfigMap.
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                                   type: string
+                                revision:
+                                  description: If true, name is a workload, and uid
+                                    identifies its revision.
+                                  type: boolean
                                 uid:
                                   description: Its UID. Absent until the step has
                                     run.

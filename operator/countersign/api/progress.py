@@ -99,7 +99,7 @@ class StepProgress(Model):
     )
     copy_uid: str | None = Field(
         default=None,
-        description="The UID of the ConfigMap in which the step saved the values that it replaced.",
+        description="Identifies the ConfigMap or revision with the values that the step replaced.",
         max_length=64,
     )
     verifying_since: Time | None = Field(

@@ -49,13 +49,15 @@ class Step:
 
     @property
     def saves_old_values(self) -> bool:
-        """Whether the step copies the old values of a ConfigMap before it runs."""
-        return self.planned.undo is not None and self.planned.undo.values_from is not None
+        """Whether the step copies old values to a ConfigMap before it runs."""
+        source = self.planned.undo.values_from if self.planned.undo else None
+        return source is not None and not source.revision
 
     @property
     def lacks_copy(self) -> bool:
         """Whether its old values could not be saved, or were deleted because of a password."""
-        return self.saves_old_values and not (self.forward and self.forward.copy_uid)
+        needs_values = self.planned.undo is not None and self.planned.undo.values_from is not None
+        return needs_values and not (self.forward and self.forward.copy_uid)
 
     @property
     def is_restored_by_others(self) -> bool:

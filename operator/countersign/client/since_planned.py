@@ -11,6 +11,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import Phase
 from countersign.client.api import Client
 from countersign.client.proposals import denied_like
+from countersign.client.targets.live_objects import read_revisions
 from countersign.client.transport import listing
 from countersign.client.transport.decoding import read_or_none
 from countersign.client.transport.gather import gather
@@ -19,7 +20,7 @@ from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.kinds import built_in
 from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.operations.model.plan import PlanStep
-from countersign.operations.objects.revisions import where_kept
+from countersign.operations.model.template_version import TemplateVersion
 from countersign.policy.requirements.undo import changed_since
 from countersign.schema.resources import API_VERSION, PLURAL
 
@@ -113,6 +114,8 @@ async def _check_target(client: Client, step: PlanStep) -> Targets:
             await _check_revisions(client, step, live)
         elif is_compared:
             operation.check_as_planned(step.planned, live)
+        if accept != listing.METADATA_OF_ONE:
+            step.planned.check_same_template(TemplateVersion.of(live))
     except (StaleError, RejectedError) as error:
         return Targets(change=str(error), fails=isinstance(error, RejectedError))
     except ApiError as error:
@@ -122,10 +125,5 @@ async def _check_target(client: Client, step: PlanStep) -> Targets:
 
 async def _check_revisions(client: Client, step: PlanStep, live: JsonObject) -> None:
     """Check a ``rollout undo`` against its workload's revisions, if the user may list them."""
-    path, labels = where_kept(step.operation.one, live)
-    call = Call("GET", path.url, query=(("labelSelector", labels),))
-    try:
-        keepers = [own async for page in listing.pages(client.connection, call) for own in page]
-    except ApiError:
-        return
-    step.operation.check_revisions(step.planned, live, keepers)
+    if (keepers := await read_revisions(client, step.target, live)) is not None:
+        step.operation.check_revisions(step.planned, live, keepers)

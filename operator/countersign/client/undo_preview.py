@@ -141,7 +141,7 @@ async def _since(
     needed += (
         step.target.model_copy(update={"name": copy.name})
         for step in undo.steps
-        if (copy := step.operation.values_from)
+        if (copy := step.operation.values_from) and not copy.revision
     )
     targets = {target.described: target for target in needed if target.kind != "Secret"}
     objects = await gather(*(live_objects.read(client, target) for target in targets.values()))

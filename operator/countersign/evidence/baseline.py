@@ -31,7 +31,7 @@ from countersign.evidence.pod_state import STEADY, Crash
 from countersign.operations.model.change import digest_of_changes
 from countersign.operations.model.plan import MAX_NAMES
 from countersign.operations.model.workloads import CANNOT_CREATE
-from countersign.operations.objects.differences import differences
+from countersign.operations.objects.hiding import differences
 from countersign.operations.objects.rollout_status import (
     available_pods,
     partly_updated_pods,
@@ -155,7 +155,7 @@ class Snapshot:
             "labels": part(template, "metadata", "labels"),
             "selector": part(self.live, "spec", "selector"),
         }
-        return digest_of_changes(differences({}, fields))[-16:]
+        return digest_of_changes(differences({}, fields, written=fields))[-16:]
 
     @property
     def stay_up(self) -> timedelta:

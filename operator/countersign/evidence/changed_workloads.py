@@ -26,8 +26,8 @@ from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.change import digest_of_changes, keys_of, touches
 from countersign.operations.model.plan import MAX_NAMES, Plan, PlanStep
 from countersign.operations.model.workloads import Affected, How
-from countersign.operations.objects.differences import differences
 from countersign.operations.objects.fields import value_at
+from countersign.operations.objects.hiding import differences
 from countersign.operations.objects.rollout_status import (
     has_only_updated_pods,
     updated_and_total_pods,
@@ -177,14 +177,15 @@ def _without_reloader(container: JsonObject) -> JsonObject:
 
 
 def _digest(spec: JsonObject) -> str:
-    """Return a short digest of a pod spec, without the values that a plan would hide."""
+    """Return a short digest of a pod spec, without its passwords."""
     return _digest_of_json(json.dumps(spec))
 
 
 @lru_cache(maxsize=128)
 def _digest_of_json(spec: str) -> str:
     """Cache the digest: each poll needs it, and searching a spec for passwords is slow."""
-    return digest_of_changes(differences({}, json.loads(spec)))[-16:]
+    fields = json.loads(spec)
+    return digest_of_changes(differences({}, fields, written=fields))[-16:]
 
 
 def changed_workloads(plan: Plan, applied: Collection[int]) -> list[ChangedWorkload]:

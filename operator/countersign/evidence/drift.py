@@ -16,6 +16,7 @@ from countersign.operations.model.change import (
     HIDDEN,
     Change,
     compact,
+    is_hidden,
     is_path,
     keys_of,
 )
@@ -69,7 +70,7 @@ def drift(step: PlanStep, live: JsonObject, written: JsonObject | None = None) -
             drifts.pop(stored.field, None)
             if not _has(live, stored.field, _value(written, stored.field)):
                 drifts[stored.field] = Drift(stored.field, "changed")
-    for field in (change.field for change in step.in_full if change.after == HIDDEN):
+    for field in (change.field for change in step.in_full if is_hidden(change.after)):
         if not _has(live, field, _value(written, field)):
             drifts.setdefault(field, Drift(field, "changed"))
     return tuple(drifts.values())
@@ -150,7 +151,8 @@ def _compare(operation: Operation, change: Change, live: JsonObject) -> How | No
         return None
     if change.before in _texts(value):
         return "reverted"
-    is_unknown = change.after in (HIDDEN, APPROVAL_TIME) or operation.is_generated(change)
+    is_unknown = is_hidden(change.after) or change.after == APPROVAL_TIME
+    is_unknown = is_unknown or operation.is_generated(change)
     return None if is_unknown and value is not ABSENT else "changed"
 
 

@@ -13,7 +13,7 @@ from countersign.evidence.drift import Drift, How, compared_fields, drift
 from countersign.operations.bases.stamp import stamps_on
 from countersign.operations.holds.exclusions import cannot_last
 from countersign.operations.holds.marks import record_on
-from countersign.operations.model.change import HIDDEN, REPLICAS, Change, keys_of
+from countersign.operations.model.change import REPLICAS, Change, is_hidden, keys_of
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.differences import ABSENT
 from countersign.operations.objects.fields import managers, value_at
@@ -162,18 +162,30 @@ def _of_drifts(
         for name, how in drifted.items()
         if name != REPLICAS
     ]
-    if effects or not drifts:  # A later release can also happen to restore some of the old values.
-        return max(effects, key=lambda effect: effect.state == "changed", default=IN_EFFECT)
+    if effects or not drifts:
+        return max(effects, key=_weight, default=IN_EFFECT)
     effect = _of_field(
         changes[REPLICAS], drifted[REPLICAS], live, is_managed=False, is_expected=is_expected
     )
     return _of_replicas(step, changes[REPLICAS], live, effect)
 
 
+def _weight(effect: Effect) -> int:
+    """Rank what has become of one field, as a sign of what has become of its step.
+
+    A later release can also happen to restore some old values, so a third value counts most. But a
+    hidden variable or command that has changed may just have its old value again.
+    """
+    if effect.state != "changed":
+        return 1
+    change = effect.change
+    return 0 if change and change.field.startswith("spec.") and is_hidden(change.before) else 2
+
+
 def _taken_over(step: PlanStep, live: JsonObject) -> Iterator[Drift]:
     """Yield the fields with hidden values that another field manager has written since the step."""
     for change in step.in_full:
-        names = managers(live, keys_of(change.field)) if change.after == HIDDEN else []
+        names = managers(live, keys_of(change.field)) if is_hidden(change.after) else []
         if names and FIELD_MANAGER not in names:
             yield Drift(change.field, "changed")
 
@@ -187,9 +199,9 @@ def _of_field(
     """
     names = managers(live, keys_of(change.field))
     manager = names[-1] if names else ""
-    is_hidden = any((value or "").startswith(HIDDEN) for value in (change.before, change.after))
+    is_unknown = is_hidden(change.before) or is_hidden(change.after)
     has_other_owner = bool(names) and FIELD_MANAGER not in names
-    is_taken = is_hidden and is_managed and has_other_owner
+    is_taken = is_unknown and is_managed and has_other_owner
     if how != "reverted" and not is_taken:
         return Effect("changed", change, manager)
     # A rollback or an undo gives up its fields on Helm's objects, so they have no manager.

@@ -15,10 +15,10 @@ from countersign.api.causes import CANCELLATIONS, Cause
 from countersign.api.status import Memory
 from countersign.api.step_states import Step
 from countersign.operations.model.change import (
-    HIDDEN,
     REPLICAS,
     SCALED_REPLICAS,
     Change,
+    is_hidden,
     keys_of,
 )
 from countersign.operations.model.first_format import MAX_CHANGES, MORE_CHANGES, NEW_OBJECT
@@ -150,7 +150,7 @@ def _replaced_values(steps: Iterable[PlanStep]) -> Values:
 def _values(changes: Iterable[tuple[PlanStep, Change]]) -> Values:
     values = {}
     for step, change in changes:
-        is_unknown = (change.after or "").startswith(HIDDEN) or step.operation.is_generated(change)
+        is_unknown = is_hidden(change.after) or step.operation.is_generated(change)
         if not (is_unknown or change.field in _TEMPORARY or change.after in _CONTAINERS):
             values[_value(step, change)] = change
     return values

@@ -17,7 +17,7 @@ from countersign.evidence.changed_workloads import ChangedWorkload
 from countersign.evidence.comparison import Comparison, Result
 from countersign.evidence.effect import Effect, State
 from countersign.evidence.urls import CheckedUrl, counts_of, proving_urls
-from countersign.operations.model.change import HIDDEN
+from countersign.operations.model.change import is_hidden
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.schema.notices import CHECK_TARGET, Notice
@@ -260,7 +260,7 @@ def _clause(effect: Effect) -> str:
     field = clip(effect.change.field, _NAME_LIMIT)
     is_other = effect.manager not in ("", FIELD_MANAGER)
     by = f" by {clip(effect.manager, _NAME_LIMIT)}" if is_other else ""
-    is_old_value_unknown = (effect.change.before or "").startswith(HIDDEN)
+    is_old_value_unknown = is_hidden(effect.change.before)
     if effect.state in ("changed", "autoscaled") or is_old_value_unknown:
         return f"{field} was changed again{by}"
     return f"{field} was changed back{by}"

@@ -40,8 +40,9 @@ from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.roles import OBJECTS
 from countersign.operations.model.target import Target
-from countersign.operations.objects.differences import LAST_APPLIED, differences
+from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.gitops import GITOPS_MANAGERS, HELM, deploys_files
+from countersign.operations.objects.hiding import differences
 from countersign.operations.objects.managed_fields import (
     entries_of,
     is_autoscaled,

@@ -41,6 +41,7 @@ from countersign.operations.model.risk import Reason, Risk, highest, of_labels, 
 from countersign.operations.model.roles import OBJECTS
 from countersign.operations.model.target import reserved
 from countersign.operations.objects.differences import LAST_APPLIED, entry_path
+from countersign.operations.objects.hiding import is_copy_of_manifest
 from countersign.operations.objects.secrets import contains_secret
 from countersign.schema.models import is_our_group, is_our_key
 from countersign.text.untrusted import clip, odd_character
@@ -168,7 +169,8 @@ class _MetadataOperation(PatchOperation):
         changes = []
         for key, value in self._edits(live).items():
             field = entry_path(f"metadata.{self.entries}", key)
-            change = Change(field=field, before=_shown(key, now.get(key)), after=_shown(key, value))
+            change = Change(field=field, before=now.get(key), after=value)
+            change = change.hiding(_shown(key, now.get(key)), _shown(key, value))
             changes.append(change if change.after == value else change.with_after(value))
         return tuple(changes)
 
@@ -299,4 +301,4 @@ class Annotate(_MetadataOperation):
 def _shown(key: str, value: str | None) -> str | None:
     if value is None:
         return None
-    return HIDDEN if key == LAST_APPLIED or contains_secret({key: value}) else value
+    return HIDDEN if is_copy_of_manifest(key, value) or contains_secret({key: value}) else value

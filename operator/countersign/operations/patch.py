@@ -23,12 +23,15 @@ from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Operation, register
 from countersign.operations.model.parameters import MANIFEST_LIMIT, CopyReference, Flag, Parameters
 from countersign.operations.model.roles import OBJECTS
-from countersign.operations.objects.differences import differences, is_data
+from countersign.operations.objects.differences import is_data
 from countersign.operations.objects.documents import DocumentError, document
+from countersign.operations.objects.hiding import differences
 from countersign.operations.objects.patch_rules import checked_merge, checked_step, is_step
 from countersign.operations.reverse.edits import Edit
+from countersign.operations.reverse.hidden_edits import with_conditions
 from countersign.operations.reverse.json_patch import json_patch_of
 from countersign.operations.reverse.restoring import is_edit
+from countersign.operations.reverse.revision_values import RevisionValues
 from countersign.operations.reverse.saved_values import SavedValues
 from countersign.schema.models import SEVERAL_LINES
 
@@ -55,7 +58,7 @@ class PatchParameters(Parameters):
     )
     values_from: CopyReference | None = Field(
         default=None,
-        description="Only for an undo: the ConfigMap with the old values that the patch restores.",
+        description="Only for an undo: where the old values are that the patch restores.",
     )
 
 
@@ -130,7 +133,9 @@ class Patch(DryRunOperation):
             return self.body(live, stamp)
         if (saved := SavedValues.of(self)) is not None:
             edits = await saved.filled_in(api)
-        steps = json_patch_of(self.one, live or {}, edits)
+        elif (kept := RevisionValues.of(self)) is not None:
+            edits = await kept.filled_in(api, live or {})
+        steps = json_patch_of(self.one, live or {}, with_conditions(edits, live or {}))
         return _with_stamp(steps, self.one.kind, part(live, "metadata"), stamp)
 
     def changes(self, live: JsonObject | None, after: JsonObject) -> tuple[Change, ...]:
@@ -186,7 +191,7 @@ def _of_other_types(operation: Patch, error: str) -> tuple[Change, ...]:
         return ()
     quote = "" if wrong_type["wanted"] == "string" else '"'
     like_number = re.compile(f"{quote}(-?[0-9]+|true|false){quote}")
-    changes = differences({}, _read(operation), operation.one.kind)
+    changes = differences({}, _read(operation), operation.one.kind, written=_read(operation))
     return tuple(each for each in changes if like_number.fullmatch(each.after or ""))
 
 

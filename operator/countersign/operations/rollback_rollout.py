@@ -15,7 +15,7 @@ from typing import Annotated, Any, Self
 from pydantic import Field
 
 from countersign.cluster.interface import Api, JsonObject
-from countersign.cluster.objects import number, part, strings
+from countersign.cluster.objects import part, strings
 from countersign.errors import ApiError, RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.patch_operation import PatchOperation
@@ -29,22 +29,18 @@ from countersign.operations.model.parameters import Flag, Parameters
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.roles import ROLLOUTS
-from countersign.operations.objects.differences import LAST_APPLIED, differences
+from countersign.operations.model.template_version import DEPLOYMENT_REVISION, is_unobserved
+from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.fields import is_time
 from countersign.operations.objects.gitops import TRACKING_ID
+from countersign.operations.objects.hiding import differences
 from countersign.operations.objects.images import short_image
-from countersign.operations.objects.revisions import (
-    NUMBER,
-    Revision,
-    kept_in,
-    revisions,
-    template_of,
-)
+from countersign.operations.objects.revisions import Revision, kept_in, revisions, template_of
 from countersign.schema.models import is_our_key
 
 _KEPT = frozenset(
     {
-        NUMBER,
+        DEPLOYMENT_REVISION,
         LAST_APPLIED,
         TRACKING_ID,  # Unlike kubectl. A revision can be older than the object's adoption.
         "deployment.kubernetes.io/revision-history",
@@ -109,8 +105,7 @@ class RollbackRollout(PatchOperation):
         where = self.one.described
         if self.one.kind == "Deployment" and part(live, "spec").get("paused"):
             raise RejectedError("Invalid", f"{where} is paused; resume its rollout first.")
-        seen = number(part(live, "status"), "observedGeneration")
-        if seen < number(live["metadata"], "generation"):
+        if is_unobserved(live):
             raise ApiError(
                 f"{where} has changed and its controller has not updated its revisions yet",
                 code=409,
@@ -194,6 +189,9 @@ class RollbackRollout(PatchOperation):
             return Outcome(changed=True, live=live, watched=path, earlier=True)
         informed = await self._with_revisions(api, live)
         return await PatchOperation.execute(informed, api, planned, context)
+
+    def changes_of(self, live: JsonObject, keepers: Sequence[JsonObject]) -> tuple[Change, ...]:
+        return self._knowing(kept_in(self.one.kind, live, keepers)).changes(live)
 
     def check_revisions(
         self, planned: PlannedChange, live: JsonObject, keepers: Sequence[JsonObject]

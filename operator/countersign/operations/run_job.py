@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import timedelta
 from typing import Any
@@ -26,6 +26,7 @@ from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason, Risk
 from countersign.operations.model.roles import Role
 from countersign.operations.objects.conventions import job_progress
+from countersign.operations.objects.harmless import harmless_words
 from countersign.operations.objects.job_output import with_job_output
 from countersign.operations.objects.secrets import without_secrets
 from countersign.text.quoting import command_text
@@ -118,6 +119,9 @@ class RunJob(Operation):
     def flat_parameters(self) -> dict[str, Any]:
         name = self.parameters.name
         return {"kind": "Job", "name": name, "fromCronJob": self.one.name}
+
+    def changes_of(self, live: JsonObject, keepers: Sequence[JsonObject]) -> tuple[Change, ...]:
+        return job_changes(self.parameters.name, live)
 
     async def plan(self, api: Api) -> Draft:
         """Read the CronJob, and create its Job as a dry run."""
@@ -339,8 +343,11 @@ def job_changes(name: str | None, cron_job: JsonObject) -> tuple[Change, ...]:
     template = part(cron_job, "spec", "jobTemplate")
     digest = digest_of([template, _spec(template)])
     mark = f" ({digest[:23]})"
-    after = clip(_words(template), VALUE_LIMIT - len(mark)) + mark
-    return (Change(field=field, after=after, signed=(digest,)),)
+    actual, shown = (
+        clip(_words(template, each), VALUE_LIMIT - len(mark)) + mark
+        for each in (list, harmless_words)
+    )
+    return (Change(field=field, after=actual, signed=(digest,)).hiding(None, shown),)
 
 
 def job_warnings(where: str, cron_job: JsonObject) -> tuple[str, ...]:
@@ -370,13 +377,13 @@ def _spec(template: JsonObject) -> JsonObject:
     return {**spec, "ttlSecondsAfterFinished": ttl}
 
 
-def _words(template: JsonObject) -> str:
-    """Describe the first containers of a Job template by image and command, without passwords."""
+def _words(template: JsonObject, shown: Callable[[list[str]], list[str]]) -> str:
+    """Describe the first containers of a Job template by image and the ``shown`` command."""
     containers = listed(part(template, "spec", "template", "spec"), "containers")
     parts = []
     for each in containers[:_CONTAINERS_SHOWN]:
         words = [str(word) for field in ("command", "args") for word in each.get(field) or ()]
-        runs = f": {without_secrets(command_text(words))}" if words else ""
+        runs = f": {without_secrets(command_text(shown(words)))}" if words else ""
         parts.append(f"{each.get('image')}{runs}")
     if len(containers) > _CONTAINERS_SHOWN:
         parts.append(f"{len(containers) - _CONTAINERS_SHOWN} more containers")

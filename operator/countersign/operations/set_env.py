@@ -38,6 +38,7 @@ from countersign.operations.model.parameters import (
 )
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.workloads import WORKLOADS
+from countersign.operations.objects.harmless import is_harmless
 from countersign.operations.objects.secrets import contains_secret
 from countersign.text.untrusted import clip
 
@@ -68,7 +69,7 @@ class SetEnvParameters(Parameters):
 
 @register
 class SetEnv(TemplateOperation):
-    """Changes entries of ``env``. Old values are hidden if the name looks like that of a secret."""
+    """Changes entries of ``env``. Old values are hidden unless they are plainly harmless."""
 
     parameters: SetEnvParameters = Field(alias="setEnv")
 
@@ -149,15 +150,18 @@ class SetEnv(TemplateOperation):
     def undo(self, live: JsonObject) -> Operation | None:
         """Return the SetEnv that restores the old values; None if that would not be exact.
 
-        It is exact only for plain, visible values of one container, and if no variable is removed:
-        a removed variable would come back at the end of the list.
+        It is exact only for plain values of one container, and if no variable is removed: a removed
+        variable would come back at the end of the list. All values have to be harmless, because the
+        plan of the undo must show that the new ones are still there.
         """
         edited = _edits(self, live)
-        if len(edited) != 1 or _hides(edited):
+        if len(edited) != 1:
             return None
         [(container, edits)] = edited
-        if any(edit.source or edit.after is None for edit in edits):
-            return None
+        for edit in edits:
+            are_shown = not edit.hidden and is_harmless(edit.name, edit.after or "")
+            if edit.source or edit.after is None or not are_shown:
+                return None
         return _set(self, container.name, {edit.name: edit.value for edit in edits})
 
     def unmet(self, planned: Sequence[Change], live: JsonObject) -> dict[str, str | None] | None:
@@ -185,8 +189,7 @@ class SetEnv(TemplateOperation):
         parts = [f"set {put}"] if put else []
         parts += [f"remove {removed}"] if removed else []
         text = " and ".join(parts)
-        lost = "; a hidden value is lost, so this cannot be undone" if _hides(edited) else ""
-        return f"{text[0].upper()}{text[1:]} in {scope}{lost}"
+        return f"{text[0].upper()}{text[1:]} in {scope}"
 
     def title(self, planned: PlannedChange) -> Phrase:
         keys = {phrases.last_key(each) for each in planned.changes}
@@ -208,10 +211,6 @@ def _edits(operation: SetEnv, live: JsonObject) -> _Edited:
     found = find_containers(operation, live, parameters.container)
     edited = [(container, _container_edits(parameters, container)) for container in found]
     return [each for each in edited if each[1]]
-
-
-def _hides(edited: _Edited) -> bool:
-    return any(edit.hidden for _, edits in edited for edit in edits)
 
 
 def _set(operation: SetEnv, container: str, values: dict[str, str | None]) -> Operation | None:
@@ -250,17 +249,21 @@ class Edit:
     @property
     def hidden(self) -> bool:
         """Whether the present value may be a secret, and must be neither shown nor stored."""
-        return self.value is not None and contains_secret({self.name: self.value})
+        return self.value is not None and not is_harmless(self.name, self.value)
+
+    @property
+    def is_change(self) -> bool:
+        """A password always counts as changed, or plans would reveal whether a guess is right."""
+        return self.value != self.after or contains_secret({self.name: self.value})
 
     def changes(self, field: str) -> Iterator[Change]:
         if self.source is not None:
             yield Change(field=f"{field}[{self.name}].valueFrom", before=compact(self.source))
         if self.value is not None or self.after is not None:
-            yield Change(
-                field=f"{field}[{self.name}].value",
-                before=HIDDEN if self.hidden else self.value,
-                after=self.after,
+            change = Change(
+                field=f"{field}[{self.name}].value", before=self.value, after=self.after
             )
+            yield change.hiding(HIDDEN, self.after) if self.hidden else change
 
     def forward(self) -> JsonObject:
         """The entry of a strategic merge patch that makes the change."""
@@ -282,14 +285,11 @@ def _check_order(typed: dict[str, str]) -> None:
 
 
 def _container_edits(parameters: SetEnvParameters, container: Container) -> list[Edit]:
-    """The variables of a container that change.
-
-    A hidden value always counts as changed. Otherwise, plans would reveal whether a guess is right.
-    """
+    """The variables of a container that change."""
     now = {str(entry.get("name")): entry for entry in _env(container)}
     put = [Edit(name, now.get(name), value) for name, value in sorted(parameters.put.items())]
     removed = [Edit(name, now[name], None) for name in parameters.remove if name in now]
-    return [edit for edit in put if edit.hidden or edit.value != edit.after] + removed
+    return [edit for edit in put if edit.is_change] + removed
 
 
 def _forward_patch(container: Container, edits: Sequence[Edit]) -> JsonObject:

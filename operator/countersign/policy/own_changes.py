@@ -15,8 +15,9 @@ from countersign.operations.impact.dangerous_changes import DangerousChange, dan
 from countersign.operations.model.change import Change, is_path, keys_of
 from countersign.operations.model.operation import OPERATIONS
 from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.template_version import TEMPLATE_GENERATION
 from countersign.operations.objects.differences import EMPTIED, LAST_APPLIED
-from countersign.operations.objects.revisions import AUTOPILOT_RECORDS, TEMPLATE_GENERATION
+from countersign.operations.objects.revisions import AUTOPILOT_RECORDS
 from countersign.text.untrusted import clip
 
 _WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")

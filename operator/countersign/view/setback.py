@@ -9,7 +9,7 @@ from countersign.api.causes import CANCELLATIONS, Cause
 from countersign.cluster.metadata import Workload
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
-from countersign.operations.model.change import HIDDEN, Change, keys_of
+from countersign.operations.model.change import Change, is_hidden, keys_of
 from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.operations.model.setback import OtherRevision, Setback, SetbackReason
 from countersign.operations.objects.differences import unquoted
@@ -104,7 +104,7 @@ def _value(change: Change, target: str, language: Language) -> Phrase | str:
         return Phrase("the removal of {field}").of(field=field)
     if change.field.endswith(".image"):
         return Phrase("image {image}").of(image=short_image(change.before, text))
-    is_secret = text.startswith(HIDDEN) or contains_secret(text, keys_of(change.field))
+    is_secret = is_hidden(text) or contains_secret(text, keys_of(change.field))
     if is_secret or len(text) > _LONGEST_VALUE or "\n" in text:
         return Phrase("the change to {field}").of(field=field)
     return f"{field} = {short_value(text, language)}"

@@ -9,8 +9,9 @@ import re
 import pytest
 
 from countersign.operations.model.change import keys_of
-from countersign.operations.objects.differences import compare, differences
+from countersign.operations.objects.differences import compare
 from countersign.operations.objects.fields import managers, value_at
+from countersign.operations.objects.hiding import differences
 from tests.support.cluster.caller import Caller
 from tests.support.cluster.team import Team
 

@@ -1,12 +1,24 @@
 """Planned steps that patch the pod template of a workload."""
 
-from countersign.operations.objects.differences import differences
+from countersign.operations.model.change import HIDDEN, Change, keys_of
+from countersign.operations.objects.hiding import differences
+from countersign.operations.objects.secrets import contains_secret
 from tests.support.objects.sequences import workload_step
 
 
 def patch(before, after, kind="Deployment", name="web"):
-    changes = [change.to_json() for change in differences(before, after, kind, "7")]
+    """Return a step as a user sees it who can read the old variables and commands."""
+    changes = [_as_read(change).to_json() for change in differences(before, after, kind, "7")]
     return workload_step("Patch", name=name, kind=kind, with_={"patch": "{}"}, changes=changes)
+
+
+def _as_read(change):
+    if not (change.actual and change.field.startswith("spec.")):
+        return change
+    before, after = (
+        v and (HIDDEN if contains_secret(v, keys_of(change.field)) else v) for v in change.actual
+    )
+    return Change(field=change.field, before=before, after=after)
 
 
 def pod(*others, **fields):

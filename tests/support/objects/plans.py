@@ -3,7 +3,7 @@
 import json
 
 from countersign.operations.model.plan import PlanStep
-from countersign.operations.objects.differences import differences
+from countersign.operations.objects.hiding import differences
 from tests.support.objects.builders import item, pending, plan_step
 
 
@@ -30,7 +30,7 @@ def with_steps(*steps, plan=None, **radius):
 def creation(name, kind="Deployment", pod=None, **spec):
     fields = {"spec": {**spec, **({"template": {"spec": pod}} if pod else {})}}
     manifest = {"apiVersion": "apps/v1", "kind": kind, "metadata": {"name": name}, **fields}
-    changes = [change.to_json() for change in differences({}, fields)]
+    changes = [change.to_json() for change in differences({}, fields, written=pod)]
     made = step("Apply", name, kind=kind, with_={"manifest": json.dumps(manifest)}, changes=changes)
     del made["target"]["uid"]
     return made

@@ -88,7 +88,7 @@ async def test_planning_tries_the_creation() -> None:
     [change] = draft.changes
     assert change.field == "Job (its name ends with the request's UID)"
     assert change.before is None
-    assert (change.after or "").startswith("backup:1: backup '--all shops' (sha256:")
+    assert (change.after or "").startswith("backup:1: backup '(hidden)' (sha256:")
     assert isinstance(harness.of, Polled)
 
 
@@ -108,7 +108,7 @@ async def test_words_that_look_like_secrets_are_not_shown() -> None:
     container["args"] = ["hunter2", "--password=hunter2", "postgres://me:hunter2@db"]
     step = (await Harness(live).planned()).step
     assert "hunter2" not in repr(step)
-    assert "--password=(hidden)" in (step.changes[0].after or "")
+    assert "(hidden)" in (step.changes[0].after or "")
 
 
 @for_each(("count", "end"), [(5, "i4"), (6, "i4; 1 more containers")])

@@ -10,6 +10,7 @@ import pytest
 from countersign.cluster.interface import JsonObject
 from countersign.errors import RejectedError
 from countersign.operations.model.operation import Operation
+from countersign.operations.reverse.restoring import restored
 from tests.support.for_each import for_each
 from tests.support.harnesses.patch_operations import (
     asked,
@@ -176,7 +177,6 @@ def test_an_old_value_that_looks_secret_is_neither_shown_nor_kept(of: Operation)
     assert "hunter2" not in everything(of, live)
     assert everything(of, live) == everything(of, other)  # Not even a digest.
     assert of.undo(live) is None
-    assert "cannot be undone" in of.summary(live)
     assert ("containers[web].env[DB_PASSWORD].value", "(hidden)") in [
         (field, before) for field, before, _ in changes_of(of, live)
     ]
@@ -197,7 +197,8 @@ def test_a_login_in_an_address_is_hidden_too() -> None:
 def test_a_new_variable_with_a_secret_name_is_shown_and_can_be_reverted() -> None:
     of = setting({"API_TOKEN": "abc"}, container="web")
     assert changes_of(of, LIVE) == [("containers[web].env[API_TOKEN].value", None, "abc")]
-    assert of.undo(LIVE) == setting(None, "API_TOKEN", container="web")
+    assert done(of, LIVE) != LIVE
+    assert restored(done(of, LIVE), undo_of(of, LIVE).edits) == LIVE
 
 
 def test_the_summary_holds_no_values() -> None:
@@ -239,12 +240,5 @@ def test_a_variable_that_is_there_twice_can_be_removed_but_not_set() -> None:
         setting({"A": "1"}).check(live)
 
 
-def test_an_old_value_longer_than_the_operation_takes_comes_back_by_a_patch() -> None:
-    longest = setting({"A": "y" * 4096}, container="web")
-    longest.check(LIVE)
-    assert setting({"A": "1"}).undo(templated(container("web", A="y" * 4096))) == longest
-    back = undo_of(setting({"A": "1"}), templated(container("web", A="y" * 4097)))
-    assert back is not None
-    assert back.type == "Patch"
-    huge = templated(container("web", A="y" * 70_000))
-    assert undo_of(setting({"A": "1"}), huge) is None
+def test_an_old_value_that_is_not_harmless_needs_a_revision_or_a_copy() -> None:
+    assert undo_of(setting({"A": "1"}), templated(container("web", A="https://db"))) is None

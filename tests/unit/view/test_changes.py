@@ -3,7 +3,7 @@
 from countersign.i18n.language import ENGLISH, Language, Locale
 from countersign.operations.model.change import Change
 from countersign.operations.model.plan import PlanStep
-from countersign.operations.objects.differences import differences
+from countersign.operations.objects.hiding import differences
 from countersign.view.changes.rows import step_view
 from countersign.view.model import DiffLine, Piece
 from tests.support.for_each import for_each

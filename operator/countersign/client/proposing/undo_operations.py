@@ -39,16 +39,14 @@ def undo_operations(request: ApprovalRequest) -> tuple[Operation, ...]:
         raise ClientError(_nothing_to_undo(request))
     if request.has_expired_undo and (expired := request.status.old_values):
         raise ClientError(
-            f"{request.key} can no longer be undone: the old values of its ConfigMaps expired at "
+            f"{request.key} can no longer be undone: its old values expired at "
             f"{format_seconds(expired.until)}. {_YOURSELF}"
         )
     if request.has_lost_old_values:
         why = "could not be saved"
         if any(step.planned.removes_password for step in request.undoable_steps):
             why = "had a password, and were deleted when it ended"
-        raise ClientError(
-            f"{request.key} cannot be undone: the old values of a ConfigMap {why}. {_YOURSELF}"
-        )
+        raise ClientError(f"{request.key} cannot be undone: its old values {why}. {_YOURSELF}")
     operations, plan = _reverse_operations(request), request.status.plan
     # The operator does not accept a part of the reverse steps.
     if plan is not None and plan.is_ordered and len(operations) > MAX_REQUEST_STEPS:

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from countersign.client.api import Client
+from countersign.client.transport import listing
 from countersign.cluster import discovery
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.kinds import Resource, built_in
 from countersign.errors import ApiError, RejectedError
 from countersign.operations.model.target import ObjectReference
+from countersign.operations.objects.revisions import where_kept
 
 
 async def read(client: Client, target: ObjectReference) -> JsonObject | None:
@@ -20,6 +22,18 @@ async def read(client: Client, target: ObjectReference) -> JsonObject | None:
     except (ApiError, RejectedError) as error:
         return {} if isinstance(error, ApiError) and error.not_found else None
     return live
+
+
+async def read_revisions(
+    client: Client, target: ObjectReference, live: JsonObject
+) -> list[JsonObject] | None:
+    """The objects that may store a workload's revisions; None if they cannot be listed."""
+    path, labels = where_kept(target, live)
+    call = Call("GET", path.url, query=(("labelSelector", labels),))
+    try:
+        return [own async for page in listing.pages(client.connection, call) for own in page]
+    except ApiError:
+        return None
 
 
 async def resource_of(client: Client, kind: str, api_version: str | None) -> Resource:

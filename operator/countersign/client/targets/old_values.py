@@ -1,50 +1,83 @@
-"""The present and saved values of a ConfigMap, and the content of an object that a plan deletes.
+"""The values that a plan hides, and the content of an object that it deletes.
 
 Plans leave them out, because more users can read a plan than its targets.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.client.api import Client
-from countersign.client.targets import live_objects
+from countersign.client.targets import live_objects, old_settings
 from countersign.client.transport.gather import gather
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings
-from countersign.operations.model.change import HIDDEN, digest_of
+from countersign.operations.model.change import HIDDEN, compact, digest_of, keys_of
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import ObjectReference
-from countersign.operations.objects.differences import differences, field_path
+from countersign.operations.objects.differences import compare, field_path, path_text, text_of
 from countersign.operations.objects.fields import value_at
+from countersign.operations.objects.harmless import harmless_words, is_harmless, suggests_credential
+from countersign.operations.objects.secrets import contains_secret, without_secrets
 from countersign.operations.reverse.saved_values import SavedValues
-from countersign.view.changes.rows import DELETED_CONTENT, saved_key
+from countersign.view.changes.rows import DELETED_CONTENT, saved_key, words_of
 from countersign.view.changes.shown import shown_step
 from countersign.view.request import OldValues
 
 _NOT_CONTENT = ("apiVersion", "kind", "metadata", "status")
 
 
-async def read(client: Client, request: ApprovalRequest) -> OldValues:
+async def read(client: Client, request: ApprovalRequest, *, is_private: bool = False) -> OldValues:
     """The values that the plan hides, as far as the user may read them.
 
-    A ConfigMap's old values stay hidden if it has changed since the plan was made.
+    Old values stay hidden if their object has changed since the plan, unless they were saved.
+    Passwords are masked unless the output ``is_private``, as that of a terminal is: a pipeline's
+    log has more readers than the objects.
     """
-    shown = (shown_step(step.planned) for step in request.steps)
-    steps = [step for step in shown if step.is_deletion or step.target.kind == "ConfigMap"]
-    found = await gather(*(_of_step(client, step) for step in steps)) if steps else ()
+    plan = [shown_step(step.planned) for step in request.steps]
+    steps = {at: step for at, step in enumerate(plan) if _hides_values(step)}
+    reads = [_of_step(client, step, plan[:at]) for at, step in steps.items()]
+    found = await gather(*reads) if reads else ()
     values: dict[str, dict[str, str]] = {}
-    for step, each in zip(steps, found, strict=True):
+    for step, each in zip(steps.values(), found, strict=True):
         if each:  # Of several steps on one object, the first has the value before the request.
             uid = step.target.uid or ""
-            values[uid] = {**each, **values.get(uid, {})}
+            shown = each if is_private else {key: _masked(key, text) for key, text in each.items()}
+            values[uid] = {**shown, **values.get(uid, {})}
     return values
 
 
-async def _of_step(client: Client, step: PlanStep) -> Mapping[str, str]:
-    if step.is_deletion and not step.operation.removes_pod:
-        return await _of_deleted(client, step.target)
+def _hides_values(step: PlanStep) -> bool:
+    is_config_map = step.target.kind == "ConfigMap"
+    return step.is_deletion or is_config_map or old_settings.has_hidden_settings(step)
+
+
+def _masked(key: str, text: str) -> str:
+    """Mask the passwords in the value of a field. ``key`` ends with that field's path."""
+    keys = keys_of(key)
+    if "\n" in text.strip():
+        return without_secrets(text)
+    if words := words_of(text):
+        return compact(harmless_words(words)) if contains_secret(words) else text
+    name = keys[-2] if keys[-1:] == ("value",) else "".join(keys[-1:])
+    is_credential = suggests_credential(name) and not is_harmless(name, text)
+    return HIDDEN if is_credential or contains_secret(text, keys) else without_secrets(text)
+
+
+async def _of_step(
+    client: Client, step: PlanStep, earlier: Sequence[PlanStep]
+) -> Mapping[str, str]:
+    if step.is_deletion:
+        return {} if step.operation.removes_pod else await _of_deleted(client, step.target)
+    if old_settings.has_hidden_settings(step):
+        same = [other for other in earlier if other.target.key == step.target.key]
+        settings = await old_settings.read(client, step, same)
+        return {saved_key(step, field, side): text for field, side, text in settings}
+    return await _of_config_map(client, step)
+
+
+async def _of_config_map(client: Client, step: PlanStep) -> Mapping[str, str]:
     if saved := SavedValues.of(step.operation):
         return {
             saved_key(step, field, side): text
@@ -57,7 +90,7 @@ async def _of_step(client: Client, step: PlanStep) -> Mapping[str, str]:
     hidden = {
         each.field: each.before for each in step.in_full if (each.before or "").startswith(prefix)
     }
-    if target.kind != "ConfigMap" or not hidden:
+    if not hidden:
         return {}
     if step.shown and step.shown.replaces:
         target = target.model_copy(update={"name": step.shown.replaces})
@@ -94,10 +127,12 @@ async def _of_deleted(client: Client, target: ObjectReference) -> Mapping[str, s
 def _content(live: JsonObject) -> Iterator[str]:
     """The fields of an object as lines, named as in a plan and without passwords."""
     content = {key: value for key, value in live.items() if key not in _NOT_CONTENT}
-    for change in differences({}, content):
-        lines = (change.after or "").splitlines()
-        if len(lines) > 1:
-            yield f"{change.field}:"
+    for leaf in compare({}, content):
+        field, lines = path_text(leaf.path), (text_of(leaf.after) or "").splitlines()
+        if contains_secret(leaf.after, leaf.path):
+            yield f"{field}: {HIDDEN}"
+        elif len(lines) > 1:
+            yield f"{field}:"
             yield from (f"  {line}" for line in lines)
         else:
-            yield f"{change.field}: {''.join(lines)}"
+            yield f"{field}: {''.join(lines)}"

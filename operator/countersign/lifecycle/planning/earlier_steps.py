@@ -12,9 +12,10 @@ from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.operations.bases.patch_operation import DRY_RUN
 from countersign.operations.bases.simulation import unplannable
 from countersign.operations.delete_resource import signs_version
-from countersign.operations.model.change import starts_rollout
+from countersign.operations.model.change import Change, is_hidden, keys_of, starts_rollout
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.target import FUTURE_UID
+from countersign.operations.objects.hiding import variable_name
 from countersign.parsing.rejection import TEST_FORM
 from countersign.schema.models import format_time
 from countersign.schema.notices import Notice
@@ -49,10 +50,27 @@ def check_draft(earlier: Sequence[Drafted], operation: Operation, draft: Draft) 
     placeholder = format_time(DRY_RUN.approved_at)
     if any(placeholder in (change.before or "") for change in draft.changes):
         raise unplannable("an earlier step restarts the same object")
+    if _could_reveal_moved_value(earlier, draft):
+        raise unplannable("an earlier step renames or moves a hidden value of the same object")
     if signs_version(draft.changes) and same:
         raise unplannable("an earlier step changes this ConfigMap or Secret before its deletion")
     if draft.target.kind == "Pod" and draft.live is not None:
         _check_pod(earlier, operation, Pod.of(draft.live))
+
+
+def _could_reveal_moved_value(earlier: Sequence[Drafted], draft: Draft) -> bool:
+    """Whether a step replaces a variable or command after a patch has moved a hidden value.
+
+    Under its new name, or without the flag before it, a short password would pass as harmless.
+    """
+    patches = (d for operation, d in earlier if operation.is_free_form and not operation.edits)
+    same = (other for other in patches if other.target.key == draft.target.key)
+    has_moved = any(is_hidden(c.after) and _is_setting(c) for other in same for c in other.changes)
+    return has_moved and any(c.before is not None and _is_setting(c) for c in draft.changes)
+
+
+def _is_setting(change: Change) -> bool:
+    return change.field.startswith("spec.") and variable_name(keys_of(change.field)) is not None
 
 
 def _check_pod(earlier: Sequence[Drafted], operation: Operation, pod: Pod) -> None:

@@ -36,7 +36,7 @@ from countersign.operations.impact.assessment import Assessor
 from countersign.operations.impact.duration import allowed_seconds
 from countersign.operations.impact.early_rounds import is_rolling_update
 from countersign.operations.model.affected_pods import POD_CONTROLLERS
-from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.change import Change, is_hidden, keys_of
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan import (
     MAX_STEPS,
@@ -45,6 +45,8 @@ from countersign.operations.model.plan import (
     Danger,
     PlanStep,
 )
+from countersign.operations.model.target import FUTURE_UID
+from countersign.operations.model.template_version import TemplateVersion
 from countersign.operations.reverse.secret_owners import why_secret_could_be_deleted
 from countersign.schema.notices import VERIFIED_TOGETHER, Notice
 from countersign.text.untrusted import clip_before
@@ -182,6 +184,12 @@ class PlanBuilder:
             is_deleted = operation.is_deletion and draft.changes
             if is_deleted and (why := why_secret_could_be_deleted(draft.target, draft.live)):
                 raise RejectedError("Invalid", why)
+        if _hides_old_setting(draft):
+            stored = self._simulation and self._simulation.present(
+                await path_of(self._api, draft.target)
+            )
+            version = TemplateVersion.of(stored or draft.live or {})
+            draft = replace(draft, template_version=version)
         return draft, self._api_after_earlier_steps.assumed
 
     @property
@@ -302,6 +310,7 @@ class PlanBuilder:
         elif must_match:
             step.planned.check_same_object(draft.live)
             step.operation.check_replanned(step.planned, draft.changes)
+            step.planned.check_same_template(draft.template_version)
 
 
 def _changes_from_original(earlier: Sequence[Draft], draft: Draft) -> tuple[Change, ...]:
@@ -310,6 +319,12 @@ def _changes_from_original(earlier: Sequence[Draft], draft: Draft) -> tuple[Chan
     return tuple(
         c.model_copy(update={"before": first.get(c.field, c.before)}) for c in draft.changes
     )
+
+
+def _hides_old_setting(draft: Draft) -> bool:
+    """Whether a step replaces a hidden value in the spec of an object that exists already."""
+    hidden = (change.field for change in draft.changes if is_hidden(change.before))
+    return draft.target.uid != FUTURE_UID and any(field.startswith("spec.") for field in hidden)
 
 
 def _replacing_workload(operation: Operation, draft: Draft) -> str | None:

@@ -14,7 +14,8 @@ from countersign.errors import ApiError, is_denial, is_transient
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.operations.bases.simulation import patched
 from countersign.operations.model.operation import Draft
-from countersign.operations.objects.differences import compare, differences
+from countersign.operations.objects.differences import compare
+from countersign.operations.objects.hiding import differences
 from countersign.operations.reverse.dependencies import names_object
 
 _Values = set[tuple[str, str]]

@@ -24,14 +24,23 @@ from countersign.operations.bases.stamp import path_of
 from countersign.operations.impact.data_loss import with_data_loss
 from countersign.operations.model.change import Change, changes_template, touches
 from countersign.operations.model.operation import Draft, Operation
+from countersign.operations.model.parameters import CopyReference
 from countersign.operations.model.plan import PlanStep, restart_of
 from countersign.operations.model.target import FUTURE_UID
+from countersign.operations.model.template_version import is_unobserved
 from countersign.operations.restart_rollout import RestartRollout
 from countersign.operations.reverse.reverse_patch import reverse_of
+from countersign.operations.reverse.revision_values import (
+    WITH_REVISIONS,
+    RevisionValues,
+    history_limit,
+)
 from countersign.operations.reverse.saved_values import SavedValues, copy_name
 from countersign.schema.notices import Notice
 
 _NEW = (None, FUTURE_UID)
+_SAFE_HISTORY = 3
+"""With fewer revisions, a later step or the next release could remove the one with old values."""
 
 
 @dataclass
@@ -91,8 +100,9 @@ class RollbackPlanner:
         if draft.target.uid in _NEW:
             await self._plan_deletion(planned, earlier)
             return planned
-        if operation.one.group_kind == "ConfigMap":
-            await self._plan_saving_old_values(planned, index, operation)
+        lacks_undo = draft.undo is None and operation.writes_fields and operation.leaves_a_change
+        if lacks_undo or operation.one.group_kind == "ConfigMap":
+            await self._plan_saving_old_values(planned, index, operation, earlier)
         if self.is_wanted and (undo := planned.draft.undo) is not None:
             self._add_rollback_risk(
                 planned, index, undo.in_namespace(self.request.metadata.namespace)
@@ -122,7 +132,7 @@ class RollbackPlanner:
         return self.is_verified
 
     async def lifetime(self, steps: Sequence[PlanStep], seconds: int) -> int | None:
-        """Return for how many seconds the saved old values of ConfigMaps are stored.
+        """Return for how many seconds the copies of old values are stored.
 
         Returns None if the steps save no values, or if those will not expire: ``seconds`` is 0, or
         the service account may not delete them.
@@ -165,36 +175,74 @@ class RollbackPlanner:
                 )
 
     async def _plan_saving_old_values(
-        self, planned: StepRollback, index: int, operation: Operation
+        self, planned: StepRollback, index: int, operation: Operation, earlier: Sequence[Drafted]
     ) -> None:
-        """Plan to save a ConfigMap's old values in a copy, from which its undo restores them.
+        """Plan from where the undo of a step takes the old values that its plan hides.
 
-        If a rollback needs them and they cannot be saved, this adds a warning.
+        That is the workload's previous revision, or else a copy. If a rollback needs them and they
+        cannot be saved, this adds a warning.
         """
-        draft, metadata = planned.draft, self.request.metadata
+        draft = planned.draft
         if not (draft.live and draft.after) or "deletionTimestamp" in draft.live["metadata"]:
             return
-        undo = reverse_of(operation, draft.live, draft.after, copy=copy_name(metadata.uid, index))
-        if (saved := SavedValues.of(undo)) is None:
+        is_simulated = any(changes_template(other.changes) for other in changing(earlier, draft))
+        from_revision = await self._undo_from_revision(operation, draft, is_simulated=is_simulated)
+        if from_revision and history_limit(draft.after) >= _SAFE_HISTORY:
+            planned.draft = replace(draft, undo=from_revision)
             return
-        planned.removes_password = saved.has_removed_password(draft.live, draft.after)
-        if planned.removes_password and not self.is_wanted:
-            return  # The copy would be deleted before an undo could use it.
-        why = "the ConfigMap is not in the namespace of the request"
-        if draft.target.namespace == metadata.namespace:  # An owner has to be in the same one.
-            try:
-                await saved.check_can_save(self._api, draft.live, metadata.name, metadata.uid)
-                if planned.removes_password:
-                    await _check_may_delete(self._api, saved.path)
-            except ApiError as error:
-                why = _message_unless_transient(error)
-            else:
-                planned.draft = replace(draft, undo=undo)
-                return
-        if self.is_wanted and draft.undo is None:
+        why = await self._plan_copy(planned, index, operation)
+        if from_revision and planned.draft is draft:
+            planned.draft, planned.removes_password = replace(draft, undo=from_revision), False
+        elif why and self.is_wanted and draft.undo is None:
             planned.warn(
                 "IncompleteRollback", f"The old values of step {index + 1} cannot be saved: {why}."
             )
+
+    async def _undo_from_revision(
+        self, operation: Operation, draft: Draft, *, is_simulated: bool
+    ) -> Operation | None:
+        """Return the undo that takes the old values from a revision; None if none will have them.
+
+        If an earlier step changes the template, its revision does not exist yet.
+        """
+        live, after = draft.live or {}, draft.after or {}
+        if operation.one.group_kind not in WITH_REVISIONS or not history_limit(after):
+            return None
+        source = CopyReference(name=draft.target.name, revision=True)
+        undo = reverse_of(operation, live, after, source=source)
+        if (values := RevisionValues.of(undo)) is None:
+            return None
+        try:
+            is_kept = await values.is_kept(self._api, live)
+        except (ApiError, RejectedError) as error:
+            _message_unless_transient(error)
+            return None
+        is_new = is_simulated or is_unobserved(live)
+        return undo if is_kept or (is_new and not part(live, "spec").get("paused")) else None
+
+    async def _plan_copy(
+        self, planned: StepRollback, index: int, operation: Operation
+    ) -> str | None:
+        """Plan to save the old values in a ConfigMap. Returns why that is not possible, if so."""
+        draft, metadata = planned.draft, self.request.metadata
+        live, after = draft.live or {}, draft.after or {}
+        source = CopyReference(name=copy_name(metadata.uid, index))
+        undo = reverse_of(operation, live, after, source=source)
+        if (saved := SavedValues.of(undo)) is None:
+            return None
+        planned.removes_password = saved.has_removed_password(live, after)
+        if planned.removes_password and not self.is_wanted:
+            return None  # The copy would be deleted before an undo could use it.
+        if draft.target.namespace != metadata.namespace:  # An owner has to be in the same one.
+            return "the object is not in the namespace of the request"
+        try:
+            await saved.check_can_save(self._api, live, metadata.name, metadata.uid)
+            if planned.removes_password:
+                await _check_may_delete(self._api, saved.path)
+        except ApiError as error:
+            return _message_unless_transient(error)
+        planned.draft = replace(draft, undo=undo)
+        return None
 
     def _add_rollback_risk(self, planned: StepRollback, index: int, undo: Operation) -> None:
         """Count a step's undo toward the plan's risk, and warn if the undo deletes data."""

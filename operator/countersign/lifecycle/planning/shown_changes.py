@@ -27,14 +27,9 @@ from countersign.operations.model.shown_changes import (
     names_config_map,
 )
 from countersign.operations.model.workloads import WORKLOADS
-from countersign.operations.objects.differences import (
-    ABSENT,
-    EMPTIED,
-    LAST_APPLIED,
-    differences,
-    is_same,
-)
+from countersign.operations.objects.differences import ABSENT, EMPTIED, LAST_APPLIED, is_same
 from countersign.operations.objects.fields import value_at
+from countersign.operations.objects.hiding import differences
 from countersign.operations.objects.images import repository_of
 from countersign.schema.models import is_our_key
 
@@ -68,7 +63,7 @@ async def with_shown_changes(
         if draft.after is not None and is_config_map and not (draft.live and draft.changes):
             shown = await _in_place_of_another(api, draft, drafts)
         elif draft.after is not None and draft.live is not None:
-            shown = _by_content(draft)
+            shown = _by_content(draft, step.operation.written())
         elif draft.after is not None and step.creates_job:
             shown = _like_a_workload(step, draft.after, drafts)
         result.append(step.model_copy(update={"shown": shown}) if shown else step)
@@ -84,14 +79,16 @@ def _if_small(changes: Sequence[Change], **facts: Any) -> ShownChanges | None:
 # --- Lists without names --------------------------------------------------------------------------
 
 
-def _by_content(draft: Draft) -> ShownChanges | None:
+def _by_content(draft: Draft, written: object) -> ShownChanges | None:
     """Match the entries of lists by their content, if that differs from their positions."""
     found = (_INDEX.search(change.field) for change in draft.changes)
     if not (lists := sorted({index.string[: index.start()] for index in found if index})):
         return None
 
     def changes(*, by_content: bool) -> list[Change]:
-        found = differences(draft.live, draft.after, draft.target.kind, by_content=by_content)
+        found = differences(
+            draft.live, draft.after, draft.target.kind, written=written, by_content=by_content
+        )
         return [change for change in found if is_in_lists(change.field, lists)]
 
     matched = changes(by_content=True)

@@ -7,8 +7,9 @@ from countersign.cluster.objects import part
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.risk import Reason, Risk
-from countersign.operations.objects.differences import LAST_APPLIED, differences
+from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.fields import SET_BY_SERVER, is_allocated, is_generated
+from countersign.operations.objects.hiding import differences
 from countersign.operations.objects.revisions import AUTOPILOT_RECORDS
 
 _ALLOCATED = "what the API server allocates"

@@ -33,6 +33,7 @@ from countersign.operations.bases.field_titles import field_title, quantities_ti
 from countersign.operations.bases.hold_marks import write
 from countersign.operations.bases.patch_operation import DRY_RUN, TRIES
 from countersign.operations.bases.stamp import (
+    check_hidden_values,
     check_not_reverted,
     find_stamp,
     is_stamped,
@@ -211,7 +212,8 @@ class DryRunOperation(Operation):
                         self.check_replanned(planned, changes)
                     if not changes:
                         return Outcome(changed=False, live=live, watched=path)
-                if context.save_old_values is not None and live is not None:
+                check_hidden_values(planned, context, live or {})
+                if live is not None:
                     await context.save_old_values(live)
                 with planned.stale_if_rejected():
                     after = await self._write(api, path, live, context)

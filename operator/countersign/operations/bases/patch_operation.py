@@ -24,6 +24,7 @@ from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.operations.bases.hold_marks import write
 from countersign.operations.bases.stamp import (
     STAMP,
+    check_hidden_values,
     check_not_reverted,
     find_stamp,
     is_stamped,
@@ -130,7 +131,8 @@ class PatchOperation(Operation):
                 "mutating webhooks and admission policies.",
             )
         if draft.undo is None and self.leaves_a_change:
-            draft = replace(draft, undo=reverse_of(self, live, after))
+            undo, hides = reverse_of(self, live, after), any(c.actual for c in changes)
+            draft = replace(draft, undo=undo, expects_undo=hides)
         end = replaced_pods(self.one.kind, changes, live, after)
         if is_rewritten:
             end += "; admission rewrites what was requested"
@@ -175,6 +177,7 @@ class PatchOperation(Operation):
                 if context.position and self._is_already_so(planned, live):
                     return Outcome(changed=False, live=live, watched=path)
                 self.check_as_planned(planned, live)
+                check_hidden_values(planned, context, live)
                 target = reference(path, self.one.kind, live)
             if not planned.changes:
                 return Outcome(changed=False, live=live, watched=path)
@@ -182,6 +185,7 @@ class PatchOperation(Operation):
             try:
                 if live is not None:
                     await self._check_admission(api, planned, live)
+                    await context.save_old_values(live)
                 after = await write(api, path, body, live, context, form=self.form)
             except ApiError as error:
                 if not error.conflict:

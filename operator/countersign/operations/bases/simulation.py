@@ -22,6 +22,7 @@ from countersign.cluster.objects import matches, parse_selector, part, strings
 from countersign.errors import ApiError, RejectedError
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.target import FUTURE_UID
+from countersign.operations.model.template_version import DEPLOYMENT_REVISION, TEMPLATE_GENERATION
 from countersign.operations.objects.accumulation import (
     InvalidPatchError,
     carried_over,
@@ -29,7 +30,6 @@ from countersign.operations.objects.accumulation import (
     strategic_patched,
 )
 from countersign.operations.objects.fields import SET_BY_SERVER
-from countersign.operations.objects.revisions import NUMBER, TEMPLATE_GENERATION
 
 _COUNTS = ("replicas", "readyReplicas", "availableReplicas", "updatedReplicas")
 _ADDRESS = ("clusterIP", "clusterIPs")
@@ -342,9 +342,11 @@ def patched(live: JsonObject, patch: JsonObject, form: PatchType) -> JsonObject:
 
 def _replacing(present: JsonObject, wanted: JsonObject) -> list[JsonObject]:
     """A JSON patch that turns an object into another one. The version is its precondition."""
-    if revision := strings(present, "metadata", "annotations").get(NUMBER):
+    if revision := strings(present, "metadata", "annotations").get(DEPLOYMENT_REVISION):
         # Otherwise the dry run would take this annotation from the Deployment's controller.
-        wanted = merge_patched(wanted, {"metadata": {"annotations": {NUMBER: revision}}})
+        wanted = merge_patched(
+            wanted, {"metadata": {"annotations": {DEPLOYMENT_REVISION: revision}}}
+        )
     removed = ({"op": "remove", "path": _pointer(key)} for key in present if key not in wanted)
     added = ({"op": "add", "path": _pointer(key), "value": wanted[key]} for key in wanted)
     return [*removed, *added]
@@ -360,8 +362,8 @@ def _as_successor(before: JsonObject, result: JsonObject) -> JsonObject:
         return result
     annotations = strings(result, "metadata", "annotations")
     old = strings(before, "metadata", "annotations")
-    if NUMBER in old:
-        annotations[NUMBER] = old[NUMBER]
+    if DEPLOYMENT_REVISION in old:
+        annotations[DEPLOYMENT_REVISION] = old[DEPLOYMENT_REVISION]
     if (count := old.get(TEMPLATE_GENERATION, "")).isdecimal():
         annotations[TEMPLATE_GENERATION] = str(int(count) + _has_new_template(before, result))
     metadata = {**result["metadata"], "annotations": annotations}
@@ -383,13 +385,13 @@ def _settled(path: ObjectPath, before: JsonObject, result: JsonObject) -> JsonOb
     annotations = {key: value for key, value in annotations.items() if key != STAMP}
     if STAMP in old:
         annotations[STAMP] = old[STAMP]
-    spec, revision = part(result, "spec"), old.get(NUMBER, "")
+    spec, revision = part(result, "spec"), old.get(DEPLOYMENT_REVISION, "")
     is_deployment, has_new_template = (
         path.plural == "deployments",
         _has_new_template(before, result),
     )
     if is_deployment and has_new_template and not spec.get("paused") and revision.isdecimal():
-        annotations[NUMBER] = str(int(revision) + 1)
+        annotations[DEPLOYMENT_REVISION] = str(int(revision) + 1)
     metadata = {**result["metadata"], "annotations": annotations}
     if isinstance(generation := before["metadata"].get("generation"), int):
         # The annotations of a Deployment count too, and each step writes its stamp.

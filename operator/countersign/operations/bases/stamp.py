@@ -14,6 +14,7 @@ from countersign.errors import ApiError, StaleError
 from countersign.operations.model.outcome import StepContext, Trace
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.target import ObjectReference, Target
+from countersign.operations.model.template_version import TemplateVersion
 from countersign.schema.resources import GROUP
 
 STAMP = f"{GROUP}/executed"
@@ -99,6 +100,12 @@ async def find_stamp(api: Api, planned: PlannedChange, context: StepContext) -> 
     if is_stamped(live, context):
         return Trace.DONE
     return Trace.NONE if live["metadata"]["uid"] == planned.target.uid else Trace.GONE
+
+
+def check_hidden_values(planned: PlannedChange, context: StepContext, live: JsonObject) -> None:
+    """Raise ``StaleError`` if a hidden value may have changed, before the request's first write."""
+    if context.request_uid not in map(request_of, stamps_on(live)):
+        planned.check_same_template(TemplateVersion.of(live))
 
 
 def check_not_reverted(

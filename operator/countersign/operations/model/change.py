@@ -52,11 +52,27 @@ class Change(Model):
     signed: SkipJsonSchema[tuple[Any, ...] | None] = Field(default=None, exclude=True, repr=False)
     """The data that the digest covers if the texts above are sentences, so that rewording them does
     not change the digest. Not stored."""
+    actual: SkipJsonSchema[tuple[str | None, str | None] | None] = Field(
+        default=None, exclude=True, repr=False
+    )
+    """The old and the new value, if the texts above hide a part of them. Not stored."""
+
+    def hiding(self, before: str | None, after: str | None) -> Change:
+        """Return the change with these texts in place of its values."""
+        actual = (self.before, self.after)
+        if actual == (before, after):
+            return self
+        return self.model_copy(update={"before": before, "after": after, "actual": actual})
 
     def with_after(self, after: str | None) -> Change:
         """Return the change with another new value for display, and with the same digest."""
         signed = self.signed or (self.field, self.before, self.after)
         return self.model_copy(update={"after": after, "signed": signed})
+
+
+def is_hidden(text: str | None) -> bool:
+    """Whether a plan hides a value, or some words of a command."""
+    return HIDDEN in (text or "")
 
 
 class Replicas(NamedTuple):

@@ -48,6 +48,7 @@ from countersign.operations.model.parameters import CopyReference, Parameters
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.target import ObjectReference, Target
+from countersign.operations.model.template_version import TemplateVersion
 from countersign.operations.model.version_marks import is_version_mark
 from countersign.schema.models import Model
 
@@ -137,7 +138,7 @@ class Operation(Definition, ABC):
 
     @property
     def values_from(self) -> CopyReference | None:
-        """The ConfigMap with the old values that it restores, if it needs one."""
+        """The copy or revision with the old values that it restores, if it needs one."""
         return None
 
     @property
@@ -216,6 +217,13 @@ class Operation(Definition, ABC):
     async def changes_by_revision(self, api: Api) -> dict[int, tuple[Change, ...]]:
         """If it ``restores_revision``: return what a return to each revision would change."""
         return {}
+
+    def changes_of(self, live: JsonObject, keepers: Sequence[JsonObject]) -> tuple[Change, ...]:
+        """Return the changes if it takes its new values from its target or that one's revisions.
+
+        With them, a client shows the values that the plan hides. Raises ``RejectedError``.
+        """
+        return ()
 
     def title(self, planned: PlannedChange) -> Phrase:
         """What the step does in a few words, with ``{name}`` left open for the target."""
@@ -457,8 +465,8 @@ class Draft:
 
     ``live`` is the object as it is now, None if it does not exist yet. ``after`` is the object that
     the dry run returned, None if there was no dry run or it returned nothing. ``server_warnings``
-    are what the API server has warned of; the planner adds them. ``state`` and ``deletes`` are as
-    in ``PlanStep``. ``warnings`` are those of the operation itself.
+    are what the API server has warned of; the planner adds them. ``state``, ``deletes`` and
+    ``template_version`` are as in ``PlanStep``. ``warnings`` are those of the operation itself.
     """
 
     target: ObjectReference
@@ -473,6 +481,7 @@ class Draft:
     warnings: tuple[str, ...] = ()
     revision: int | None = None
     """The revision of its workload that it restores."""
+    template_version: TemplateVersion | None = None
     expects_undo: bool = False
     """Whether approvers would expect an undo, so that the summary has to say if there is none."""
     is_reverse: bool = False

@@ -12,6 +12,10 @@ from countersign.cluster.interface import JsonObject, ObjectPath, Printed
 from countersign.schema.notices import Notice
 
 
+async def _save_nothing(_live: JsonObject) -> None:
+    """Outside an execution, no undo needs the old values."""
+
+
 @dataclass(frozen=True)
 class StepContext:
     """What an operation knows about the request and the step that it executes.
@@ -38,7 +42,7 @@ class StepContext:
     """The fields that the plan excludes from the hold."""
     restores_revision: bool = False
     """Whether the held change is the rollback of a workload."""
-    save_old_values: Callable[[JsonObject], Awaitable[None]] | None = None
+    save_old_values: Callable[[JsonObject], Awaitable[None]] = _save_nothing
     """To be called with the version of the target that is about to be overwritten."""
 
     @property

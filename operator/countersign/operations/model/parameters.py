@@ -101,9 +101,12 @@ def several_lines(longest: int) -> dict[str, Any]:
 
 
 class CopyReference(LeanModel):
-    """The ConfigMap in which a request has saved the values that it replaced."""
+    """The ConfigMap or revision that has the values which a request has replaced."""
 
     name: str = Field(description="Name of the ConfigMap.", max_length=253, pattern=NAME_PATTERN)
     uid: str | None = Field(
         default=None, description="Its UID. Absent until the step has run.", max_length=64
+    )
+    revision: bool | None = Field(
+        default=None, description="If true, name is a workload, and uid identifies its revision."
     )

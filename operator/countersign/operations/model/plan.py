@@ -29,6 +29,7 @@ from countersign.operations.model.safeguards import Safeguards
 from countersign.operations.model.setback import Setback
 from countersign.operations.model.shown_changes import ShownChanges
 from countersign.operations.model.target import FUTURE_UID, ObjectReference, Target
+from countersign.operations.model.template_version import TemplateVersion
 from countersign.operations.model.wait import MAX_WAITS, Wait
 from countersign.operations.model.workloads import Affected, Names, WorkloadState
 from countersign.schema.models import Model, Time
@@ -125,6 +126,11 @@ class PlanStep(Model):
         default=None,
         description="For a rollout undo: the revision that it restores. Absent in older plans.",
         ge=1,
+    )
+    template_version: TemplateVersion | None = Field(
+        default=None,
+        description="Set if the step hides the old value of a variable or command. With another "
+        "template, the plan is stale.",
     )
     shown: ShownChanges | None = Field(
         default=None,
@@ -243,7 +249,7 @@ class PlanStep(Model):
     )
     removes_password: bool | None = Field(
         default=None,
-        description="True if it removes a password from a ConfigMap. Its old values are then saved "
+        description="True if it removes a password that a copy would keep. The copy is then made "
         "only for a rollback, and deleted when the request ends. Not part of the digest.",
     )
     needs_earlier_step: bool | None = Field(
@@ -270,6 +276,7 @@ class PlanStep(Model):
             state=draft.state,
             deletes=draft.deletes,
             revision=draft.revision,
+            template_version=draft.template_version,
         )
 
     @property
@@ -348,7 +355,8 @@ class PlanStep(Model):
     def planned(self) -> PlannedChange:
         """What the operation needs to execute the step."""
         digest = self.changes_digest if self.format else None
-        return PlannedChange(self.operation.type, self.target, self.in_full, digest, self.revision)
+        versions = (self.revision, self.template_version)
+        return PlannedChange(self.operation.type, self.target, self.in_full, digest, *versions)
 
 
 def are_written_together(steps: Sequence[PlanStep], *indexes: int) -> bool:
@@ -519,7 +527,7 @@ class Plan(Model):
     )
     keeps_old_values_seconds: int | None = Field(
         default=None,
-        description="How long after the end of the request the saved values of ConfigMaps are "
+        description="How long after the end of the request the copies of old values are "
         "deleted. If it is absent, they stay until the request is deleted.",
         ge=1,
     )

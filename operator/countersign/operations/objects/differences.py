@@ -1,4 +1,4 @@
-"""The differences between two JSON objects, as changes of a plan.
+"""The differences between two JSON objects.
 
 Approvers rely on them, so every difference is included and unambiguous: a changed order of a list
 is shown, and ``"3"`` is distinguished from ``3``.
@@ -16,9 +16,8 @@ from typing import Any
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
-from countersign.operations.model.change import HIDDEN, Change, compact
+from countersign.operations.model.change import compact
 from countersign.operations.objects.list_entries import match_entries
-from countersign.operations.objects.secrets import contains_secret
 from countersign.schema.models import is_our_key
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
@@ -158,50 +157,6 @@ def is_same(before: Any, after: Any) -> bool:
     if isinstance(before, list) and isinstance(after, list):
         return len(before) == len(after) and all(map(is_same, before, after, strict=True))
     return isinstance(before, bool) == isinstance(after, bool) and bool(before == after)
-
-
-def differences(
-    before: Any,
-    after: Any,
-    kind: str = "",
-    version: str = "",
-    written: Any = None,
-    *,
-    by_content: bool = False,
-) -> tuple[Change, ...]:
-    """Return the differences as changes of a plan.
-
-    Users who can read a request may not have permission to read the object. So passwords are
-    hidden, and so are the old values of Secrets and ConfigMaps, which are replaced by the object's
-    ``version``. A new value is shown if it is in ``written``, the requester's patch or manifest.
-    """
-    known = set(map(compact, _values(written)))
-    found = compare(before, after, by_content=by_content)
-    return tuple(_change(difference, kind, version, known) for difference in found)
-
-
-def _change(difference: Difference, kind: str, version: str, known: set[str]) -> Change:
-    path, before, after = difference.path, text_of(difference.before), text_of(difference.after)
-    is_copy, is_value = LAST_APPLIED in path, len(path) > 1 and is_data(kind, path[0])
-    if before is not None and is_value:
-        before = f"{HIDDEN} version {version}".removesuffix(" version ")
-    elif before is not None and (is_copy or contains_secret(difference.before, path)):
-        before = HIDDEN
-    is_withheld = is_copy or (is_value and kind == "Secret")
-    if after is None or not (is_withheld or contains_secret(difference.after, path)):
-        return Change(field=path_text(path), before=before, after=after)
-    hidden = Change(field=path_text(path), before=before, after=HIDDEN)
-    is_known = not is_withheld and compact(difference.after) in known
-    return hidden.with_after(after) if is_known else hidden
-
-
-def _values(value: Any) -> Iterator[Any]:
-    """Yield the parts of a JSON value that a ``Difference`` can have as a whole."""
-    if isinstance(value, dict) or (isinstance(value, list) and not _is_flat(value)):
-        for item in value.values() if isinstance(value, dict) else value:
-            yield from _values(item)
-    else:
-        yield value
 
 
 def text_of(value: Any) -> str | None:

@@ -38,8 +38,12 @@ def is_harmless(name: str, value: str) -> bool:
     """
     if value.lower() in ("", "true", "false"):
         return True
-    is_credential = _SUGGESTS_CREDENTIAL.search(name) or name in _PASSWORD_FLAGS
-    return not is_credential and _HARMLESS.fullmatch(value) is not None
+    return not suggests_credential(name) and _HARMLESS.fullmatch(value) is not None
+
+
+def suggests_credential(name: str) -> bool:
+    """Whether the name of a variable or a flag has a word such as key, pass or token."""
+    return _SUGGESTS_CREDENTIAL.search(name) is not None or name in _PASSWORD_FLAGS
 
 
 def harmless_words(words: Sequence[str]) -> list[str]:

@@ -17,11 +17,9 @@ from countersign.cluster.metadata import controller_of
 from countersign.cluster.objects import part, selector_query
 from countersign.errors import RejectedError
 from countersign.operations.model.change import compact
-from countersign.operations.model.target import Target
+from countersign.operations.model.target import ObjectReference, Target
+from countersign.operations.model.template_version import DEPLOYMENT_REVISION, TEMPLATE_GENERATION
 
-NUMBER = "deployment.kubernetes.io/revision"
-TEMPLATE_GENERATION = "deprecated.daemonset.template.generation"
-"""The API server counts the templates of a DaemonSet in this annotation."""
 AUTOPILOT_RECORDS = ("autopilot.gke.io/resource-adjustment", "autopilot.gke.io/warden-version")
 """In these annotations, GKE Autopilot records how it has adjusted the resources of a template."""
 TEMPLATE_RECORDS = (TEMPLATE_GENERATION, *AUTOPILOT_RECORDS)
@@ -74,7 +72,7 @@ async def revisions(api: Api, target: Target, live: JsonObject) -> tuple[Revisio
     return kept_in(target.kind, live, keepers)
 
 
-def where_kept(target: Target, live: JsonObject) -> tuple[ObjectPath, str]:
+def where_kept(target: Target | ObjectReference, live: JsonObject) -> tuple[ObjectPath, str]:
     """Return the collection and the label selector of the objects that store the revisions."""
     plural = "replicasets" if target.kind == "Deployment" else "controllerrevisions"
     labels = selector_query(part(live, "spec", "selector"))
@@ -101,7 +99,7 @@ def template_of(template: JsonObject) -> JsonObject:
 def _from_replica_set(keeper: JsonObject) -> Revision | None:
     metadata = keeper["metadata"]
     annotations = metadata.get("annotations") or {}
-    number = str(annotations.get(NUMBER, ""))
+    number = str(annotations.get(DEPLOYMENT_REVISION, ""))
     if not _NUMBER.fullmatch(number):  # kubectl ignores these as well.
         return None
     template = template_of(keeper["spec"]["template"])

@@ -71,6 +71,30 @@ def selected(elements: Sequence[Any], selector: JsonObject) -> list[int]:
     ]
 
 
+def is_recorded(path: Path) -> bool:
+    """Whether a path is that of kubectl's recorded manifest, or leads into it."""
+    return path[: len(APPLIED_MANIFEST)] == APPLIED_MANIFEST
+
+
+def in_object(path: Path) -> Path:
+    """Return the path of a field in the object, given its path in the recorded manifest."""
+    return path[len(APPLIED_MANIFEST) :] if is_recorded(path) else path
+
+
+def value_of(live: JsonObject, path: Path, default: Any = None) -> Any:
+    """Return the value at the path of an edit, or ``default`` if the object has none."""
+    value: Any = live
+    for depth, key in enumerate(path):
+        if path[:depth] == APPLIED_MANIFEST:
+            value = manifest_in(value)
+        if isinstance(key, dict):
+            indexes = selected(value, key) if isinstance(value, list) else []
+            value = value[indexes[0]] if indexes else ABSENT
+        else:
+            value = value.get(key, ABSENT) if isinstance(value, dict) else ABSENT
+    return default if value is ABSENT else value
+
+
 def _identify(keys: Sequence[str], *versions: list[Any]) -> bool:
     def has_keys(element: Any) -> bool:
         return isinstance(element, dict) and all(_is_simple(element.get(key)) for key in keys)

@@ -1,4 +1,4 @@
-"""The copy of a ConfigMap's old values, which must not be stored in a request.
+"""The copy of an object's old values, which must not be stored in a request.
 
 It is an immutable ConfigMap next to the original, and belongs to the request. The executor service
 account writes and reads it. docs/contributing/rules/defenses.md lists who gains what.
@@ -17,10 +17,9 @@ from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.operations.model.change import compact
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.parameters import CopyReference
-from countersign.operations.objects.differences import manifest_in
-from countersign.operations.objects.fields import value_at
 from countersign.operations.objects.secrets import passwords_in
-from countersign.operations.reverse.edits import APPLIED_MANIFEST, Edit, Path
+from countersign.operations.reverse.edits import Edit, value_of
+from countersign.operations.reverse.hidden_edits import keys_of_edit
 from countersign.schema.resources import API_VERSION, KIND
 
 _KEY = "values.json"
@@ -41,7 +40,7 @@ class SavedValues:
     @classmethod
     def of(cls, undo: Operation | None) -> SavedValues | None:
         """Return the values that an undo restores from a copy; None if it needs no copy."""
-        if undo is None or undo.values_from is None:
+        if undo is None or undo.values_from is None or undo.values_from.revision:
             return None
         return cls(undo.values_from, undo.one.namespace, undo.edits)
 
@@ -55,10 +54,12 @@ class SavedValues:
                 raise
 
     def has_removed_password(self, before: JsonObject, after: JsonObject) -> bool:
-        """Whether the copy would have a password that the ConfigMap no longer has afterward."""
+        """Whether the copy would have a password that the object no longer has afterward."""
         paths = (edit["path"] for edit in self.edits if "saved" in edit)
-        old = {each.value for path in paths for each in passwords_in(_value(before, path), path)}
-        return bool(old and old - {each.value for each in passwords_in(after.get("data", {}))})
+        found = (passwords_in(value_of(before, path), keys_of_edit(path)) for path in paths)
+        old = {password.value for passwords in found for password in passwords}
+        content = [after.get("data", {}), after.get("spec", {})]
+        return bool(old and old - {password.value for password in passwords_in(content)})
 
     async def save(self, api: Api, live: JsonObject, name: str, uid: str) -> str:
         """Copy the values of ``live``, unless an earlier attempt has. Returns the copy's UID."""
@@ -126,7 +127,7 @@ class SavedValues:
 
     def _copy(self, live: JsonObject, name: str, uid: str) -> JsonObject:
         paths: list[Any] = [edit["path"] for edit in self.edits if "saved" in edit]
-        values = [{"path": path, "value": _value(live, path)} for path in paths]
+        values = [{"path": path, "value": value_of(live, path)} for path in paths]
         owner = {"apiVersion": API_VERSION, "kind": KIND, "name": name, "uid": uid}
         return {
             "apiVersion": "v1",
@@ -143,11 +144,3 @@ class SavedValues:
     @property
     def _described(self) -> str:
         return f"ConfigMap {self.namespace}/{self.reference.name}"
-
-
-def _value(live: JsonObject, path: Path) -> Any:
-    """Return the value at the path of an edit, which can lead into kubectl's recorded manifest."""
-    record, inner = path[: len(APPLIED_MANIFEST)], path[len(APPLIED_MANIFEST) :]
-    if record == APPLIED_MANIFEST and inner:
-        return value_at(manifest_in(value_at(live, record)), inner, None)
-    return value_at(live, path, None)

@@ -17,12 +17,13 @@ from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode, UndoneStep
 from countersign.api.step_states import Step
 from countersign.operations.bases.dry_run_changes import without_record
-from countersign.operations.model.change import HIDDEN, Change, digest_of
+from countersign.operations.model.change import HIDDEN, Change, digest_of, is_hidden
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.target import ObjectReference, Target
 from countersign.operations.objects.differences import EMPTIED
 from countersign.operations.reverse.dependencies import is_created
+from countersign.operations.reverse.hidden_edits import OUTLINE
 from countersign.policy.facts import TargetRef
 from countersign.policy.requirement import MAX_HISTORY, Requirement, Review, Undone
 from countersign.policy.requirements.exemptions import against_copies
@@ -251,7 +252,7 @@ def changed_since(plan: Plan, other: ApprovalRequest) -> list[str]:
 
 
 def _is_shown(value: str | None) -> bool:
-    return value != EMPTIED and not (value or "").startswith(HIDDEN)
+    return value != EMPTIED and not is_hidden(value)
 
 
 def _fits(step: PlanStep, done: PlanStep) -> bool:
@@ -259,10 +260,10 @@ def _fits(step: PlanStep, done: PlanStep) -> bool:
     operation, made = step.operation, {change.field: change for change in done.in_full}
     if operation.is_restart:
         return True
-    if operation.edits:  # Edits have this as a precondition.
-        return all(
-            HIDDEN not in (change.before, change.after) for change in without_record(step.in_full)
-        )
+    if operation.edits:  # Edits have this as a precondition, unless they only have an outline.
+        restores_data = operation.values_from is not None and step.target.kind == "ConfigMap"
+        is_exact = not any(OUTLINE in edit for edit in operation.edits)
+        return is_exact and not (restores_data and _hides_values(step))
     if not operation.restores_revision:
         return all(_finds(c, made.get(c.field)) for c in step.in_full if c.before != EMPTIED)
     # A rollback names a revision, whose template may have been edited: check what it restores too.
@@ -270,12 +271,15 @@ def _fits(step: PlanStep, done: PlanStep) -> bool:
     return bool(fields) and all(
         _finds(change, made.get(change.field))
         and change.after == made[change.field].before
-        and not (change.after or "").startswith(HIDDEN)
+        and not is_hidden(change.after)
         for change in fields
     )
 
 
+def _hides_values(step: PlanStep) -> bool:
+    return any(HIDDEN in (change.before, change.after) for change in without_record(step.in_full))
+
+
 def _finds(change: Change, made: Change | None) -> bool:
     """Whether a change starts from the value that another one has set."""
-    is_hidden = (change.before or "").startswith(HIDDEN)
-    return made is not None and change.before == made.after and not is_hidden
+    return made is not None and change.before == made.after and not is_hidden(change.before)

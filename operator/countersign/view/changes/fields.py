@@ -13,7 +13,7 @@ from itertools import groupby, pairwise, takewhile
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import DangerousChange
-from countersign.operations.model.change import HIDDEN
+from countersign.operations.model.change import HIDDEN, is_hidden
 from countersign.operations.model.field_labels import CONTAINER, label_of, short_path
 from countersign.operations.objects.quantities import amount
 from countersign.text.quoting import command_on_one_line
@@ -86,7 +86,9 @@ def field_lines(history: FieldHistory, name: str, language: Language) -> Iterato
     texts = _texts(values)
     is_multiline = any(has_several_lines(text, None) for text in texts)
     is_unchanged_list = texts != values and len(set(texts)) == 1
-    is_unmarked_command = history.is_command and not history.dangers
+    # Two hidden words look the same, so a comparison by words would miss their change.
+    is_comparable = not any(map(is_hidden, values[1:]))
+    is_unmarked_command = history.is_command and is_comparable and not history.dangers
     if is_multiline and not is_unchanged_list and not history.is_dangerous:
         for before, after in pairwise(texts):
             yield from _changed_lines(name, before, after, language)

@@ -13,7 +13,7 @@ from typing import Literal
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import dangers_of_step
-from countersign.operations.model.change import HIDDEN, SCALED_REPLICAS, Change, keys_of
+from countersign.operations.model.change import HIDDEN, SCALED_REPLICAS, Change, is_hidden, keys_of
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.version_marks import is_version_mark
 from countersign.operations.objects.differences import is_data, unquoted
@@ -125,9 +125,9 @@ def is_routine(step: PlanStep) -> bool:
 
 
 def saved_key(step: PlanStep, field: str, side: str) -> str:
-    """Name a value ``before`` or ``after`` an undo among the old values of a ConfigMap."""
-    copy = step.operation.values_from
-    return f"({side} {copy.name if copy else ''}) {field}"
+    """Name the value of a field ``before`` or ``after`` a step, among the old values."""
+    source = step.operation.values_from
+    return f"({side} {source.uid if source else step.changes_digest}) {field}"
 
 
 def revealed(step: PlanStep, change: Change, old_values: Mapping[str, str]) -> Change:
@@ -169,7 +169,7 @@ def leaves_its_pods(step: PlanStep) -> bool:
 
 def has_hidden_result(step: PlanStep) -> bool:
     """Whether a plan hides a new value, such as arguments that also contain an old password."""
-    return not step.operation.values_from and any(c.after == HIDDEN for c in step.in_full)
+    return not step.operation.values_from and any(is_hidden(c.after) for c in step.in_full)
 
 
 def without_quotes(step: PlanStep, change: Change, *, is_text: bool = False) -> Change:

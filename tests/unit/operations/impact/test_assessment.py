@@ -15,7 +15,7 @@ from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import MeasuredRadius
 from countersign.operations.model.risk import Risk, effective
-from countersign.operations.objects.differences import differences
+from countersign.operations.objects.hiding import differences
 from tests.support.for_each import for_each
 from tests.support.harnesses.operation import assess
 from tests.support.objects.builders import operation

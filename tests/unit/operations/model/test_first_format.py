@@ -5,7 +5,7 @@ from __future__ import annotations
 from countersign.operations.model.change import Change
 from countersign.operations.model.first_format import MAX_CHANGES, VALUE_LIMIT, first_format
 from countersign.operations.model.planned_change import differing
-from countersign.operations.objects.differences import differences
+from countersign.operations.objects.hiding import differences
 from countersign.text.untrusted import one_line
 
 

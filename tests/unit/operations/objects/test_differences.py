@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from countersign.operations.apply import LAST_APPLIED
-from countersign.operations.objects.differences import differences
+from countersign.operations.objects.hiding import differences
 from tests.support.for_each import for_each
 
 WEB, SIDE, NEW = {"name": "web", "image": "a"}, {"name": "side", "image": "b"}, {"name": "new"}

@@ -5,7 +5,7 @@ from __future__ import annotations
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import OPERATIONS
 from countersign.operations.model.target import ObjectReference, Target
-from countersign.operations.objects.differences import differences
+from countersign.operations.objects.hiding import differences
 from countersign.operations.reverse.dependencies import needed_steps, restarts, reversible
 from tests.support.for_each import for_each
 from tests.support.objects.builders import operation, plan_of, step

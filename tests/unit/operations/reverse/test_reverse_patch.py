@@ -8,6 +8,7 @@ import pytest
 
 from countersign.errors import RejectedError
 from countersign.operations.bases.stamp import STAMP
+from countersign.operations.model.parameters import CopyReference
 from countersign.operations.model.target import Target
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.reverse.json_patch import json_patch_of
@@ -18,7 +19,8 @@ from tests.support.harnesses.operation import patch
 
 def reverse(before, after, kind="Deployment", copy=None):
     operation = patch({"spec": {}}, target=Target(kind=kind, name="web", namespace="shop"))
-    return reverse_of(operation, {"metadata": {}, **before}, {"metadata": {}, **after}, copy=copy)
+    versions = ({"metadata": {}, **before}, {"metadata": {}, **after})
+    return reverse_of(operation, *versions, source=copy and CopyReference(name=copy))
 
 
 def applied(manifest, **fields):
@@ -40,10 +42,7 @@ def test_simple_values_are_restored_by_a_merge_patch_that_kubectl_reads():
     [
         ("Deployment", {"spec": {"password": "hunter2"}}, {"spec": {}}),
         ("Deployment", {"spec": {"url": "postgres://web:hunter2@db"}}, {"spec": {"url": ""}}),
-        ("Deployment", {"args": ["--password", "hunter2"]}, {"args": ["--password", "$(X)"]}),
-        ("Deployment", {"env": [{"name": "TOKEN", "value": "hunter2"}]}, {"env": []}),
         ("Deployment", {"a": [{"token": "hunter2", "b": 1}]}, {"a": [{"token": "hunter2"}]}),
-        ("Deployment", applied({"spec": {}}), {}),
         ("Deployment", {"spec": {"a": "x" * 70_000}}, {"spec": {"a": "y"}}),
         ("Secret", {"data": {"a": "aHVudGVyMg=="}}, {"data": {}}),
         ("ConfigMap", {}, {"immutable": True}),
@@ -57,6 +56,19 @@ def test_simple_values_are_restored_by_a_merge_patch_that_kubectl_reads():
 )
 def test_these_changes_have_no_reverse(kind, before, after):
     assert reverse(before, after, kind, copy="copy") is None
+
+
+@for_each(
+    ("before", "after"),
+    [
+        ({"args": ["--password", "hunter2"]}, {"args": ["--password", "$(X)"]}),
+        ({"env": [{"name": "TOKEN", "value": "hunter2"}]}, {"env": []}),
+        (applied({"spec": {"a": "hunter2"}}), {}),
+    ],
+)
+def test_these_changes_have_a_reverse_only_with_a_copy(before, after):
+    assert reverse(before, after) is None
+    assert "hunter2" not in reverse(before, after, copy="copy").model_dump_json()
 
 
 @for_each(

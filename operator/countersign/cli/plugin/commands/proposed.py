@@ -57,7 +57,7 @@ async def print_plan(client: Client, request: ApprovalRequest, screen: Screen) -
     from countersign.cli.plugin.output.details import brief
     from countersign.client.targets import old_values
 
-    old = await old_values.read(client, request)
+    old = await old_values.read(client, request, is_private=screen.is_private)
     screen.print_lines(brief(request, datetime.now(UTC), old))
     await advise_on_call(client, request, screen)
 

@@ -37,7 +37,7 @@ async def show(name: Name, where: ClusterOptions, output: OutputOptions) -> None
         request = read(await response)
         links, old, git, (objection, changed, may) = await gather(
             playbooks.read_links(client, request),
-            old_values.read(client, request),
+            old_values.read(client, request, is_private=Screen().is_private),
             origins.read(client, request),
             _for_user(client, request),
         )

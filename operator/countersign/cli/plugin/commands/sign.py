@@ -246,7 +246,7 @@ async def _show_signed(
         from countersign.cli.plugin.output.details import confirmation
         from countersign.client.targets import old_values
 
-        old = await old_values.read(client, request)
+        old = await old_values.read(client, request, is_private=screen.is_private)
         screen.print_lines([line(), *confirmation(request, datetime.now(UTC), old, None), line()])
     elif approved is None:
         look = suggested("status")
@@ -277,9 +277,10 @@ async def _show_for_confirmation(
     from countersign.cli.plugin.output.details import confirmation
     from countersign.client.targets import old_values
 
-    old = await old_values.read(client, request)
     # Use the same stream as the question, because standard output may be redirected.
-    Screen(sys.stderr).print_lines(confirmation(request, datetime.now(UTC), old, changed))
+    screen = Screen(sys.stderr)
+    old = await old_values.read(client, request, is_private=screen.is_private)
+    screen.print_lines(confirmation(request, datetime.now(UTC), old, changed))
 
 
 async def _confirm(

@@ -154,7 +154,7 @@ async def wait_for(
         if log.has_plan_to_show(version):
             from countersign.client.targets import old_values
 
-            old = await old_values.read(client, version)
+            old = await old_values.read(client, version, is_private=screen.is_private)
         log.update(version, old)
 
     try:

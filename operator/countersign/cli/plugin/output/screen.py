@@ -38,6 +38,11 @@ class Screen:
         self._out = out or sys.stdout
         self._err = err or sys.stderr
 
+    @property
+    def is_private(self) -> bool:
+        """Whether only the user sees the output, because neither stream goes to a log or a pipe."""
+        return self._out.isatty() and self._err.isatty()
+
     def print_lines(self, lines: Iterable[Line]) -> None:
         """Write lines to standard output."""
         _write(self._console, lines)

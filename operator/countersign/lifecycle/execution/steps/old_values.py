@@ -1,4 +1,4 @@
-"""Saves the ConfigMap values that a step replaces, and deletes removed passwords at the end."""
+"""Saves the hidden values that a step replaces, and deletes removed passwords at the end."""
 
 from __future__ import annotations
 
@@ -10,18 +10,25 @@ from countersign.lifecycle.execution import messages
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.steps.running_step import RunningStep
+from countersign.operations.reverse.revision_values import RevisionValues
 from countersign.operations.reverse.saved_values import SavedValues
 
 log = structlog.get_logger()
 
 
 async def save_old_values(step: RunningStep, live: JsonObject) -> None:
-    """Copy the values, and record the copy. Raises ``RejectedError`` if a rollback needs it."""
+    """Record the copy or revision with the values. Raises ``RejectedError`` if a rollback needs it.
+
+    It also raises a transient ``ApiError``.
+    """
     journal, owner = step.journal, step.journal.request.metadata
-    if (saved := SavedValues.of(step.planned.undo)) is None:
-        return
     try:
-        step.note(copy_uid=await saved.save(step.api, live, owner.name, owner.uid))
+        if copied := SavedValues.of(step.planned.undo):
+            step.note(copy_uid=await copied.save(step.api, live, owner.name, owner.uid))
+        elif kept := RevisionValues.of(step.planned.undo):
+            step.note(copy_uid=await kept.save(step.api, live))
+        else:
+            return
     except RejectedError as error:
         if step.planned.rollback:
             raise

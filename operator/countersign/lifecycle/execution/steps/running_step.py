@@ -63,7 +63,8 @@ class RunningStep:
             return step
         if self.entry is None or (reversal := self.entry.reversal) is None:
             return None
-        reverse = {"operation": self.operation, "all_changes": (), "undo": None}
+        reverse: dict[str, object] = {"operation": self.operation, "all_changes": ()}
+        reverse |= {"undo": None, "template_version": None}
         return step.model_copy(update=reverse | dict(reversal))
 
     @property
