@@ -48,6 +48,13 @@ FRAGMENTS = (
     "://a:",
     "://a:b@ ",
     "tls_secret=a ",
+    "token_",
+    "token_a=aA",
+    "token ",
+    "token>",
+    "eyJ-",
+    "://a:/",
+    f"a=ghp_{'a' * 36} ",
     '\\"#',
     "中",
 )

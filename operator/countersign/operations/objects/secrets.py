@@ -1,8 +1,9 @@
 """Finds passwords and tokens in proposals, in objects and in the output of programs.
 
 Anyone who can read a request can read all of it. So a proposal with a password is rejected, and
-old values and output are shown without passwords. They are recognized by the name next to a value.
-This prevents accidents, but does not stop a user from publishing a secret on purpose.
+old values and output are shown without passwords. They are recognized by the name next to a value,
+or by the form of a well-known token. This prevents accidents, but does not stop a user from
+publishing a secret on purpose.
 
 A requester can overrule a wrong guess with ``spec.notPasswords``, so rare cases need no rule here.
 """
@@ -22,13 +23,57 @@ from countersign.operations.objects.documents import DocumentError, documents
 PRIVATE_KEY = "a private key"
 """The name of a ``Password`` that is recognized by its form, wherever it is."""
 
+TOKEN_FORMS = (
+    r"\b([rs]k_(live|test)|whsec|github_pat)_\w{20}",  # Stripe and GitHub
+    r"\b(gh[oprsu]_|npm_|hf_|sk-)[^\W_]{32}",  # GitHub, npm, Hugging Face and OpenAI
+    r"\bsk-(ant|proj|svcacct|admin)-[\w-]{40}",  # Anthropic and OpenAI
+    r"\b(gl(pat|dt|rt|ptt)-|xox[abeprs]-\d|xapp-\d|GOCSPX-)[\w-]{20}",  # GitLab, Slack and Google
+    r"\bAIza[\w-]{35}",  # Google
+    r"\bA[KS]IA[A-Z\d]{16}\b",  # AWS
+    r"\bSG\.[\w-]{22}\.[\w-]{43}",  # SendGrid
+    r"\beyJ[\w-]{8,250}\.eyJ",  # A JSON Web Token
+    r"hooks\.slack\.com/\w+/T[\w/]{30}",
+    r"discord(app)?\.com/api/webhooks/\d+/[\w-]{40}",
+    r"/IncomingWebhook/\w{32}",  # A connector of Teams
+    r"\bsig=[\w%-]{40}",  # A workflow of Teams, or another signed URL of Azure
+)
+"""The beginnings of well-known tokens and webhook URLs. ``passwords_in`` reports every match.
+
+The API server evaluates them too, so they must be short, and mean the same in Go's RE2 as they do
+here with ``re.ASCII``.
+"""
+_TOKEN = re.compile(rf"(?:{'|'.join(TOKEN_FORMS)})(?:\.?[\w%+/=-])*+", re.ASCII)
+_UNNAMED_TOKEN = "token"  # noqa: S105 - it is the name for spec.notPasswords
+
 _NAME = (
     r"(?=[acemprst])"  # The first letters of all names. This makes the search three times faster.
     r"(?:passw(?:or)?d|passphrase|(?<![a-z])pass|requirepass|(?<=[_-])pwd|token|credentials?"
     r"|(?<!existing)(?<!\d:)secret"  # The ARN of a secret has the number of an account before it.
     r"|(?:access|account|api|auth|encryption|master|private|secret|shared|signing)[-_]?key(?:_base)?)"
 )
-_IS = r"""(?:\\?["'])?[ \t]?(?:=|:(?!\?|-\}))[ \t]?"""  # Not ${TOKEN:?} or ${TOKEN:-}.
+_GAP = r"[ \t]{0,40}+"  # Configuration files align their values.
+_IS = rf"""(?:\\?["'])?{_GAP}(?:=|:(?!\?|-\}})){_GAP}"""  # Not ${TOKEN:?} or ${TOKEN:-}.
+_ABOUT = (
+    r"algo|annotation|arn|attribute|audience|backend|class|cmd|command|dir|enc(?:od|rypt)|endpoint"
+    r"|env|expir|field|file|format|hash(?:er|ing)|header|hint|host|ids?(?![a-z])|issuer|label|length"
+    r"|location|message|method|mode|mount|name|path|pattern|policy|prefix|prompt|provider|ref"
+    r"|regex|region|reset|scheme|selector|source|store|suffix|template|ttl|type|ur[il]|user|version"
+)
+"""After a telling word, these begin a word that makes the value a fact about a secret."""
+_NEXT_WORD = r"(?:[_.-]|(?-i:(?<=[a-z])(?=[A-Z])))"
+_MORE_WORDS = (
+    rf"(?=[\d_.-]|(?-i:(?<=[a-z])[A-Z]))(?![\w.-]{{0,40}}?{_NEXT_WORD}(?:{_ABOUT}))[\w.-]{{1,40}}+"
+)
+"""The rest of a name such as DB_PASSWORD_REPLICA, but not of PASSWORD_FILE or TOKENIZER."""
+_END = r"""(?![^\s"',;&|\\])"""
+_NO_SETTING = (
+    r"""(?!\\?["']?(?-i:"""
+    rf"(?:[\d.]{{1,9}}+[a-zA-Z%]{{0,2}}+){{1,3}}+{_END}"  # A number, a quantity or a duration.
+    r"|[a-z][a-z\d./_-]{0,200}+[:@][\w/]|[.~]{0,2}/))"  # A URL, an image or a path.
+)
+_NO_WORDS = (
+    rf"""(?!\\?["']?(?-i:[A-Z]?[a-z]{{2,16}}+|[A-Z]{{1,12}}+(?![a-z])|[-_./:]){{1,12}}+{_END})"""
+)
 _SETTING = r"(?:true|false|yes|no|none|null|required|\d{1,5})"
 _VALUE = (
     rf"((?!{_SETTING}\b)"
@@ -55,9 +100,15 @@ _VALUES = tuple(
     for before in (
         rf"{_NAME}{_IS}",  # DB_PASSWORD=…, "password": …, --token=…
         rf"(?:^|\s)--?+(?!no-)[\w.-]{{0,40}}{_NAME}[ \t](?!-)",  # --password …
+        # Inside a name, a word tells less: token-service:3f2a9c1 is an image. So the value counts.
+        rf"passw(?:or)?d(?=_){_MORE_WORDS}(?!:\w){_IS}{_NO_SETTING}",
+        rf"{_NAME}{_MORE_WORDS}(?!:\w){_IS}{_NO_SETTING}{_NO_WORDS}",
+        rf"(?:^|\s)--(?!no-)[\w.-]{{0,40}}{_NAME}{_MORE_WORDS}[ \t](?!-){_NO_SETTING}{_NO_WORDS}",
+        rf"""\b(?:requirepass|masterauth)[ \t]{_GAP}(?=["']|\S{{1,256}}+{_GAP}\r?(?m:$))""",
         rf"(?:authorization|cookie){_IS}(?:(?:apikey|basic|bearer|token)[ \t])?+",
         r"\bbearer[ \t](?=[\w.~+/=-]{20})",
-        r"://[^/\s:@]{0,64}:(?=[^/\s@]{1,256}@)",  # postgres://web:…@db
+        # postgres://web:…@db, but not the port in http://web:80/a@b.
+        r"://[^/\s:@\[]{0,64}:(?!\d{1,5}[/?\"',])/?(?=[^\s@]{1,256}@)",
         r"\w:(?=[^\s:@]{1,256}@tcp\()",  # Go's MySQL driver: web:…@tcp(db)
         r"(?:^|\s)(?:-[a-z]{0,4}u|--user)[ =]?[\w.@-]{1,64}:",  # curl -u admin:…
         r"\b(?:password|identified[ \t](?:with[ \t]\w{1,40}[ \t])?by)[ \t](?=['\"])",  # SQL
@@ -69,6 +120,7 @@ _VALUES = tuple(
         ),
     )
 )
+_ELEMENT = re.compile(rf"({_NAME}>)([^\s<][^<\n]{{0,256}}+)(?=</)", re.IGNORECASE)  # XML
 _PRIVATE_KEY = re.compile(
     r"(-----BEGIN [A-Z ]{0,20}PRIVATE KEY(?: BLOCK)?-----"
     r"|LS0tLS1CRUdJTiB(?:QUklWQVRF|SU0EgUFJJ|FQyBQUklW|PUEVOU1NI))"  # The same in base64.
@@ -96,11 +148,16 @@ _REFERENCES = tuple(
     )
 )
 """The names or paths of fields, and their values, that only refer to a secret or count tokens."""
-_SECRET_KEY = re.compile(rf"(?:{_NAME}|^pwd|authorization|cookie)$", re.IGNORECASE)
+_SECRET_KEY = re.compile(
+    rf"(?:{_NAME}(?:{_MORE_WORDS})?|^pwd|authorization|cookie)$", re.IGNORECASE
+)
 _WORD = re.compile(r"[\w./-]*", re.ASCII)
 _URL_HOLDER = re.compile(r"""([\w./-]+)["']?[ \t]?[:=][ \t]?["']?[\w+:]+$""", re.ASCII)
+_TOKEN_HOLDER = re.compile(
+    r"""(?<![\w./-])([\w./-]++)["']?[ \t]?[:=][ \t]?["']?(?:\w++://\S*+)?\Z""", re.ASCII
+)
 _QUOTED_OR_COMMENT = re.compile(r"""'[^'\n]*+'?|"(?:[^"\\\n]|\\.)*+"?|(#[^\n\\]*)""")
-LONGEST_NAME, _LONGEST_PATH = 100, 300
+LONGEST_NAME, _LONGEST_PATH, _LONGEST_URL = 100, 300, 500
 _DOCUMENT_LEVELS = 2
 """A manifest, and a JSON text in it."""
 
@@ -114,9 +171,9 @@ class Password(NamedTuple):
 
 def without_secrets(text: str) -> str:
     """Replace each password or token by ``(hidden)``. In doubt, it hides a value."""
-    for pattern in (*_VALUES, _PRIVATE_KEY):
+    for pattern in (*_VALUES, _ELEMENT, _PRIVATE_KEY):
         text = pattern.sub(rf"\1{HIDDEN}", text)
-    return text
+    return _TOKEN.sub(HIDDEN, text)
 
 
 def passwords_in(value: Any, path: Sequence[str] = ()) -> Iterator[Password]:
@@ -125,10 +182,15 @@ def passwords_in(value: Any, path: Sequence[str] = ()) -> Iterator[Password]:
     for match in _PRIVATE_KEY.finditer(text):
         if not _NO_LITERAL.match(match[2]):
             yield Password(PRIVATE_KEY, match[2])
-    for match in (match for pattern in _VALUES for match in pattern.finditer(text)):
-        password = Password(_name_of(match), match[2].strip(_QUOTES))
-        if not (_NO_LITERAL.match(match[2]) or _is_reference(*password)):
-            yield password
+    reported: set[str] = set()
+    for password in _named_passwords(text):
+        reported.update(match[0] for match in _TOKEN.finditer(password.value))
+        yield password
+    # The fields have the better names, but they lack references and the keys of nested maps.
+    for match in _TOKEN.finditer("\n".join((text, *_strings(value)))):
+        if match[0] not in reported:
+            reported.add(match[0])
+            yield Password(_holder_of(match), match[0])
 
 
 def contains_secret(value: Any, path: Sequence[str] = ()) -> bool:
@@ -138,6 +200,35 @@ def contains_secret(value: Any, path: Sequence[str] = ()) -> bool:
 def comments_in(text: str) -> str:
     """Return the comments of a command or of YAML, which are stored although they mean nothing."""
     return "\n".join(filter(None, _QUOTED_OR_COMMENT.findall(text)))
+
+
+def _named_passwords(text: str) -> Iterator[Password]:
+    for pattern in (*_VALUES, _ELEMENT):
+        for match in pattern.finditer(text):
+            password = Password(_showable(_name_of(match)), match[2].strip(_QUOTES))
+            if not (_NO_LITERAL.match(match[2]) or _is_reference(*password)):
+                yield password
+
+
+def _holder_of(token: re.Match[str]) -> str:
+    """Return the field or variable whose value is a token, or a URL with it."""
+    before = token.string[max(token.start() - _LONGEST_URL, 0) : token.start()]
+    holder = _TOKEN_HOLDER.search(before)
+    return _showable(holder[1])[-LONGEST_NAME:] if holder else _UNNAMED_TOKEN
+
+
+def _showable(name: str) -> str:
+    """Errors repeat the name, so it must not be a token itself."""
+    return _UNNAMED_TOKEN if _TOKEN.search(name) else name
+
+
+def _strings(value: Any) -> Iterator[str]:
+    """Yield the keys and texts of a JSON value as they are written."""
+    if isinstance(value, str):
+        yield value
+    elif isinstance(value, (dict, list, tuple)):
+        for item in value.items() if isinstance(value, dict) else value:
+            yield from _strings(item)
 
 
 def _is_reference(name: str, value: str) -> bool:

@@ -3,13 +3,17 @@
 from __future__ import annotations
 
 import json
+import re
 import shlex
 from typing import Any
 
 import yaml
+from hypothesis import given
+from hypothesis import strategies as st
 
 from countersign.operations.objects.secrets import (
     PRIVATE_KEY,
+    TOKEN_FORMS,
     contains_secret,
     passwords_in,
     without_secrets,
@@ -53,6 +57,19 @@ SECRETS = {
     "AWS_SECRET_ACCESS_KEY=hunter2": "AWS_SECRET_ACCESS_KEY=(hidden)",
     "-----BEGIN OPENSSH PRIVATE KEY-----\nb3BlbnNza\nAAAA-A==\n-----END OPENSSH PRIVATE KEY-----": "-----BEGIN OPENSSH PRIVATE KEY-----(hidden)-----END OPENSSH PRIVATE KEY-----",
     "level=info token=hunter2 msg=ok": "level=info token=(hidden) msg=ok",
+    "DB_PASSWORD_REPLICA=changeme psql": "DB_PASSWORD_REPLICA=(hidden) psql",
+    "PASSWORD2=hunter2": "PASSWORD2=(hidden)",
+    "API_KEY_PROD=hunter2": "API_KEY_PROD=(hidden)",
+    '{"clientSecretOld": "hunter2"}': '{"clientSecretOld": (hidden)}',
+    "db.password.replica: hunter2": "db.password.replica: (hidden)",
+    "tool --token-staging hunter2 -v": "tool --token-staging (hidden) -v",
+    "postgres://web:hunter/2+x@db:5432/shop down": "postgres://web:(hidden) down",
+    "amqp://web:/hunter2+x@queue": "amqp://web:/(hidden)",
+    "user       = web\npassword   = hunter2": "user       = web\npassword   = (hidden)",
+    "password:\t\thunter2": "password:\t\t(hidden)",
+    "port 6379\nrequirepass hunter2\nsave 60": "port 6379\nrequirepass (hidden)\nsave 60",
+    'masterauth  "hunter2 is it"': "masterauth  (hidden)",
+    "<db><password>hunter2; it</password></db>": "<db><password>(hidden)</password></db>",
 }
 
 
@@ -98,11 +115,83 @@ def test_a_password_is_found_and_hidden(text: str) -> None:
         "kubectl get secret web",
         "grep password /etc/x",
         "KEYCLOAK_URL=https://sso AUTHOR=me TOKENIZER=bpe bypass=all",
+        "PASSWORD_FILE=/run/db2 PASSWORD_FILE=db2.txt TOKEN_TTL=1h SECRET_NAME=db2",
+        "secretName: web2-tls, tokenUrl: https://sso/oauth2, AWS_ACCESS_KEY_ID=minio1",
+        "TOKEN_REFRESH=1h30m TOKEN_BUCKET=1000000 SECRET_SCOPE=my-team TOKEN_REVIEW=https://sso",
+        "password_encryption = scram-sha-256",
+        "kubectl set image deploy/web token-service=example/token-service:3f2a9c1",
+        "Deployment shop/password-reset: CrashLoopBackOff",
+        "oci://registry:5000/web@sha256:ab http://[::1]:80/a@b http://web:${PORT}/a@b",
+        "Set requirepass in the file. Use --key <password> or <password></password>.",
+        "npm_config_registry=x task-ant-runner sk_live_... https://hooks.slack.com/services/",
     ],
 )
 def test_everything_else_is_shown(text: str) -> None:
     assert not contains_secret(text)
     assert without_secrets(text) == text
+
+
+def made_up(length: int) -> str:
+    """The end of a token. Secret scanners would report a whole one in this file."""
+    return ("Ab1" * length)[:length]
+
+
+TOKENS = {
+    "Stripe": f"sk_live_{made_up(24)}",
+    "Stripe webhooks": f"whsec_{made_up(32)}",
+    "GitHub": f"ghp_{made_up(36)}",
+    "GitHub, fine-grained": f"github_pat_{made_up(22)}_{made_up(59)}",
+    "GitLab": f"glpat-{made_up(27)}.01.{made_up(9)}",
+    "Slack": f"xoxb-{'1' * 12}-{'2' * 12}-{made_up(24)}",
+    "AWS": f"AKIA{'B2' * 8}",
+    "Google": f"AIza{made_up(35)}",
+    "OpenAI": f"sk-proj-{made_up(120)}",
+    "OpenAI, older": f"sk-{made_up(48)}",
+    "Anthropic": f"sk-ant-api03-{made_up(95)}",
+    "npm": f"npm_{made_up(36)}",
+    "SendGrid": f"SG.{made_up(22)}.{made_up(43)}",
+    "JWT": f"eyJ{made_up(33)}.eyJ{made_up(60)}.{made_up(43)}",
+    "Slack webhook": f"https://hooks.slack.com/services/T{'0' * 8}/B{'0' * 8}/{made_up(24)}",
+    "Discord webhook": f"https://discord.com/api/webhooks/{'1' * 18}/{made_up(68)}",
+    "Teams connector": f"https://a.example/webhookb2/a@b/IncomingWebhook/{made_up(32)}/{made_up(36)}",
+    "Teams workflow": f"https://a.example:443/workflows/{'0' * 200}?sv=1.0&sig={made_up(43)}",
+}
+
+
+@for_each("service", TOKENS)
+def test_a_token_is_recognized_by_its_form_under_any_name(service: str) -> None:
+    token = TOKENS[service]
+    assert "Ab1" not in without_secrets(f"sent {token} twice")
+    assert re.fullmatch(r"sent \S*\(hidden\) twice", without_secrets(f"sent {token} twice"))
+    for action, name in (
+        (f"kubectl set env deploy/web UPSTREAM='{token}'", "UPSTREAM"),
+        (f"kubectl exec web-0 -- notify '{token}'", "token"),
+    ):
+        assert f"add --not-password={name}, or" in secret_problem({"action": action})
+        assert secret_problem({"action": action, "notPasswords": [name]}) is None
+
+
+@given(st.one_of(st.from_regex(re.compile(form, re.ASCII), fullmatch=True) for form in TOKEN_FORMS))
+def test_whatever_has_the_form_of_a_token_is_reported_in_any_place(token: str) -> None:
+    for value in (
+        f"中{token}",
+        {token: {}},
+        {"manifest": f"a: b  # C:\\ {token}"},
+        {"manifest": f"{token}: {{a: b}}"},
+        {"TLS_SECRET": token},
+        f"password=${{A}}/{token}",
+    ):
+        assert contains_secret(value)
+
+
+def test_a_token_is_never_the_name_in_an_error() -> None:
+    token = TOKENS["GitHub"]
+    assert {each.name for each in passwords_in(f"{token}=sk_live_{made_up(24)}")} == {"token"}
+
+
+def test_the_forms_of_tokens_are_short_and_valid_for_re2() -> None:
+    assert len("|".join(TOKEN_FORMS)) <= 500
+    assert not re.search(r"\(\?|[*+?}]\+|\\[1-9]", "|".join(TOKEN_FORMS))
 
 
 TARGET = {"kind": "Deployment", "name": "web"}
@@ -212,6 +301,12 @@ HASH = "ab" * 32
         ("serverCASecret: db-ca", None),
         ("args: [--requirepass, hunter22]", "--requirepass"),
         ("password: '?x9Kq'", "password"),
+        ("env: [{name: DB_PASSWORD_REPLICA, value: '(x9Kq'}]", "DB_PASSWORD_REPLICA"),
+        ("API_TOKEN_EU: 550e8400-e29b-41d4-a716-446655440000", "API_TOKEN_EU"),
+        ("tokenHelp: Ask the team for 1 token", None),
+        ("redis.conf: requirepass hunter22", "requirepass"),
+        ("users.xml: <password>hunter22</password>", "password"),
+        ("users.xml: <password>${DB_PASSWORD}</password>", None),
         ("DSN: web:hunter22@tcp(db:3306)/shop", "web"),
         ("DSN: web:$(PASSWORD)@tcp(db:3306)/shop", None),
         ("STRIPE_SECRET: arn:aws:secretsmanager:eu-west-1:123456789012:secret:stripe", None),
