@@ -6,6 +6,7 @@ therefore keeps only these values.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
@@ -37,6 +38,14 @@ _CONTROLLER_LABELS = frozenset(
 NOT_ENDED = "status.phase!=Succeeded,status.phase!=Failed"
 """A field selector. Finished Jobs can leave more pods behind than a namespace runs."""
 _STARTING = ("ContainerCreating", "PodInitializing")
+_OF_THE_RUNTIME = re.compile(r"(?:Create|Run)ContainerError|StartError|\w+HookError")
+"""The messages of these reasons can quote a command, a variable, or the output of a program."""
+_RUNTIME_CAUSE = re.compile(
+    r"executable file not found in \$PATH|no such file or directory|(?:is|not) a directory"
+    r"|permission denied|operation not permitted|exec format error|argument list too long"
+    r"|read-only file system|no space left on device|no command specified|unable to find user"
+    r"|OOM-killed|context deadline exceeded"
+)
 
 
 class Problem(NamedTuple):
@@ -47,7 +56,8 @@ class Problem(NamedTuple):
 
     @classmethod
     def of(cls, fields: JsonObject) -> Problem:
-        return cls(str(fields.get("reason") or ""), str(fields.get("message") or ""))
+        reason, message = str(fields.get("reason") or ""), str(fields.get("message") or "")
+        return cls(reason, runtime_cause(message) if _OF_THE_RUNTIME.fullmatch(reason) else message)
 
 
 class Exit(NamedTuple):
@@ -283,6 +293,11 @@ def containers_of(live: JsonObject, *, ephemeral: bool = False) -> Iterator[Cont
                 image_id=str(container.get("imageID", "")),
                 is_init=name == lists[0],
             )
+
+
+def runtime_cause(message: str) -> str:
+    """Return only the well-known words in an error of the container runtime; empty without any."""
+    return cause[0] if (cause := _RUNTIME_CAUSE.search(message)) else ""
 
 
 def termination_message(live: JsonObject, container: str) -> str:

@@ -1,6 +1,6 @@
 """Explains why pods are not ready, from their status and from Warning Events.
 
-Texts that a program has written are left out, because they may contain secrets.
+Commands, and texts that a program has written, are left out, because they may contain secrets.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ import structlog
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import part
-from countersign.cluster.pods import Container, Exit, Pod, Problem
+from countersign.cluster.pods import Container, Exit, Pod, Problem, runtime_cause
 from countersign.errors import ApiError
 from countersign.evidence import pod_state
 from countersign.operations.model.workloads import CRASH_LOOP
@@ -26,17 +26,16 @@ log = structlog.get_logger()
 _SELECTED_BY_NAME = 3
 """A field selector takes only one name. For more pods than this, one list of all is cheaper."""
 _MESSAGE_LIMIT = 150
-_PREAMBLE = re.compile(
-    r'^(?:\(combined from similar events\): )?(?:Error creating: pods "[^"]*" is forbidden: )?'
-)
-_WITH_OUTPUT = frozenset({"FailedPostStartHook", "FailedPreStopHook", "ProbeWarning", "Unhealthy"})
+_PREAMBLE = re.compile(r'^Error creating: pods "[^"]*" is forbidden: ')
+_OF_HOOKS = frozenset({"FailedPostStartHook", "FailedPreStopHook"})
+_WITH_OUTPUT = frozenset({"ProbeWarning", "Unhealthy"})
 """Events with these reasons contain the output of a program after a colon."""
 _PROBE_RESULT = re.compile(
     r"(?:connection refused|connection reset by peer|no route to host|i/o timeout"
     r"|context deadline exceeded|HTTP probe failed with statuscode: [0-9]{3})"
 )
 """What the kubelet reports about HTTP, TCP and gRPC probes. Only these words are kept."""
-_REPEATS_STATUS = re.compile(r"Back-off (?:restarting|pulling) .*|Error: \w+", re.DOTALL)
+_REPEATS_STATUS = re.compile(r"Back-off (?:restarting|pulling) .*|Error: .*", re.DOTALL)
 _FAILED_MOUNT, _KILLING = "FailedMount", "Killing"
 _USUAL_MOUNT = timedelta(seconds=3)
 _MISSING_SOURCE = re.compile(r'(?:configmap|secret) "[^"]*" not found|non-existent \w+ key')
@@ -49,10 +48,10 @@ def describe_pod(pod: Pod, warnings: Iterable[JsonObject]) -> str:
     """Describe why a pod is not ready, by its status and, if it adds something, an Event."""
     status, about = symptom(pod), sorted(warnings, key=last_seen, reverse=True)
     latest = next(
-        (e for e in about if not (status and _REPEATS_STATUS.fullmatch(str(e.get("message"))))),
+        (e for e in about if not (status and _REPEATS_STATUS.fullmatch(_message(e)))),
         None,
     )
-    if latest is None or _cause(latest.get("message"))[-_MESSAGE_LIMIT // 2 :] in status:
+    if latest is None or _cause(_message(latest))[-_MESSAGE_LIMIT // 2 :] in status:
         return status or "not ready"
     return ", ".join(filter(None, (status, describe_event(latest))))
 
@@ -166,13 +165,20 @@ def shorten(text: str, limit: int) -> str:
 
 
 def describe_event(event: JsonObject) -> str:
-    """Describe an Event by its reason and message, without the output of any program."""
-    reason, message = str(event.get("reason")), str(event.get("message"))
+    """Describe an Event by its reason and message, without the command or output of a program."""
+    reason, message = str(event.get("reason")), _message(event)
+    # The kubelet passes on the errors of the container runtime after "Error: ".
+    if reason in _OF_HOOKS or (reason == "Failed" and message.startswith("Error: ")):
+        return _join(reason, runtime_cause(message))
     if reason in _WITH_OUTPUT:
         message, _, output = message.partition(":")
         if reason == "Unhealthy" and (result := _PROBE_RESULT.search(output)):
             message = f"{message}: {result[0]}"
     return _join(reason, message)
+
+
+def _message(event: JsonObject) -> str:
+    return str(event.get("message")).removeprefix("(combined from similar events): ")
 
 
 def is_about_workload(event: JsonObject, kind: str, name: str) -> bool:

@@ -113,6 +113,25 @@ async def diagnosis_of(
     )
 
 
+@for_each(
+    ("reason", "message", "shown"),
+    [
+        ("Failed", 'Error: exec: "login hunter2": permission denied', "Failed: permission denied"),
+        ("Failed", "(combined from similar events): Error: bad value A=hunter2", "Failed"),
+        (
+            "FailedPreStopHook",
+            "Exec lifecycle hook ([login hunter2]) failed: no",
+            "FailedPreStopHook",
+        ),
+    ],
+)
+async def test_a_command_that_an_event_quotes_is_left_out(
+    reason: str, message: str, shown: str
+) -> None:
+    events = [event("web-1", message, reason=reason)]
+    assert await diagnosis_of(Readings(pods=[pod("web-1")], events=events)) == f"pod web-1: {shown}"
+
+
 async def test_the_output_of_a_probe_is_left_out() -> None:
     message = "Readiness probe failed: cannot log in as web:hunter2"
     events = [event("web-1", message, reason="Unhealthy")]

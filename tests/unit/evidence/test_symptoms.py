@@ -40,6 +40,7 @@ def waiting(reason: str, message: str | None = None) -> Json:
 
 
 RUNNING = {"running": {"startedAt": "2025-01-01T00:00:00Z"}}
+QUOTE = 'runc create failed: exec: "login hunter2": executable file not found in $PATH: hunter2'
 UNSCHEDULED = {
     "type": "PodScheduled",
     "status": "False",
@@ -84,6 +85,18 @@ CASES: dict[str, tuple[Json, str]] = {
             )
         ),
         "container app: exit code 128 (StartError: OOM-killed)",
+    ),
+    "the runtime quotes the command, and the kubelet appends the log": (
+        pod(container({"terminated": {"exitCode": 128, "reason": "StartError", "message": QUOTE}})),
+        "container app: exit code 128 (StartError: executable file not found in $PATH)",
+    ),
+    "the runtime quotes the command of a waiting container": (
+        pod(container(waiting("RunContainerError", QUOTE))),
+        "container app: RunContainerError: executable file not found in $PATH",
+    ),
+    "the output of a hook": (
+        pod(container(waiting("PostStartHookError", "command 'login hunter2' exited with 1: no"))),
+        "container app: PostStartHookError",
     ),
     "a missing Secret": (
         pod(container(waiting("CreateContainerConfigError", 'secret "db" not found'))),

@@ -91,6 +91,7 @@ NO_SENTENCES = {
     "because it is being terminated",
     "cannot get resource",
     "cannot impersonate",
+    "combined from similar events",
     "denied request",
     "does not contain declared merge key",
     "exceeded quota",
