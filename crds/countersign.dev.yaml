@@ -5772,7 +5772,7 @@ spec:
                       - workload
                   output:
                     type: string
-                    description: The end of what commands and Jobs have printed so far. It moves to status.result.
+                    description: The end of what commands and tests have printed so far. It moves to status.result.
                     maxLength: 8192
                   command:
                     type: object
@@ -6271,7 +6271,8 @@ spec:
                     description: True if other writers had overwritten all changes when the request ended.
                   output:
                     type: string
-                    description: The last part of the output of a command or Job.
+                    description: The last part of the output of a command or test. A Job's log is not
+                      stored.
                     maxLength: 8192
                   command:
                     type: object

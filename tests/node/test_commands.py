@@ -38,20 +38,22 @@ def test_a_silent_command_outlasts_the_heartbeat_of_its_connection(team: Team) -
 
 
 @pytest.mark.parametrize(("exit_code", "phase"), [(0, "Succeeded"), (1, "Failed")])
-def test_a_job_ends_as_its_container_does_and_reports_the_log(
+def test_a_job_ends_as_its_container_does_and_its_log_is_not_stored(
     team: Team, exit_code: int, phase: str
 ) -> None:
     report = cron_job("report")
     report["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"][0] |= {
         "image": "localhost/web:1",
         "command": ["sh", "-c", f"echo $((6 * 7)) rows; exit {exit_code}"],
+        "terminationMessagePolicy": "FallbackToLogsOnError",
     }
     team.create(report)
 
     status = team.executed("report", action="kubectl create job report-1 --from=cronjob/report")
 
     assert status["phase"] == phase, status["message"]
-    assert "42 rows" in status["result"]["output"]
+    assert "42 rows" not in json.dumps(status)
+    assert "42 rows" in team.kubectl("logs", "job/report-1").stdout
 
 
 def _test(command: str, image: str = "localhost/web:1") -> str:

@@ -149,7 +149,9 @@ def suspend_a_cron_job(day):
 @task
 def run_a_cron_job(day):
     day.deploy(report("report"))
-    assert day.change(day.command("Run a CronJob now"))["result"]["output"] == "42 rows"
+    day.approve(key := day.propose(day.command("Run a CronJob now")))
+    assert "output" not in day.succeeded(key)["result"]
+    assert "42 rows" in day.run("olga", f"kubectl countersign show {key}")
 
 
 @task

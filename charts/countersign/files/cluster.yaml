@@ -6840,7 +6840,7 @@ spec:
                     maxItems: 32
                     type: array
                   output:
-                    description: The end of what commands and Jobs have printed so
+                    description: The end of what commands and tests have printed so
                       far. It moves to status.result.
                     maxLength: 8192
                     type: string
@@ -7761,7 +7761,8 @@ spec:
                     maxItems: 32
                     type: array
                   output:
-                    description: The last part of the output of a command or Job.
+                    description: The last part of the output of a command or test.
+                      A Job's log is not stored.
                     maxLength: 8192
                     type: string
                   overwritten:

@@ -170,7 +170,7 @@ class ApprovalRequest(Model):
 
     @property
     def output(self) -> str:
-        """The end of what the request's commands and Jobs have printed so far."""
+        """The end of what the request's commands and tests have printed so far."""
         record = self.status.result or self.status.progress
         return (record and record.output) or ""
 

@@ -289,7 +289,7 @@ class ExecutionProgress(Model):
     )
     output: str | None = Field(
         default=None,
-        description="The end of what commands and Jobs have printed so far. It moves to "
+        description="The end of what commands and tests have printed so far. It moves to "
         "status.result.",
         max_length=OUTPUT_LIMIT,
     )

@@ -330,7 +330,7 @@ class Result(Model):
     )
     output: str | None = Field(
         default=None,
-        description="The last part of the output of a command or Job.",
+        description="The last part of the output of a command or test. A Job's log is not stored.",
         max_length=OUTPUT_LIMIT,
     )
     command: CommandOutput | None = Field(

@@ -12,7 +12,6 @@ from countersign.cluster.connection import Call, pages
 from countersign.cluster.discovery import Discovery
 from countersign.cluster.interface import (
     FIELD_MANAGER,
-    OUTPUT_LIMIT,
     CommandResult,
     JsonObject,
     ObjectPath,
@@ -21,17 +20,16 @@ from countersign.cluster.interface import (
     ServiceAccount,
 )
 from countersign.cluster.kinds import Resource, built_in
+from countersign.cluster.logs import end_of_log
 from countersign.cluster.objects import allowed_operations
 from countersign.cluster.transport.https import HttpsConnection
 from countersign.errors import ApiError, NoAccountError, NotAllowedError
-from countersign.text.untrusted import clip, ending
+from countersign.text.untrusted import clip
 
 _MAX_WATCHES = 48
 """Each watch has its own connection."""
 _PAGE_SIZE = 100
 """Objects. A page of pods then has about 1 MB, and many lists can be read at the same time."""
-_LOG_BYTES = 8 * OUTPUT_LIMIT
-_LOG_LINES = (200, 25, 3, 1)
 
 
 class KubernetesCluster:
@@ -145,19 +143,7 @@ class KubernetesApi:
         )
 
     async def logs(self, path: ObjectPath, container: str | None) -> str:
-        logs = ObjectPath(path.api_version, path.plural, path.namespace, path.name, "log")
-        # The kubelet keeps the first bytes of the last lines. If they do not fit, ask for fewer.
-        for lines in _LOG_LINES:
-            query = (
-                ("tailLines", str(lines)),
-                ("limitBytes", str(_LOG_BYTES)),
-                *((("container", container),) if container else ()),
-            )
-            call = Call("GET", logs.url, account=self.account, query=query)
-            text = await self._connection.text(call)
-            if len(text.encode()) < _LOG_BYTES:
-                return ending(text if lines == _LOG_LINES[0] else f"…\n{text}", OUTPUT_LIMIT)
-        return ending(f"{text}…", OUTPUT_LIMIT)
+        return await end_of_log(self._connection, path, container, self.account)
 
     async def run(
         self,

@@ -338,10 +338,7 @@ class Verifier:
                     await asyncio.sleep(pause)
                     pause = min(_MAX_POLL_SECONDS, pause * 1.5)
         except TimeoutError:
-            late = self._timed_out(self.seen)
-        return await self.step.operation.with_output(
-            self.api, self.step.planned, self.context, late
-        )
+            return self._timed_out(self.seen)
 
     async def _watch_until_result(
         self, outcome: Outcome, path: ObjectPath, live: JsonObject

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Any, Literal
 
 from pydantic import Field, SerializerFunctionWrapHandler, model_serializer
@@ -14,9 +15,11 @@ from countersign.api.phase import Phase
 from countersign.api.playbook import Playbook, PlaybookState
 from countersign.api.step_states import StepState
 from countersign.client.proposals import Proposal
+from countersign.client.targets.job_logs import JobLog
 from countersign.client.waiting import message_of
 from countersign.cluster.interface import OUTPUT_LIMIT
 from countersign.evidence.outcome import outcome_of
+from countersign.i18n.language import ENGLISH
 from countersign.mcp.denials import denial_message
 from countersign.operations.model.change import Change
 from countersign.operations.model.plan import Plan, PlanStep
@@ -26,7 +29,7 @@ from countersign.policy.explain import Explanation
 from countersign.schema.models import LeanModel, Time
 from countersign.stores.records import KnowledgeEntry
 from countersign.text.suggestions import cluster_name
-from countersign.text.untrusted import clip, visible
+from countersign.text.untrusted import clip, ending, visible
 from countersign.view.blocks import block_sentences
 from countersign.view.model import RequestView, StepView
 from countersign.view.offers import APPROVE, advised_undo
@@ -259,6 +262,16 @@ def progress(request: ApprovalRequest, page: str | None) -> RequestAnswer:
         )
     reason = Quote(written_by=answer.reason.written_by)
     return answer.model_copy(update={"plan": plan, "reason": reason})
+
+
+def with_logs(answer: RequestAnswer, logs: Sequence[JobLog]) -> RequestAnswer:
+    """Add the logs of a request's Jobs, which were read as the agent, or a note why not."""
+    output = answer.output
+    if texts := [ending(log.text, _MAX_TEXT) for log in logs if log.text]:
+        whole = "\n".join([output.text, *texts] if output else texts)
+        output = Quote(written_by="the command", text=whole)
+    missing = "\n".join(ENGLISH.word(log.why_missing) for log in logs if log.why_missing)
+    return answer.model_copy(update={"output": output, "note": missing})
 
 
 def failure_message(request: ApprovalRequest) -> str:

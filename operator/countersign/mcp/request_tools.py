@@ -24,7 +24,7 @@ from countersign.client.goal import Goal
 from countersign.client.playbooks import Repair
 from countersign.client.proposing import contexts, left_out
 from countersign.client.records.text_search import mentions
-from countersign.client.targets import origins
+from countersign.client.targets import job_logs, origins
 from countersign.client.transport.decoding import is_listed_command, read, read_or_none
 from countersign.cluster.interface import JsonObject
 from countersign.mcp import answers
@@ -278,12 +278,14 @@ class RequestTools(Tools):
         if request.is_listed_command:
             request = await _after(client, request, Goal.END, 2 * _MOMENT)
         answer = await self._details(client, request, brief=brief)
-        return answer.model_copy(update={"note": answers.repeated(proposal)})
+        note = " ".join(filter(None, (answers.repeated(proposal), answer.note)))
+        return answer.model_copy(update={"note": note})
 
     async def _details(
         self, client: Client, request: ApprovalRequest, *, brief: bool = False
     ) -> RequestAnswer:
         answer = answers.details(request, self._page.of(request), brief=brief)
+        answer = answers.with_logs(answer, await job_logs.read(client, request))
         found = await origins.read(client, request)
         return answer.model_copy(update={"in_git": answers.in_git(request, found)})
 
@@ -291,7 +293,8 @@ class RequestTools(Tools):
         self, client: Client, request: ApprovalRequest, *, brief: bool
     ) -> RequestAnswer:
         if brief:
-            return answers.progress(request, self._page.of(request))
+            answer = answers.progress(request, self._page.of(request))
+            return answers.with_logs(answer, await job_logs.read(client, request))
         return await self._details(client, request)
 
     async def cancel_request(

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
@@ -26,7 +25,6 @@ from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason, Risk
 from countersign.operations.model.roles import Role
 from countersign.operations.objects.conventions import job_progress
-from countersign.operations.objects.job_output import with_job_output
 from countersign.operations.objects.secrets import without_secrets
 from countersign.text.quoting import command_text
 from countersign.text.untrusted import clip
@@ -86,7 +84,8 @@ class RunJob(Operation):
     verbs = ()
     writes_fields = is_deletion = False
     other_permissions = (
-        *("create jobs.batch", "get jobs.batch", "patch jobs.batch", "get pods/log"),
+        *("create jobs.batch", "get jobs.batch", "patch jobs.batch"),
+        "get pods/log",  # Only for tests, which have no role of their own, to report their output.
         # To set the CronJob as owner, where OwnerReferencesPermissionEnforcement is enabled.
         "update cronjobs.batch/finalizers",
     )
@@ -186,7 +185,7 @@ class RunJob(Operation):
     async def poll(
         self, api: Api, planned: PlannedChange, outcome: Outcome, context: StepContext
     ) -> Progress:
-        """Read the Job, and its output when it has ended."""
+        """Read the Job, but not its log, which readers of the request may not be allowed to see."""
         path = await path_of(api, planned.target)
         job = _jobs(path, job_name(self, context))
         try:
@@ -197,24 +196,10 @@ class RunJob(Operation):
             raise
         if outcome.live is not None and live["metadata"]["uid"] != outcome.live["metadata"]["uid"]:
             return _DELETED
-        progress = self.progress(planned, live)
-        if progress.state == "underway":
-            return progress
-        return await with_job_output(api, progress, job, live)
+        return self.progress(planned, live)
 
-    async def with_output(
-        self, api: Api, planned: PlannedChange, context: StepContext, progress: Progress
-    ) -> Progress:
-        """Add what a Job that has not ended has printed so far, if that can be read."""
-        try:
-            path = await path_of(api, planned.target)
-            name = job_name(self, context)
-            job = await _own_job(api, path, name, context)
-        except ApiError:
-            return progress
-        if job is None:
-            return progress
-        return replace(progress, output=(await with_job_output(api, progress, path, job)).output)
+    def started_job(self, context: StepContext) -> str:
+        return job_name(self, context)
 
     async def stop(self, api: Api, planned: PlannedChange, context: StepContext) -> str:
         """Suspend the Job, which ends its pods."""

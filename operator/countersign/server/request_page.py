@@ -15,7 +15,7 @@ from countersign.client.person import Person
 from countersign.client.playbooks import Links
 from countersign.client.records import recent
 from countersign.client.signing import outdated
-from countersign.client.targets import old_values, origins
+from countersign.client.targets import job_logs, old_values, origins
 from countersign.client.transport.decoding import read_or_none
 from countersign.client.transport.gather import gather
 from countersign.client.undo_preview import UndoPreview, preview_undo
@@ -60,12 +60,12 @@ async def request(
     """Render a request's page. ``problem`` is why an action with this ``form`` was rejected."""
     client, me = user.client, user.person
     found, now = await client.request(name), datetime.now(UTC)
-    menu, (links, explained, own), earlier, (running, old, git), undo = await gather(
+    menu, (links, explained, own), earlier, (running, old, git), (undo, logs) = await gather(
         pages.menu(user),
         _requirements(user, found, now),
         _earlier(client, found),
         gather(rollout(client, found), old_values.read(client, found), origins.read(client, found)),
-        _undo(user, found),
+        gather(_undo(user, found), job_logs.read(client, found)),
     )
     view = view_of(found, words.current(), old, git, now)
     offered = offers(found, own.permissions(may_propose=undo is not None))
@@ -103,6 +103,8 @@ async def request(
         approval_effect=_approval_effect(found, explained.explanation, own, me),
         undo=undo,
         running=running,
+        logs=[log for log in logs if log.text],
+        missing_logs=[words.current().word(log.why_missing) for log in logs if log.why_missing],
         is_worse=readings_of(found).is_worse,
         moving=found.phase in MOVING,
         every=_WATCHED_SECONDS if found.phase in MOVING else _CHECKED_SECONDS,

@@ -6,6 +6,7 @@ import json
 
 import pytest
 
+from tests.support.cluster.plugin import People
 from tests.support.cluster.results import detailed_result, evidence
 from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually
@@ -155,12 +156,17 @@ def test_a_job_that_fails_is_a_request_that_failed(team: Team) -> None:
     assert "BackoffLimitExceeded" in detailed_result(team, REQUEST)
 
 
-def test_the_end_of_a_job_s_log_is_kept(team: Team) -> None:
+def test_the_log_of_a_job_is_shown_only_to_users_who_may_read_it(team: Team) -> None:
     team.add(cron_job())
     target = {"kind": "CronJob", "name": "report"}
     status = team.executed(REQUEST, operation={"type": "RunJob", "target": target})
     assert status["phase"] == "Succeeded", status["message"]
-    assert "kwok plays this pod" in status["result"]["output"]
+    assert "kwok plays this pod" not in json.dumps(status)
+    assert "kwok plays this pod" in People(team).kubectl("admin", "show", REQUEST).out
+    team.kubectl("create", "rolebinding", "audit", "--clusterrole=countersign-viewer", "--user=eve")
+    shown = People(team).kubectl("admin", "show", REQUEST, "--as=eve").out
+    assert "kwok plays this pod" not in shown
+    assert "You are not allowed to read the log of Job report-" in shown
     [job] = team.every("Job")
     assert job["metadata"]["name"].startswith("report-")
     owners = [(each["kind"], each["name"]) for each in job["metadata"]["ownerReferences"]]

@@ -36,6 +36,10 @@ class Server:
             raise answer
         return answer
 
+    async def text(self, call: Call) -> Any:
+        """The next answer, which is a text."""
+        return await self.request(call)
+
     def acting_as(self, **user: Any) -> Server:
         """The same server for another user."""
         self.acted_as = user

@@ -1,4 +1,4 @@
-"""RunJob creates one Job per request, finds it again after a crash, and shows its log."""
+"""RunJob creates one Job per request, finds it again after a crash, and stores no log."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from countersign.cluster.interface import OUTPUT_LIMIT, JsonObject, ObjectPath
+from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.errors import ApiError, RejectedError, StaleError, is_transient
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.operation import Polled
@@ -333,59 +333,24 @@ async def test_only_a_job_that_runs_is_suspended_to_stop_it() -> None:
     assert await stop() == ""
 
 
-async def test_a_complete_job_shows_the_end_of_its_log() -> None:
+async def test_the_log_of_a_complete_job_is_not_read() -> None:
     harness = await Harness().planned()
     outcome = await harness.execute(harness.step)
     assert (await harness.round(outcome)).state == "underway"
-    harness.writes("first try", "backup-a", "2026-01-01T00:00:00Z")
-    harness.writes("saved 3 tables\n", "backup-b", "2026-01-01T00:00:09Z")
+    harness.writes("saved 3 tables\n")
     harness.ends()
-    progress = await harness.round(outcome)
-    assert progress == Progress("done", f"Job backup-{SHORT} is complete", "saved 3 tables")
+    assert await harness.round(outcome) == Progress("done", f"Job backup-{SHORT} is complete")
+    assert "logs" not in harness.cluster.calls
 
 
-async def test_a_failed_job_reports_why_and_shows_its_log() -> None:
+async def test_a_failed_job_reports_why_without_its_log() -> None:
     harness = await Harness().planned()
     outcome = await harness.execute(harness.step)
     harness.writes("disk full\n")
     harness.ends("Failed", reason="BackoffLimitExceeded", message="it has failed\x1b[2J too often")
     progress = await harness.round(outcome)
-    assert (progress.state, progress.output) == ("degraded", "disk full")
+    assert (progress.state, progress.output) == ("degraded", "")
     assert "BackoffLimitExceeded: it has failed [2J too often" in progress.message
-
-
-async def test_a_log_that_cannot_be_read_changes_nothing_else() -> None:
-    harness = await Harness().planned()
-    outcome = await harness.execute(harness.step)
-    harness.writes("saved")
-    harness.ends()
-    harness.cluster.faults["logs"].append(forbidden())
-    progress = await harness.round(outcome)
-    assert (progress.state, progress.output) == ("done", "")
-    assert "its log cannot be read: " in progress.message
-    harness.cluster.faults["select"].append(forbidden())
-    assert "its log cannot be read" in (await harness.round(outcome)).message
-
-
-async def test_pods_that_are_gone_have_no_log() -> None:
-    harness = await Harness().planned()
-    outcome = await harness.execute(harness.step)
-    harness.ends()
-    assert "its pods were deleted" in (await harness.round(outcome)).message
-
-
-async def test_a_long_and_hostile_log_is_bounded_and_harmless() -> None:
-    harness = await Harness().planned()
-    outcome = await harness.execute(harness.step)
-    harness.writes(
-        "\x1b]0;owned\x07\u202e" + "x" * 3 * OUTPUT_LIMIT + "\nlast\t\x1b[8mline\u202e\r\n"
-    )
-    harness.ends()
-    output = (await harness.round(outcome)).output
-    assert len(output) <= OUTPUT_LIMIT
-    assert output.startswith("…")
-    assert output.endswith("x\nlast\tline�")
-    assert "\x1b" not in output
 
 
 @for_each("another", [False, True])
@@ -432,20 +397,3 @@ async def test_a_404_on_planning_is_passed_on() -> None:
     harness.cluster.faults["get"].append(not_found())
     with pytest.raises(ApiError):
         await harness.plan()
-
-
-@for_each("where", ["containerStatuses", "initContainerStatuses"])
-async def test_the_log_is_that_of_the_container_that_has_failed(where: str) -> None:
-    harness = await Harness().planned()
-    outcome = await harness.execute(harness.step)
-    harness.writes("helper fine")
-    harness.cluster.written["backup-x", "dump"] = "disk full"
-
-    def fail(live: JsonObject) -> None:
-        live["spec"]["containers"].append({"name": "dump"})
-        failed = {"name": "dump", "state": {"terminated": {"exitCode": 1}}}
-        live["status"].setdefault(where, []).append(failed)
-
-    harness.cluster.change(ObjectPath("v1", "pods", "shop", "backup-x"), fail)
-    harness.ends("Failed")
-    assert (await harness.round(outcome)).output == "disk full"

@@ -11,7 +11,7 @@ from countersign.cluster.objects import has_condition
 from countersign.errors import ApiError, RejectedError
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.plan import PlanStep
-from countersign.operations.objects.job_output import last_pod_of, telling_container
+from countersign.operations.objects.job_pods import last_pod_of, telling_container
 from countersign.schema.notices import Notice
 
 

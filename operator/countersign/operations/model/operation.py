@@ -344,11 +344,9 @@ class Operation(Definition, ABC):
         """End what continues by itself, such as a Job. Returns what was done, empty if nothing."""
         return ""
 
-    async def with_output(
-        self, api: Api, planned: PlannedChange, context: StepContext, progress: Progress
-    ) -> Progress:
-        """Add what its program has printed so far to the progress at a timeout."""
-        return progress
+    def started_job(self, context: StepContext) -> str | None:
+        """The name of the Job that it starts from its target. Clients show the log of that Job."""
+        return None
 
     @abstractmethod
     def progress(self, planned: PlannedChange, live: JsonObject) -> Progress:

@@ -85,7 +85,7 @@ class Outcome:
 
 @dataclass(frozen=True)
 class Progress:
-    """Whether a change is complete, for example a rollout; ``output`` is what a Job has printed.
+    """Whether a change is complete, for example a rollout; ``output`` is what a test has printed.
 
     ``unverified``: the change is applied, and the target cannot show whether it has taken effect.
     ``reverted``: an old value is back. ``superseded``: another change has interrupted it.

@@ -55,10 +55,11 @@ async def show_plan(
 async def print_plan(client: Client, request: ApprovalRequest, screen: Screen) -> None:
     """Print the whole plan of a request, its state, and what its requester can do next."""
     from countersign.cli.plugin.output.details import brief
-    from countersign.client.targets import old_values
+    from countersign.client.targets import job_logs, old_values
 
     old = await old_values.read(client, request)
-    screen.print_lines(brief(request, datetime.now(UTC), old))
+    logs = await job_logs.read(client, request)
+    screen.print_lines(brief(request, datetime.now(UTC), old, logs))
     await advise_on_call(client, request, screen)
 
 

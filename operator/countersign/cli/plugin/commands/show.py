@@ -32,18 +32,21 @@ async def show(name: Name, where: ClusterOptions, output: OutputOptions) -> None
         response = await send(client.get(name))
         from countersign.cli.plugin.output.details import details
         from countersign.client import playbooks
-        from countersign.client.targets import old_values, origins
+        from countersign.client.targets import job_logs, old_values, origins
 
         request = read(await response)
-        links, old, git, (objection, changed, may) = await gather(
+        links, (old, git, logs), (objection, changed, may) = await gather(
             playbooks.read_links(client, request),
-            old_values.read(client, request),
-            origins.read(client, request),
+            gather(
+                old_values.read(client, request),
+                origins.read(client, request),
+                job_logs.read(client, request),
+            ),
             _for_user(client, request),
         )
     now, wide = datetime.now(UTC), output.output == "wide"
     Screen().print_lines(
-        details(request, now, links, objection, changed, old, git, may=may, wide=wide)
+        details(request, now, links, objection, changed, old, git, logs=logs, may=may, wide=wide)
     )
 
 

@@ -29,6 +29,7 @@ from countersign.cli.plugin.output.plans import net_lines, plan_lines, setback_l
 from countersign.cli.plugin.output.result import detail_lines, result_lines
 from countersign.client.api import command_on
 from countersign.client.playbooks import Links, links_of
+from countersign.client.targets.job_logs import JobLog
 from countersign.client.times import age, timestamp
 from countersign.client.waiting import is_unseen, message_of, state_of
 from countersign.i18n.language import ENGLISH
@@ -73,6 +74,7 @@ def details(  # noqa: PLR0913 - what was read with the user's permissions
     old_values: OldValues | None = None,
     origins: Sequence[Origin] = (),
     *,
+    logs: Sequence[JobLog] = (),
     may: Permissions = ANYONE,
     wide: bool = True,
 ) -> Iterator[Line]:
@@ -90,7 +92,7 @@ def details(  # noqa: PLR0913 - what was read with the user's permissions
     yield from notice(known)
     yield from signatures(request)
     yield from _review(request)
-    yield from _output(request)
+    yield from _output(request, logs)
     if links is not None and links.draft is not None:
         yield draft_line(links.draft)
     if wide:
@@ -111,14 +113,17 @@ def details(  # noqa: PLR0913 - what was read with the user's permissions
 
 
 def brief(
-    request: ApprovalRequest, now: datetime, old_values: OldValues | None = None
+    request: ApprovalRequest,
+    now: datetime,
+    old_values: OldValues | None = None,
+    logs: Sequence[JobLog] = (),
 ) -> Iterator[Line]:
     """Yield the lines after ``propose``: the plan, the result, and who has to approve."""
     view = view_of(request, old_values=old_values, now=now)
     yield from _top(request, view, now)
     yield from _risk(request, view, "  Risk") if view.shows_risk else ()
     yield from plan_lines(view)
-    yield from _output(request)
+    yield from _output(request, logs)
     if needs := needed_approvals(request):
         command = suggested(f"show {request.key}", for_anyone=True)
         yield from _paragraph(
@@ -367,12 +372,21 @@ def _signature(each: ApprovalView) -> Line:
     )
 
 
-def _output(request: ApprovalRequest) -> Iterator[Line]:
-    """What commands and Jobs have printed."""
+def _output(request: ApprovalRequest, logs: Sequence[JobLog]) -> Iterator[Line]:
+    """What commands, tests and Jobs have printed."""
     if request.output:
-        yield line()
-        yield line(("Output", "bold"))
-        yield from (line("  | ", text) for text in request.output.splitlines())
+        yield from _printed("Output", request.output)
+    for log in logs:
+        if log.why_missing is None:
+            yield from _printed(f"Log of Job {log.job}", log.text)
+        else:
+            yield from (line(), line(ENGLISH.word(log.why_missing)))
+
+
+def _printed(heading: str, output: str) -> Iterator[Line]:
+    yield line()
+    yield line((heading, "bold"))
+    yield from (line("  | ", text) for text in output.splitlines())
 
 
 def draft_line(playbook: Playbook) -> Line:
