@@ -6640,7 +6640,7 @@ spec:
               undo:
                 type: object
                 description: The operation that reverts a plan with one step, if there is one. Absent
-                  if it needs the saved values of a ConfigMap. For its fields, see spec.operation.
+                  if it needs saved values. For its fields, see spec.operation.
                 properties:
                   type:
                     type: string
@@ -7096,8 +7096,8 @@ spec:
                 maxLength: 63
               oldValues:
                 type: object
-                description: When the saved values of ConfigMaps expire. Absent until the request has
-                  ended, and if they do not expire.
+                description: When the copies of old values expire. Absent until the request has ended,
+                  and if they do not expire.
                 properties:
                   state:
                     type: string
@@ -7134,6 +7134,13 @@ spec:
                 required:
                 - state
                 - until
+              temporary:
+                type: string
+                description: 'Why the operator deletes the request, unless Argo CD, Flux or Helm manages
+                  it: DryRun a day after its end, and Password after ten minutes.'
+                enum:
+                - DryRun
+                - Password
               undoneBy:
                 type: string
                 description: Name of the request that undid this one, or of the last one if there were
@@ -7212,6 +7219,7 @@ spec:
     - jsonPath: .status.approval.listedCommand
     - jsonPath: .status.memory.state
     - jsonPath: .status.observedGeneration
+    - jsonPath: .status.temporary
     additionalPrinterColumns:
     - name: Phase
       type: string

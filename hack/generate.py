@@ -37,6 +37,7 @@ from countersign.server.settings import ServerSettings
 from countersign.settings import Settings
 from devcluster.argocd import customization
 from devcluster.system.tools import find_tool
+from hack import password_policy
 from hack.reference import api, chart_values, commands, labels, operations, stages
 
 ROOT = Path(__file__).parents[1]
@@ -65,6 +66,7 @@ def generated() -> Iterator[tuple[str, str]]:
     yield "manifests/cluster/executors.yaml", executors()
     yield "manifests/argocd/argocd-cm.yaml", customization.config_map()
     yield _HOLD_POLICY, hold_policy()
+    yield password_policy.POLICY, password_policy.password_policy(ROOT)
     for name in _NAME_THE_VERSION:
         yield name, versioned((ROOT / name).read_text("utf-8"))
     # The package builds its CRDs from the models.

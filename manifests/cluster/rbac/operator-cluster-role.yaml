@@ -10,12 +10,12 @@ metadata:
   labels:
     app.kubernetes.io/component: operator
 rules:
-# No create and no delete. It patches one annotation, which identifies copies of a request, and the owner
-# of kubectl's annotation in managedFields. Approving and canceling require
-# other permissions, which it does not have.
+# No create. It patches one annotation, which identifies copies of a request, and the owner of kubectl's annotation in
+# managedFields. Approving and canceling require other permissions, which it does not have. The admission policy
+# `countersign-deletion` limits `delete` to finished dry runs, and to requests that were rejected for a password.
 - apiGroups: [countersign.dev]
   resources: [approvalrequests]
-  verbs: [get, list, watch, patch]
+  verbs: [get, list, watch, patch, delete]
 # The admission policy `countersign-status` checks the verb `operate`, because roles with `resources: ["*"]`
 # and ordinary verbs would otherwise allow writing the status.
 - apiGroups: [countersign.dev]

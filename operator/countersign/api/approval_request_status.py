@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
+from typing import Literal
 
 from pydantic import ConfigDict, Field
 
@@ -41,6 +42,7 @@ from countersign.schema.models import LeanModel, Model, Time, rule, schema
 MAX_BLOCKS = 16
 OLD_VALUES_STATE = "status.oldValues.state"
 MEMORY_STATE = "status.memory.state"
+TEMPORARY = "status.temporary"
 OBSERVED_GENERATION = "status.observedGeneration"
 UNOBSERVED = -1
 """The CRD's default for that field. No object has this generation, so tools wait."""
@@ -327,7 +329,7 @@ class ApprovalRequestStatus(Model):
     undo: Operation | None = Field(
         default=None,
         description="The operation that reverts a plan with one step, if there is one. Absent if "
-        "it needs the saved values of a ConfigMap.",
+        "it needs saved values.",
     )
     undone_operation: str | None = Field(
         default=None,
@@ -337,13 +339,18 @@ class ApprovalRequestStatus(Model):
     )
     old_values: OldValuesStatus | None = Field(
         default=None,
-        description="When the saved values of ConfigMaps expire. Absent until the request has "
+        description="When the copies of old values expire. Absent until the request has "
         "ended, and if they do not expire.",
     )
     memory: Memory | None = Field(
         default=None,
         description="Set if values of the request were taken back, if it took back others, or if "
         "it has succeeded with such values. New plans of its namespace are compared with it.",
+    )
+    temporary: Literal["DryRun", "Password"] | None = Field(
+        default=None,
+        description="Why the operator deletes the request, unless Argo CD, Flux or Helm manages "
+        "it: DryRun a day after its end, and Password after ten minutes.",
     )
     undone_by: str | None = Field(
         default=None,

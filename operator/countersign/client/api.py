@@ -28,7 +28,7 @@ from countersign.client.transport.decoding import (
     read_as,
     readable,
 )
-from countersign.cluster.connection import Call, Connection, selecting
+from countersign.cluster.connection import METADATA_ONLY, Call, Connection, selecting
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import part
 from countersign.cluster.transport.connecting import connect_as_user
@@ -169,7 +169,7 @@ class Client:
 
     async def version(self, namespace: str | None) -> str:
         """The present version of the list of requests, from which changes can be watched."""
-        call = Call("GET", _url(namespace), query=(("limit", "1"),), accept=listing.METADATA_ONLY)
+        call = Call("GET", _url(namespace), query=(("limit", "1"),), accept=METADATA_ONLY)
         return str(part(await self.connection.request(call), "metadata").get("resourceVersion"))
 
     def watch(

@@ -33,6 +33,7 @@ from countersign.errors import ApiError, ExpiredListError, is_transient
 from countersign.schema.resources import REQUEST_EXTRA
 from countersign.timing.clock import ServerClock
 
+METADATA_ONLY = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"
 _MAX_CONCURRENT = 48
 """Limit of concurrent requests, because each TLS connection takes about 300 KB. Watches and
 commands are not counted: they stay open, and their callers limit them."""

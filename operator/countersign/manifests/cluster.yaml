@@ -1076,6 +1076,7 @@ rules:
   - list
   - watch
   - patch
+  - delete
 - apiGroups:
   - countersign.dev
   resources:
@@ -1979,6 +1980,10 @@ spec:
       - approvalrequests
       scope: Namespaced
   validations:
+  - expression: dyn(variables).isTemporary || !dyn(variables).isOperator
+    message: The operator can delete only finished dry runs, and requests that it
+      has rejected for a password.
+    reason: Forbidden
   - expression: '!(dyn(variables).phase in [''Approved'', ''Executing'']) || has(namespaceObject.metadata.deletionTimestamp)
       || authorizer.group(''countersign.dev'').resource(''approvalrequests'').subresource(''status'')
       .namespace(oldObject.metadata.namespace).name(oldObject.metadata.name).check(''operate'').allowed()'
@@ -1990,6 +1995,16 @@ spec:
   - expression: 'has(oldObject.status) && has(oldObject.status.phase) ? oldObject.status.phase
       : ''Pending'''
     name: phase
+  - expression: request.userInfo.username.startsWith('system:serviceaccount:') &&
+      authorizer.group('countersign.dev').resource('approvalrequests').subresource('status')
+      .namespace(oldObject.metadata.namespace).name(oldObject.metadata.name).check('operate').allowed()
+      && !authorizer.group('countersign.dev').resource('approvalrequests') .namespace(oldObject.metadata.namespace).name(oldObject.metadata.name).check('*').allowed()
+    name: isOperator
+  - expression: 'oldObject.?status.?temporary.hasValue() && oldObject.status.?conditions.orValue([]).exists(c,
+      c.type == ''Ready'') && (oldObject.spec.?dryRun.orValue(false) ? dyn(variables).phase
+      in [''Succeeded'', ''Failed'', ''Denied'', ''Expired'', ''Cancelled''] : dyn(variables).phase
+      == ''Failed'' && !has(oldObject.status.plan))'
+    name: isTemporary
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -2311,6 +2326,99 @@ spec:
     name: caller
   - expression: 'oldObject == null ? ''critical'' : oldObject.?status.?riskLevel.orValue(''critical'')'
     name: risk
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: admission
+    app.kubernetes.io/name: countersign
+    app.kubernetes.io/part-of: countersign
+  name: countersign-passwords
+spec:
+  failurePolicy: Fail
+  matchConditions:
+  - expression: '!object.metadata.?annotations[?''countersign.dev/original''].hasValue()'
+    name: is-no-copy
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+    - apiGroups:
+      - countersign.dev
+      apiVersions:
+      - v1alpha1
+      operations:
+      - CREATE
+      resources:
+      - approvalrequests
+      scope: Namespaced
+  validations:
+  - expression: '!dyn(variables).hasSecretManifest && !dyn(variables).hasSecretCommand
+      && !dyn(variables).hasSecretPatch'
+    message: Secrets cannot be proposed, because anyone who can read requests would
+      see their values. Propose a SealedSecret or ExternalSecret instead (docs/guides/secrets.md).
+  - expression: '!dyn(variables).text.matches("-----BEGIN [A-Z ]*PRIVATE KEY-----(?:\\s|\\\\n)+[A-Za-z0-9+/]{40}")'
+    message: The request contains a private key, which anyone who can read requests
+      would see. Keep it in a Secret.
+  - expression: dyn(variables).isOverruled || !dyn(variables).hasToken
+    message: The request seems to contain a password or token, which anyone who can
+      read requests would see. Read it from a Secret instead, for example through
+      an environment variable. If it is no password, list the name of its field or
+      variable in spec.notPasswords.
+  - expression: dyn(variables).isOverruled || !dyn(variables).hasNamedPassword &&
+      !dyn(variables).text.matches("://[\\w.-]{1,64}:[A-Za-z][\\w.+-]{7,200}@")
+    message: The request seems to contain a password or token, which anyone who can
+      read requests would see. Read it from a Secret instead, for example through
+      an environment variable. If it is no password, list the name of its field or
+      variable in spec.notPasswords.
+  variables:
+  - expression: '[dyn(object.spec)] + dyn(object.spec).?steps.orValue([])'
+    name: steps
+  - expression: dyn(variables).steps.filter(s, has(s.operation)).map(s, s.operation)
+    name: operations
+  - expression: dyn(variables).steps.map(s, s.?action.orValue(''))
+    name: actions
+  - expression: dyn(variables).operations.map(o, o.?apply.?manifest.orValue(''))
+    name: manifests
+  - expression: dyn(variables).operations.map(o, o.?patch.?patch.orValue(''))
+    name: patches
+  - expression: dyn(variables).operations.map(o, o.?setEnv.?set.orValue({})).map(m,
+      m.map(k, k + '=' + m[k]).join('\n'))
+    name: settings
+  - expression: dyn(variables).operations.map(o, o.?exec.?command.orValue([]).join('
+      '))
+    name: commands
+  - expression: ([object.spec.?description.orValue('')] + dyn(variables).actions +
+      dyn(variables).settings + dyn(variables).commands + dyn(variables).patches +
+      dyn(variables).manifests).join('\n---\n')
+    name: whole
+  - expression: 'dyn(variables).whole.size() > 65536 ? dyn(variables).whole.substring(0,
+      65536) : dyn(variables).whole'
+    name: text
+  - expression: object.spec.?notPasswords.orValue([]).size() > 0
+    name: isOverruled
+  - expression: 'dyn(variables).text.contains(''Secret'') && dyn(variables).text.split(''\n---'').exists(d,
+      d.matches("(?m:^kind: [\"'']?Secret[\"'']?\\r?$)|^\\s*\\{[^{}]*(?:\"data\":
+      ?\\{[^{}]*\\},\\s*)?\"?\\bkind\"?: ?\"?Secret\\b") && d.matches("(?:^|[\\s{,''])\"?(?:data|stringData)\"?:\\s*\\{?\\s*[\"'']?[\\w.-]+[\"'']?:
+      ?[\"'']?[^\\s\"'',}]") && !d.matches("\\bnull\\b|: ?~"))'
+    name: hasSecretManifest
+  - expression: 'dyn(variables).actions.exists(a, a.matches("\\bcreate +secret .*--(?:from-literal|docker-password)\\b")
+      || !a.trim().contains(''\n'') && a.matches("\\bpatch +secrets?[ /]") && a.matches("(?:^|[\\s{,''])\"?(?:data|stringData)\"?:\\s*\\{?\\s*[\"'']?[\\w.-]+[\"'']?:
+      ?[\"'']?[^\\s\"'',}]") && !a.matches("\\bnull\\b|: ?~"))'
+    name: hasSecretCommand
+  - expression: 'dyn(variables).operations.map(o, o.?target.?kind.orValue('''') ==
+      ''Secret'' ? o.?patch.?patch.orValue('''') : '''') .exists(p, p.size() < 16384
+      && p.matches("(?:^|[\\s{,''])\"?(?:data|stringData)\"?:\\s*\\{?\\s*[\"'']?[\\w.-]+[\"'']?:
+      ?[\"'']?[^\\s\"'',}]") && !p.matches("\\bnull\\b|: ?~"))'
+    name: hasSecretPatch
+  - expression: dyn(variables).text.matches("\\b([rs]k_(live|test)|whsec|github_pat)_\\w{20}|\\b(gh[oprsu]_|npm_|hf_|sk-)[^\\W_]{32}|\\bsk-(ant|proj|svcacct|admin)-[\\w-]{40}|\\b(gl(pat|dt|rt|ptt)-|xox[abeprs]-\\d|xapp-\\d|GOCSPX-)[\\w-]{20}|\\bAIza[\\w-]{35}|\\bA[KS]IA[A-Z\\d]{16}\\b|\\bSG\\.[\\w-]{22}\\.[\\w-]{43}|\\beyJ[\\w-]{8,250}\\.eyJ|hooks\\.slack\\.com/\\w+/T[\\w/]{30}|discord(app)?\\.com/api/webhooks/\\d+/[\\w-]{40}|/IncomingWebhook/\\w{32}|\\bsig=[\\w%-]{40}")
+    name: hasToken
+  - expression: 'dyn(variables).text.matches("(?i)(?:passw(?:or)?d|passphrase|token|(?:access|api|secret)[-_]?key)(?:=|[\"'']?,?\\s+\"?value\"?:
+      ?|\",\"value\":)[\"'']?[A-Za-z0-9][\\w+-]{5,38}(?:[\\s\"'',}]|$)") && !dyn(variables).text.matches("(?i)(?:passw(?:or)?d|passphrase|token|(?:access|api|secret)[-_]?key)(?:=|[\"'']?,?\\s+\"?value\"?:
+      ?|\",\"value\":)[\"'']?(?:(?:true|false|yes|no|none|null|required|\\d{1,5})|\\d+)\\b")'
+    name: hasNamedPassword
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -3083,7 +3191,7 @@ spec:
   - expression: dyn(variables).owners == dyn(variables).ownersBefore || dyn(variables).mayDelete
     messageExpression: '''A request is deleted together with its owners, so changing
       metadata.ownerReferences requires the '' + ''delete verb on approvalrequests,
-      which '' + dyn(variables).caller + '' does not have.'''
+      which '' + dyn(variables).caller + '' does not have for all requests.'''
     reason: Forbidden
   - expression: dyn(variables).leftAlone.all(key, dyn(variables).appliers.all(b, !(key
       in b.fieldsV1['f:spec']['f:signatures']) || dyn(variables).appliersAfter.exists(a,
@@ -3229,7 +3337,14 @@ spec:
   - expression: authorizer.group('').resource('serviceaccounts').namespace(object.metadata.namespace)
       .name(dyn(variables).account).check('use').allowed()
     name: mayUse
+  - expression: request.userInfo.username.startsWith('system:serviceaccount:') &&
+      authorizer.group('countersign.dev').resource('approvalrequests').subresource('status')
+      .namespace(object.metadata.namespace).name(object.metadata.name).check('operate').allowed()
+      && !authorizer.group('countersign.dev').resource('approvalrequests') .namespace(object.metadata.namespace).name(object.metadata.name).check('*').allowed()
+    name: isOperator
   - expression: authorizer.group('countersign.dev').resource('approvalrequests') .namespace(object.metadata.namespace).name(object.metadata.name).check('delete').allowed()
+    name: hasDeleteVerb
+  - expression: dyn(variables).hasDeleteVerb && !dyn(variables).isOperator
     name: mayDelete
   - expression: authorizer.group('countersign.dev').resource('approvalrequests').subresource(dyn(variables).risk)
       .namespace(object.metadata.namespace).name(object.metadata.name).check('break-glass').allowed()
@@ -3279,6 +3394,9 @@ spec:
       == oldObject.metadata.uid'
     messageExpression: '''This status belongs to a deleted object (UID '' + object.status.uid
       + ''), not to the current object with the same name.'''
+  - expression: request.resource.resource != 'approvalrequests' || !has(oldObject.status)
+      || !('plan' in dyn(variables).before) || 'plan' in dyn(variables).after
+    message: status.plan cannot be removed.
   - expression: '!dyn(variables).finished || dyn(variables).changed.size() == 0'
     messageExpression: '''This request has finished, so status.'' + dyn(variables).changed[0]
       + '' cannot be changed.'''
@@ -3302,9 +3420,9 @@ spec:
   - expression: '[''plan'', ''operation'', ''target'', ''riskLevel'', ''undo'', ''undoneOperation'',
       ''policies'', ''requiredSignatures'', ''signed'', ''approval'', ''approvedAt'',
       ''expiresAt'', ''attempts'', ''progress'', ''appliedSteps'', ''result'', ''quorumReachedAt'',
-      ''signatureChecks'', ''denials'', ''message''].filter(f, f in dyn(variables).before
-      ? !(f in dyn(variables).after) || dyn(variables).after[f] != dyn(variables).before[f]
-      : f in dyn(variables).after)'
+      ''signatureChecks'', ''denials'', ''message'', ''temporary''].filter(f, f in
+      dyn(variables).before ? !(f in dyn(variables).after) || dyn(variables).after[f]
+      != dyn(variables).before[f] : f in dyn(variables).after)'
     name: changed
   - expression: '[dyn(variables).before, dyn(variables).after].map(s, has(s.conditions)
       ? s.conditions.filter(c, !(c.type in [''Reverted'', ''Recorded'', ''Ready'',
@@ -3416,6 +3534,19 @@ metadata:
   name: countersign-keeping
 spec:
   policyName: countersign-keeping
+  validationActions:
+  - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: admission
+    app.kubernetes.io/name: countersign
+    app.kubernetes.io/part-of: countersign
+  name: countersign-passwords
+spec:
+  policyName: countersign-passwords
   validationActions:
   - Deny
 ---

@@ -19,6 +19,7 @@ from countersign.api.approval_request_status import (
     MEMORY_STATE,
     OBSERVED_GENERATION,
     OLD_VALUES_STATE,
+    TEMPORARY,
     UNOBSERVED,
 )
 from countersign.api.incident import INCIDENT_PHASE, Incident
@@ -132,6 +133,7 @@ def all_crds() -> list[JsonObject]:
                 f".{LISTED_COMMAND}",
                 f".{MEMORY_STATE}",
                 f".{OBSERVED_GENERATION}",
+                f".{TEMPORARY}",
             ],
         ),
         _crd(ApprovalPolicy, POLICY_PLURAL, _POLICY_COLUMNS, short_names=["apol"], scope="Cluster"),

@@ -25,6 +25,7 @@ from countersign.lifecycle.approval.signature_checks import SignatureChecker
 from countersign.lifecycle.approval.undone_requests import UndoneRequests
 from countersign.lifecycle.followups.expiry import Expiry
 from countersign.lifecycle.followups.outbox import Outbox
+from countersign.lifecycle.followups.temporary_requests import TemporaryRequests
 from countersign.lifecycle.reconciler import Reconciler
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.notifications.bots.follower import Follower
@@ -62,6 +63,7 @@ class Parts:
     index: NamespaceIndex
     storage: StorageWatch
     expiry: Expiry
+    temporary: TemporaryRequests
     store: Store
     outbox: Outbox
     notifier: Notifier | None
@@ -139,6 +141,7 @@ async def assemble(settings: Settings) -> Parts:
         requests=requests,
         incidents=IncidentController(incident_service, retry_after=sweep),
         expiry=Expiry(backends, status_writer, settings.watch_namespaces),
+        temporary=TemporaryRequests(connection, clock, settings.watch_namespaces),
         index=index,
         storage=StorageWatch(connection, meter, store, settings.store, index),
         store=store,

@@ -91,6 +91,7 @@ async def _serve(parts: Parts, stop: asyncio.Event, readiness: Readiness) -> Non
         asyncio.create_task(parts.index.run()),
         asyncio.create_task(parts.storage.run()),
         asyncio.create_task(parts.expiry.run(settings.sweep_seconds)),
+        asyncio.create_task(parts.temporary.run(settings.sweep_seconds)),
         asyncio.create_task(_drain_then_stop(parts, stop, kopf_stop)),
         asyncio.create_task(
             take_over_config_maps(parts.store, parts.connection, settings.namespace)

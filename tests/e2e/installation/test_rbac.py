@@ -284,7 +284,6 @@ class TestOperator:
             ("get", "secrets"),
             ("list", "secrets"),
             ("create", "approvalrequests"),
-            ("delete", "approvalrequests"),
             ("sign-as", "approvalrequests"),
             ("request-as", "approvalrequests"),
             ("create", "incidents"),

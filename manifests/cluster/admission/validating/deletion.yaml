@@ -3,6 +3,9 @@
 #
 # Requests in a namespace that is being deleted are exempt. The garbage collector retries until a request has
 # finished.
+#
+# The operator can delete only what has run nothing: a finished dry run, or a request that has failed without ever
+# having a plan. It must have status.temporary, which countersign-status keeps it from adding after the end.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -25,7 +28,25 @@ spec:
   - name: phase
     expression: >-
       has(oldObject.status) && has(oldObject.status.phase) ? oldObject.status.phase : 'Pending'
+  # The operator has `operate` and `delete`, which together must not allow what they allow an administrator.
+  - name: isOperator
+    expression: >-
+      request.userInfo.username.startsWith('system:serviceaccount:') &&
+      authorizer.group('countersign.dev').resource('approvalrequests').subresource('status')
+      .namespace(oldObject.metadata.namespace).name(oldObject.metadata.name).check('operate').allowed() &&
+      !authorizer.group('countersign.dev').resource('approvalrequests')
+      .namespace(oldObject.metadata.namespace).name(oldObject.metadata.name).check('*').allowed()
+  - name: isTemporary
+    expression: >-
+      oldObject.?status.?temporary.hasValue() &&
+      oldObject.status.?conditions.orValue([]).exists(c, c.type == 'Ready') &&
+      (oldObject.spec.?dryRun.orValue(false)
+      ? dyn(variables).phase in ['Succeeded', 'Failed', 'Denied', 'Expired', 'Cancelled']
+      : dyn(variables).phase == 'Failed' && !has(oldObject.status.plan))
   validations:
+  - expression: dyn(variables).isTemporary || !dyn(variables).isOperator
+    reason: Forbidden
+    message: The operator can delete only finished dry runs, and requests that it has rejected for a password.
   - expression: >-
       !(dyn(variables).phase in ['Approved', 'Executing']) ||
       has(namespaceObject.metadata.deletionTimestamp) ||

@@ -9,6 +9,7 @@ resources:
 - chat-links.yaml
 - status.yaml
 - deletion.yaml
+- passwords.yaml
 - incidents.yaml
 - incident-links.yaml
 - keeping.yaml

@@ -202,10 +202,20 @@ spec:
     expression: >-
       authorizer.group('').resource('serviceaccounts').namespace(object.metadata.namespace)
       .name(dyn(variables).account).check('use').allowed()
-  - name: mayDelete
+  # The operator has `operate` and `delete`, which together must not allow what they allow an administrator.
+  - name: isOperator
+    expression: >-
+      request.userInfo.username.startsWith('system:serviceaccount:') &&
+      authorizer.group('countersign.dev').resource('approvalrequests').subresource('status')
+      .namespace(object.metadata.namespace).name(object.metadata.name).check('operate').allowed() &&
+      !authorizer.group('countersign.dev').resource('approvalrequests')
+      .namespace(object.metadata.namespace).name(object.metadata.name).check('*').allowed()
+  - name: hasDeleteVerb
     expression: >-
       authorizer.group('countersign.dev').resource('approvalrequests')
       .namespace(object.metadata.namespace).name(object.metadata.name).check('delete').allowed()
+  - name: mayDelete
+    expression: dyn(variables).hasDeleteVerb && !dyn(variables).isOperator
   - name: mayBreakGlass
     expression: >-
       authorizer.group('countersign.dev').resource('approvalrequests').subresource(dyn(variables).risk)
@@ -429,7 +439,7 @@ spec:
     reason: Forbidden
     messageExpression: >-
       'A request is deleted together with its owners, so changing metadata.ownerReferences requires the '
-      + 'delete verb on approvalrequests, which ' + dyn(variables).caller + ' does not have.'
+      + 'delete verb on approvalrequests, which ' + dyn(variables).caller + ' does not have for all requests.'
   # Server-side apply removes a signature only if managedFields has its manager. Anyone who may label the
   # request could otherwise clear that.
   - expression: >-

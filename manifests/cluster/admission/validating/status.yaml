@@ -36,7 +36,7 @@ spec:
     expression: >-
       ['plan', 'operation', 'target', 'riskLevel', 'undo', 'undoneOperation', 'policies', 'requiredSignatures',
       'signed', 'approval', 'approvedAt', 'expiresAt', 'attempts', 'progress', 'appliedSteps', 'result',
-      'quorumReachedAt', 'signatureChecks', 'denials', 'message'].filter(f,
+      'quorumReachedAt', 'signatureChecks', 'denials', 'message', 'temporary'].filter(f,
       f in dyn(variables).before
       ? !(f in dyn(variables).after) || dyn(variables).after[f] != dyn(variables).before[f] : f in dyn(variables).after)
   - name: finalConditions
@@ -64,6 +64,11 @@ spec:
     messageExpression: >-
       'This status belongs to a deleted object (UID ' + object.status.uid +
       '), not to the current object with the same name.'
+  # A request without a plan has never run, so countersign-deletion lets the operator delete it.
+  - expression: >-
+      request.resource.resource != 'approvalrequests' || !has(oldObject.status) ||
+      !('plan' in dyn(variables).before) || 'plan' in dyn(variables).after
+    message: status.plan cannot be removed.
   - expression: "!dyn(variables).finished || dyn(variables).changed.size() == 0"
     messageExpression: >-
       'This request has finished, so status.' + dyn(variables).changed[0] + ' cannot be changed.'

@@ -12,8 +12,8 @@ from countersign.client.api import Client
 from countersign.client.errors import ClientError, NotFoundError
 from countersign.client.permitted import PermittedReader
 from countersign.client.transport.gather import gather
-from countersign.client.transport.listing import METADATA_ONLY, pages
-from countersign.cluster.connection import Call
+from countersign.client.transport.listing import pages
+from countersign.cluster.connection import METADATA_ONLY, Call
 from countersign.cluster.discovery import served
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.kinds import BUILT_IN, Resource, built_in

@@ -15,7 +15,7 @@ from countersign.client.releases.runs import Run, subjects_of
 from countersign.client.targets import live_objects
 from countersign.client.transport import listing
 from countersign.client.transport.gather import gather
-from countersign.cluster.connection import Call
+from countersign.cluster.connection import METADATA_ONLY, Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import strings
 from countersign.errors import ApiError
@@ -105,7 +105,7 @@ async def _installed(
 ) -> list[ObjectReference]:
     resource = await live_objects.resource_of(client, kind, None)
     url = ObjectPath(resource.api_version, resource.plural, namespace).url
-    call = Call("GET", url, query=_INSTALLED_BY_HELM, accept=listing.METADATA_ONLY)
+    call = Call("GET", url, query=_INSTALLED_BY_HELM, accept=METADATA_ONLY)
     try:
         pages = listing.pages(client.connection, call)
         items = await listing.newest(pages, lambda item: _helm_release(item) == release, None)

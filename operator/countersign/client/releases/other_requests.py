@@ -16,7 +16,7 @@ from countersign.client.releases.runs import RECENT, Run, objects_of, subjects_i
 from countersign.client.transport import listing
 from countersign.client.transport.decoding import read_or_none
 from countersign.client.transport.gather import gather
-from countersign.cluster.connection import Call
+from countersign.cluster.connection import METADATA_ONLY, Call
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import part, strings
 from countersign.errors import ApiError
@@ -69,7 +69,7 @@ async def older_requests(
     namespace = dry_run.metadata.namespace
     query = (("fieldSelector", f"{in_phases((Phase.SUCCEEDED, Phase.FAILED))},{WITHOUT_COMMANDS}"),)
     url = ObjectPath(API_VERSION, PLURAL, namespace).url
-    call = Call("GET", url, query=query, accept=listing.METADATA_ONLY)
+    call = Call("GET", url, query=query, accept=METADATA_ONLY)
     pages = listing.pages(client.connection, call)
     found = (item["metadata"] for item in await listing.newest(pages, is_wanted, _MOST_OLDER))
     names = (f"{namespace}/{each['name']}" for each in found if each["uid"] not in known)

@@ -9,14 +9,13 @@ from typing import Any
 from countersign.client.errors import NotFoundError
 from countersign.client.transport.gather import gather
 from countersign.cluster import connection as api
-from countersign.cluster.connection import Call, Connection
+from countersign.cluster.connection import METADATA_ONLY, Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import listed, part
 from countersign.errors import ApiError
 from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL, PLAYBOOK_PLURAL, PLURAL
 from countersign.text.suggestions import connection_options, in_cluster, suggested
 
-METADATA_ONLY = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"
 METADATA_OF_ONE = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
 _LIMIT = (("limit", "500"),)
 """The most objects in a response, as kubectl requests them."""

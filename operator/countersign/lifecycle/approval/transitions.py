@@ -22,6 +22,7 @@ from countersign.operations.model.plan import Plan
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.target import Target
 from countersign.operations.model.workloads import OF_RELEASES
+from countersign.parsing.request_secrets import exposed_secret
 from countersign.policy.assessment import Assessment, PolicyContext, assess
 from countersign.policy.decide import delay_notice, objection_notice
 from countersign.policy.decision import Approve, Cancel, Deny, Expire, FinishDryRun, Wait
@@ -42,6 +43,7 @@ _APPROVED_REASONS = {
     ApprovalMode.BREAK_GLASS: "BreakGlass",
 }
 """Reasons of the condition Approved."""
+_WILL_BE_DELETED = "This request is deleted in ten minutes, unless a deployment tool manages it."
 _NO_CHANGE_NOW = " Nothing would change now: cancel the request unless it is meant to run later."
 _TARGET_LIMIT = 512
 _PLANS_WITHOUT_DELAY = 3
@@ -165,6 +167,10 @@ def rejected(
     ``operation`` is None if the action could not be parsed, or if there are several.
     """
     draft = StatusDraft(request, now)
+    draft.fields["temporary"] = "DryRun" if request.spec.dry_run else None
+    # A copy from a backup may be the only record of a request that has run.
+    if request.status.plan is None and not request.is_copy and exposed_secret(request):
+        draft.fields["temporary"], message = "Password", f"{message} {_WILL_BE_DELETED}"
     if operation is not None:
         draft.fields["operation"] = operation.type
         draft.fields["target"] = _target_column(*operation.all_targets)
@@ -359,6 +365,7 @@ def ended_unapproved(
     draft.set(ConditionType.APPROVED, "False", reason, message)
     draft.add_event("decide", "success", reason, message, **actor)
     draft.fields |= _cleared_approval_fields() | {"undo": None}
+    draft.fields["temporary"] = "DryRun" if request.spec.dry_run else None
     return draft.done(message)
 
 

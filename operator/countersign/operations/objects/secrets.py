@@ -45,9 +45,11 @@ here with ``re.ASCII``.
 _TOKEN = re.compile(rf"(?:{'|'.join(TOKEN_FORMS)})(?:\.?[\w%+/=-])*+", re.ASCII)
 _UNNAMED_TOKEN = "token"  # noqa: S105 - it is the name for spec.notPasswords
 
+COMMON_NAMES = r"passw(?:or)?d|passphrase|token|(?:access|api|secret)[-_]?key"
+"""At the end of a name, these need no look at what precedes them. Admission knows them too."""
 _NAME = (
     r"(?=[acemprst])"  # The first letters of all names. This makes the search three times faster.
-    r"(?:passw(?:or)?d|passphrase|(?<![a-z])pass|requirepass|(?<=[_-])pwd|token|credentials?"
+    rf"(?:{COMMON_NAMES}|(?<![a-z])pass|requirepass|(?<=[_-])pwd|credentials?"
     r"|(?<!existing)(?<!\d:)secret"  # The ARN of a secret has the number of an account before it.
     r"|(?:access|account|api|auth|encryption|master|private|secret|shared|signing)[-_]?key(?:_base)?)"
 )
@@ -74,9 +76,9 @@ _NO_SETTING = (
 _NO_WORDS = (
     rf"""(?!\\?["']?(?-i:[A-Z]?[a-z]{{2,16}}+|[A-Z]{{1,12}}+(?![a-z])|[-_./:]){{1,12}}+{_END})"""
 )
-_SETTING = r"(?:true|false|yes|no|none|null|required|\d{1,5})"
+SETTING = r"(?:true|false|yes|no|none|null|required|\d{1,5})"
 _VALUE = (
-    rf"((?!{_SETTING}\b)"
+    rf"((?!{SETTING}\b)"
     r"""(?:"[^"\n]+"|'[^'\n]+'|\\?["']?[^\s"',;&|$/{}()\[\]\\][^\s"',;&|\\]*))"""
 )
 _CLIENTS = (
@@ -131,7 +133,7 @@ _NO_LITERAL = re.compile(
     # A variable, a template, a reference to a store, a setting, a path or a placeholder.
     r"""|[\s\\"']*+(?:(?i:basic|bearer|token) )?(?:"""
     r"""(?:\$\w++)++(?![^\s"'\\/:.])|\$[{(]|`cat\b|\{\{|<%|arn:|op:/|vault:"""
-    rf"""|(?:(?i:{_SETTING})|/[a-z._][\w./-]*|[*{{}}\[\]]*|\(hidden\))[\s\\"']*$)"""
+    rf"""|(?:(?i:{SETTING})|/[a-z._][\w./-]*|[*{{}}\[\]]*|\(hidden\))[\s\\"']*$)"""
 )
 _QUOTES = "\\\"'"
 _OBJECT_NAME = r"[a-z]{1,30}|[a-z0-9]{1,20}(?:[-._/][a-z0-9]{1,20})+"
