@@ -1,7 +1,7 @@
 """The old variables and commands of a workload, as one of its revisions still has them.
 
 Kubernetes keeps earlier pod templates anyway, so restoring from them needs no copy, and no
-permission to create one. docs/contributing/rules/defenses.md lists who gains what.
+permission to create one. docs/contributing/rules/hidden-values.md lists who gains what.
 """
 
 from __future__ import annotations
