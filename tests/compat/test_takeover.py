@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator
 
 import pytest
@@ -81,3 +82,36 @@ def test_each_request_runs_once_and_the_old_operator_runs_no_new_plan(bare, tmp_
     assert team.request("before")["status"] == before
     changes = [team.get("Deployment", name)["metadata"]["generation"] - 1 for name in names]
     assert changes == [1, 1, 1, 0, 1]
+
+
+def test_a_plan_that_shows_what_is_now_hidden_keeps_its_approval(bare, tmp_path):
+    bare.install(released.check_out(tmp_path / "old", released.LATEST) / "manifests/cluster")
+    team = Team.new(bare, account="all")
+    main = {"name": "main", "args": ["--url=https://new"], "env": [{"name": "A", "value": "b"}]}
+    patch = json.dumps({"spec": {"template": {"spec": {"containers": [main]}}}})
+    actions = {
+        "variable": "kubectl set env deployment/variable A=b",
+        "patched": f"kubectl patch deployment/patched -p '{patch}'",
+        "returned": "kubectl rollout undo deployment/returned",
+        "hotfixed": "kubectl set env deployment/hotfixed A=b",
+    }
+    for name in actions:
+        team.deploy(name, replicas=1)
+        for value in ("https://older", f"sk_{'live'}_{'a1' * 12}"):
+            team.kubectl("set", "env", f"deployment/{name}", f"A={value}")
+            team.settled(name)
+
+    with released.operator(bare, released.LATEST):
+        for name, action in actions.items():
+            team.propose(name, action=action)
+            assert "sk_live_" in str(team.planned(name)["plan"])
+
+    bare.install(released.ROOT / "manifests/cluster")
+    bare.start_operator(env=OPERATOR_ENV)
+    team.kubectl("set", "env", "deployment/hotfixed", "A=https://hotfix")
+    for name in actions:
+        team.approve(name)
+    for name in ("variable", "patched", "returned"):
+        status = team.ended(name)
+        assert (status["phase"], status["plan"]["revision"]) == ("Succeeded", 1)
+    assert team.planned("hotfixed", revision=2)["phase"] == "Pending"

@@ -66,12 +66,14 @@ def test_a_secret_is_inaccessible_until_the_account_gets_permission_for_it(team:
 
 
 def test_a_secret_in_a_request_created_with_kubectl_is_reported_as_exposed(team: Team) -> None:
-    manifest = "{apiVersion: v1, kind: Secret, metadata: {name: a}, stringData: {a: sk_live_1}}"
+    # Admission does not recognize a Secret whose kind follows a nested map.
+    manifest = "{apiVersion: v1, metadata: {name: a}, kind: Secret, stringData: {a: sk_live_1}}"
     team.propose(REQUEST, operation={"type": "Apply", "apply": {"manifest": manifest}})
     status = team.ended(REQUEST)
     assert condition(status, "Planned")["reason"] == "Invalid"
     assert "it is exposed and must be replaced." in status["message"]
     assert "sk_live_1" not in str(status)
+    assert status["temporary"] == "Password"
 
 
 def test_a_second_rollback_does_not_bring_back_what_the_first_has_replaced(team: Team) -> None:
