@@ -18,6 +18,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from functools import lru_cache
+from itertools import filterfalse
 from typing import Literal
 
 from countersign.stores.records import LISTED_COMMAND, KnowledgeEntry
@@ -30,7 +31,12 @@ _MIN_STEM_LENGTH = 3
 _MAX_WORD_LENGTH = 64
 """Longer words are hashes, keys or base64, and not indexed."""
 _MAX_QUERY_TERMS = 48
-_KNOWN_PIECES = 1 << 15
+_KNOWN_WORDS = 1 << 15
+_FEW_TERMS = 6
+"""With more, splitting a text is faster than looking for each of them."""
+_ASCII = bytes(range(128))
+_PUNCTUATION = bytes(each for each in _ASCII if not chr(each).isalnum())
+_WITHOUT_PUNCTUATION = bytes.maketrans(_PUNCTUATION, b" " * len(_PUNCTUATION))
 _TITLE_WEIGHT, _TAG_WEIGHT, _CONTENT_WEIGHT = 3, 2, 1
 _CONTAINED_WEIGHT = 0.6
 """The weight of a term that contains the one in the query."""
@@ -90,6 +96,7 @@ def best_ids(entries: Iterable[KnowledgeEntry], query: Query) -> list[str]:
         times[entry.id] = entry.created_at
         for term, weight in indexed_terms(entry, relevant.of).items() if query.text else ():
             index[term][entry.id] = weight
+        relevant.narrow(index)
     if not query.text.strip():
         return heapq.nlargest(query.limit, times, key=times.__getitem__)
     scores = score({term: similar_terms(term, index) for term in query.terms}, index, len(times))
@@ -101,24 +108,35 @@ class _RelevantTerms:
 
     def __init__(self, wanted: Sequence[str]) -> None:
         self._wanted = wanted
-        same = {each for term in wanted for each in same_terms(term)}
-        parts = {each for term in same for each in trigrams(term)}
+        self._same = {each for term in wanted for each in same_terms(term)}
+        parts = {each for term in self._same for each in trigrams(term)}
         self._has_part = re.compile("|".join(map(re.escape, parts))).search
-        self._same = same
-        self._irrelevant: set[str] = set()
-        """Texts without spaces that are known to have no such term."""
-        self._of_piece = lru_cache(maxsize=_KNOWN_PIECES)(self._relevant_in)
+        self._unsure = [term for term in wanted if needs_similar(term, ())]
+        """The terms of the query for which similar ones are needed, unless an entry has them."""
+        self._exact = [each.encode() for each in self._same]
+        self._irrelevant: set[bytes] = set()
+        """Words that are known to have no relevant term."""
+        self._of_word = lru_cache(maxsize=_KNOWN_WORDS)(self._relevant_in)
 
     def of(self, text: str) -> list[str]:
-        if len(self._irrelevant) > _KNOWN_PIECES:  # Most of them are IDs and times.
+        if len(self._irrelevant) > _KNOWN_WORDS:  # Most of them are parts of IDs and times.
             self._irrelevant.clear()
+        spaced = _spaced(text)
+        needs_all = self._unsure or len(self._exact) > _FEW_TERMS
+        words = spaced.split() if needs_all else _words_with(self._exact, spaced)
         found: list[str] = []
-        for piece in {*_pieces(text)} - self._irrelevant:
-            if self._has_part(piece.casefold()) and (relevant := self._of_piece(piece)):
+        for word in filterfalse(self._irrelevant.__contains__, words):
+            piece = word.decode("utf-8", "surrogatepass")
+            if self._has_part(piece.casefold()) and (relevant := self._of_word(piece)):
                 found += relevant
             else:
-                self._irrelevant.add(piece)
+                self._irrelevant.add(word)
         return found
+
+    def narrow(self, vocabulary: Collection[str]) -> None:
+        """Stop looking for similar terms once those of the query are all known to exist."""
+        while self._unsure and not needs_similar(self._unsure[-1], vocabulary):
+            self._unsure.pop()
 
     def _relevant_in(self, piece: str) -> list[str]:
         return [
@@ -127,6 +145,30 @@ class _RelevantTerms:
             if term in self._same
             or (self._has_part(term) and any(_similarity(each, term) for each in self._wanted))
         ]
+
+
+def _spaced(text: str) -> bytes:
+    """Return a text with spaces for the punctuation of ASCII, which no term has, and at its end.
+
+    It is in UTF-8, because one emoji makes ``str.translate`` and ``str.casefold`` slow.
+    """
+    encoded = unicodedata.normalize("NFKC", text).encode("utf-8", "surrogatepass")
+    return encoded.translate(_WITHOUT_PUNCTUATION) + b" "
+
+
+def _words_with(parts: Iterable[bytes], spaced: bytes) -> list[bytes]:
+    """Return at least the words of a spaced text that contain one of the parts, in any case."""
+    if not spaced.isascii():
+        others = spaced.translate(None, _ASCII).decode("utf-8", "surrogatepass")
+        if others != others.casefold():  # ``bytes.lower`` knows neither É nor ß.
+            return spaced.split()
+    lower, words = spaced.lower(), list[bytes]()
+    for part in parts:
+        end = 0
+        while (at := lower.find(part, end)) >= 0:
+            end = lower.index(b" ", at)
+            words.append(spaced[lower.rfind(b" ", 0, at) + 1 : end])
+    return words
 
 
 def score[Key: (str, int)](

@@ -6,6 +6,7 @@ import time
 import unicodedata
 from datetime import timedelta
 from typing import Any
+from unittest.mock import patch
 
 from hypothesis import given
 from hypothesis import strategies as st
@@ -183,6 +184,20 @@ def test_any_text_has_terms_that_can_be_stored(text: str) -> None:
         assert term
         assert not {unicodedata.category(each) for each in term} & {"Cc", "Cs", "Zs"}
         assert not set(term) & set(' "|_*')
+
+
+@given(st.text(st.sampled_from("aAbB1 -_\n❌éÉßİ重啟Ａ…\u0301\u2028")) | st.text())
+def test_an_entry_is_found_by_each_of_its_terms_after_others_have_them_too(text: str) -> None:
+    entries = [entry(number, content=text) for number in range(2)]
+    for term in {each for each in terms(text) if terms(each) == [each]}:
+        assert len(search(entries, Query(term))) == len(entries), term
+
+
+def test_similar_words_are_no_longer_examined_once_the_right_one_is_known() -> None:
+    entries = [entry(number, content=f"zookeeper keeps{number}") for number in range(50)]
+    with patch("countersign.stores.search._similarity", return_value=0.0) as similarity:
+        assert len(search(entries, Query("zookeeper", limit=50))) == len(entries)
+    assert {call.args[1] for call in similarity.call_args_list} == {"keeps0", "keep"}
 
 
 def test_long_texts_are_split_quickly() -> None:
