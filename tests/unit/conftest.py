@@ -10,6 +10,7 @@ import pytest
 import structlog
 
 from countersign.operations.model.operation import OPERATIONS
+from countersign.telemetry.unreadable import forget_warnings
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
@@ -31,6 +32,7 @@ def plain_logs() -> Iterator[None]:
         ],
         cache_logger_on_first_use=False,
     )
+    forget_warnings()
     yield
     structlog.reset_defaults()
     root.handlers[:] = handlers

@@ -7,7 +7,6 @@ from datetime import date, datetime
 from http import HTTPStatus
 from typing import Literal
 
-import structlog
 from pydantic import ValidationError
 
 from countersign.api.approval_request import ApprovalRequest
@@ -35,7 +34,7 @@ from countersign.cluster.objects import part
 from countersign.errors import ApiError
 from countersign.evidence.outcome import status_patch
 from countersign.incidents.firing_label import FIRING, read_label
-from countersign.schema.models import Model, first_problem
+from countersign.schema.models import Model
 from countersign.schema.resources import (
     API_VERSION,
     INCIDENT_PLURAL,
@@ -43,9 +42,8 @@ from countersign.schema.resources import (
     PLAYBOOK_PLURAL,
     PLURAL,
 )
-from countersign.text.untrusted import clip
+from countersign.telemetry.unreadable import warn_unreadable_item
 
-log = structlog.get_logger()
 _PLURALS: Mapping[type[Model], str] = {
     ApprovalRequest: PLURAL,
     Incident: INCIDENT_PLURAL,
@@ -169,7 +167,7 @@ class IncidentRepository:
     ) -> list[Readable]:
         path = _path(model, namespace)
         answer = await self._connection.request(Call("GET", path.url, query=query))
-        found = (_parse(model, path, each) for each in answer.get("items") or [])
+        found = (_parse(model, each) for each in answer.get("items") or [])
         return [each for each in found if each is not None]
 
     async def _read[Readable: (ApprovalRequest, Incident, Playbook)](
@@ -182,7 +180,7 @@ class IncidentRepository:
             if error.not_found:
                 return None
             raise
-        return _parse(model, path, answer)
+        return _parse(model, answer)
 
     async def _write[Writable: (ApprovalRequest, Incident, Playbook)](
         self, written: Writable, field: Literal["spec", "status"], changes: JsonObject
@@ -198,16 +196,12 @@ class IncidentRepository:
 
 
 def _parse[Readable: (ApprovalRequest, Incident, Playbook)](
-    model: type[Readable], path: ObjectPath, answer: JsonObject
+    model: type[Readable], answer: JsonObject
 ) -> Readable | None:
     try:
         return model.model_validate(answer)
     except ValidationError as error:
-        log.warning(
-            "an invalid object is ignored",
-            object=f"{path.plural} {path.namespace}/{path.name}",
-            why=clip(first_problem(error)),
-        )
+        warn_unreadable_item(model.__name__, answer, error)
         return None
 
 

@@ -33,6 +33,7 @@ from countersign.runtime.tracked import TrackedRequest
 from countersign.runtime.unanswered import UnansweredRequests
 from countersign.runtime.workqueue import WorkQueue
 from countersign.schema.models import first_problem
+from countersign.telemetry.unreadable import warn_unreadable_item
 from countersign.text.untrusted import clip_before
 from countersign.timing.clock import Clock
 from countersign.timing.limiter import KeyedLimiter
@@ -213,9 +214,8 @@ class RequestController:
             return ApprovalRequest.model_validate(latest)
         except ValidationError as error:
             unreadable = _Unreadable(Metadata.model_validate(latest["metadata"]))
-            problem = first_problem(error)
-            log.warning("request cannot be read", uid=unreadable.metadata.uid, problem=problem)
-            note = clip_before(problem, _LEFT_ALONE)
+            warn_unreadable_item("ApprovalRequest", latest, error)
+            note = clip_before(first_problem(error), _LEFT_ALONE)
             await self._outbox.post_events(
                 unreadable, EventDraft("unreadable", "Warning", "Unreadable", note)
             )
@@ -286,7 +286,9 @@ def _mentions_exec(body: Mapping[str, Any] | None) -> bool:
 def _parse_or_none(body: Mapping[str, Any]) -> ApprovalRequest | None:
     try:
         return ApprovalRequest.model_validate(body)
-    except ValidationError:
+    except ValidationError as error:
+        if body:
+            warn_unreadable_item("ApprovalRequest", body, error)
         return None
 
 

@@ -5,17 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-import structlog
 from pydantic import ValidationError
 
 from countersign.api.incident import Incident
 from countersign.incidents.service import IncidentService
 from countersign.runtime.workqueue import WorkQueue
-from countersign.schema.models import first_problem
-from countersign.text.untrusted import clip
+from countersign.telemetry.unreadable import warn_unreadable
 from countersign.timing.limiter import KeyedLimiter
 
-log = structlog.get_logger()
 _MAX_CONCURRENT, _MAX_PER_NAMESPACE = 16, 4
 
 
@@ -51,7 +48,6 @@ class IncidentController:
             try:
                 incident = Incident.model_validate(body)
             except ValidationError as error:
-                why = clip(first_problem(error))
-                log.warning("incident cannot be read", incident=key, why=why)
+                warn_unreadable("Incident", key, error)
                 return
             await self._incident_service.reconcile(incident)

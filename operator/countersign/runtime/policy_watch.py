@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Coroutine, Iterable, Sequence
-from contextlib import suppress
 from datetime import timedelta
 from http import HTTPStatus
 
@@ -23,6 +22,7 @@ from countersign.policy.approval_policy import POLICY_PLURAL
 from countersign.policy.facts import history_selectors
 from countersign.runtime.policy_status import PolicyStatuses, WriteStatus
 from countersign.schema.resources import API_VERSION, INSTALL_COMMAND, PLURAL
+from countersign.telemetry.unreadable import warn_unreadable_item
 from countersign.timing.clock import Clock
 
 log = structlog.get_logger()
@@ -160,8 +160,10 @@ class PolicyWatch:
         path = ObjectPath(API_VERSION, PLURAL, namespace)
         async for page in pages(self._connection, selecting(path.url, *fields)):
             for item in listed(page, "items"):
-                with suppress(ValidationError):  # The operator cannot have approved it.
+                try:
                     self._policy_cache.add_request(ApprovalRequest.model_validate(item))
+                except ValidationError as error:  # Rate limits and cooldowns do not count it.
+                    warn_unreadable_item("ApprovalRequest", item, error)
                 await asyncio.sleep(0)  # A whole page would hold up other requests for a second.
 
 

@@ -4,18 +4,17 @@ from __future__ import annotations
 
 import hashlib
 import json
-import logging
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from functools import cache
 from typing import Literal, Protocol
 
 from pydantic import Field, ValidationError
 
 from countersign.api.status import TimelineEvent
 from countersign.schema.models import Model, Time
+from countersign.telemetry.unreadable import warn_unreadable
 
 Disposition = Literal["human_approved", "auto_executed"]
 SPANS = {
@@ -28,8 +27,8 @@ _SURROGATE = re.compile("[\ud800-\udfff]")
 _KEY_LIMIT = 253
 _DIGEST_LENGTH = 24
 _DIGEST_PREFIX = "sha256:"
-_LOG = logging.getLogger(__name__)
-"""Not structlog, which the plugin does not set up: it would write to standard output."""
+RECORD = "Knowledge record"
+"""What warnings call anything that a store has."""
 
 
 NOT_EXECUTED = "not_executed"
@@ -181,22 +180,13 @@ def encode(model: Model, *, ascii_only: bool = False) -> str:
     return json.dumps(json.loads(text), sort_keys=True) if ascii_only else text
 
 
-def decode[AnyModel: Model](model: type[AnyModel], text: str) -> AnyModel | None:
-    """Parse a record. Returns None if this version cannot read it."""
+def decode[AnyModel: Model](model: type[AnyModel], key: str, text: str) -> AnyModel | None:
+    """Parse a record. If this version cannot read it, log its ``key``, and return None."""
     try:
         return model.model_validate_json(text)
-    except ValidationError:
-        warn_unreadable()
+    except ValidationError as error:
+        warn_unreadable(RECORD, key, error)
         return None
-
-
-@cache
-def warn_unreadable() -> None:
-    """Log that some records cannot be read, but only once: every search may find them again."""
-    _LOG.warning(
-        "The knowledge base has records that this version cannot read, probably from a later "
-        "version. They are kept, but omitted from results."
-    )
 
 
 def content_hash(model: Model) -> str:

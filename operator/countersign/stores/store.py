@@ -54,6 +54,10 @@ class Store(ABC):
         """Return when the oldest execution finished; None if there is none."""
 
     @abstractmethod
+    async def count_unreadable(self) -> int:
+        """Read everything in small pieces, and count the records of which a part is unreadable."""
+
+    @abstractmethod
     async def add_occurrence(self, occurrence: Occurrence) -> None:
         """Insert or replace an occurrence of an anomaly."""
 

@@ -8,9 +8,10 @@ from typing import Literal
 import pytest
 
 from countersign.api.status import TimelineEvent
-from countersign.stores.records import Execution, ExecutionFilter, KnowledgeEntry, warn_unreadable
+from countersign.stores.records import Execution, ExecutionFilter, KnowledgeEntry
 from countersign.stores.search import Query
 from countersign.stores.store import Store
+from countersign.telemetry.unreadable import forget_warnings
 from tests.support.fakes.memory_store import MemoryStore
 from tests.support.objects.store_records import entry, execution, happening, uid
 
@@ -61,11 +62,17 @@ async def test_one_of_a_later_version_is_missing_by_itself(mixed: Store) -> None
     assert await mixed.timeline(uid(1)) == []
 
 
-async def test_the_log_reports_once_that_records_are_missing(
+async def test_the_log_names_each_missing_record_once(
     mixed: Store, caplog: pytest.LogCaptureFixture
 ) -> None:
-    warn_unreadable.cache_clear()
+    forget_warnings()
     for _ in range(2):
-        await mixed.latest(50)
-    [record] = caplog.records
-    assert "cannot read" in record.getMessage()
+        await mixed.get(uid(1))
+    [message] = caplog.messages
+    assert message.startswith(f"Knowledge record {uid(1)} cannot be read")
+
+
+async def test_a_record_counts_once_however_many_of_its_parts_are_unreadable(mixed: Store) -> None:
+    assert await mixed.count_unreadable() == len(UNREADABLE)
+    await mixed.add_events(uid(0), [LaterEvent(**happening(0).model_dump(exclude={"type"}))])
+    assert await mixed.count_unreadable() == len(UNREADABLE) + 1

@@ -41,6 +41,9 @@ class MemoryStore(Store):
         await self.add_events(entry.id, timeline)
         return KnowledgeReference(store="memory", entry=entry.id, location="memory")
 
+    async def count_unreadable(self) -> int:
+        return 0
+
     async def get(self, entry_id: str) -> KnowledgeEntry | None:
         return self._entries.get(entry_id)
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from structlog.testing import capture_logs
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.incident import Incident, IncidentResponse, Signal
@@ -160,13 +159,12 @@ async def test_only_approved_operations_on_known_objects_are_proposed(
     assert shop.proposed == []
 
 
-async def test_an_invalid_playbook_is_ignored_and_logged() -> None:
+async def test_an_invalid_playbook_is_ignored_and_logged(caplog: pytest.LogCaptureFixture) -> None:
     shop = Shop(proven())
     invalid = {"apiVersion": API_VERSION, "kind": "Playbook", "spec": {"state": "Odd"}}
     shop.server.put(invalid | {"metadata": {"name": "odd", "namespace": "shop"}})
-    with capture_logs() as logs:
-        assert await shop.respond() == IncidentResponse(request=NAME)
-    assert [each["event"] for each in logs] == ["an invalid object is ignored"]
+    assert await shop.respond() == IncidentResponse(request=NAME)
+    assert "Playbook shop/odd cannot be read" in caplog.text
 
 
 TEMPLATE = step(target={"kind": "Deployment", "name": "$(deployment)"})

@@ -610,14 +610,15 @@ async def test_no_execution_starts_while_the_process_ends() -> None:
 
 
 @in_virtual_time
-async def test_a_request_that_cannot_be_parsed_is_left_unchanged() -> None:
+async def test_a_request_that_cannot_be_parsed_is_left_unchanged(
+    caplog: pytest.LogCaptureFixture,
+) -> None:
     harness = OperatorHarness(**UNWATCHED)
     body = body_of(request(uid="another"))
     body["spec"]["riskLevel"] = "harmless"
-    with capture_logs() as lines:
-        harness.kopf.deliver("ADDED", body)
-        await settle()
-    assert "request cannot be read" in [line["event"] for line in lines]
+    harness.kopf.deliver("ADDED", body)
+    await settle()
+    assert f"shop/{body['metadata']['name']} cannot be read" in caplog.text
     [event_draft] = harness.status_writer.posted
     assert event_draft.reason == "Unreadable"
     assert "spec.riskLevel" in event_draft.note

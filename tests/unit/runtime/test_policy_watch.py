@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 
+import pytest
 from structlog.testing import capture_logs
 
 from countersign.errors import ApiError
@@ -120,15 +121,18 @@ async def test_a_new_policy_can_need_earlier_requests() -> None:
 
 
 @in_virtual_time
-async def test_an_unreadable_request_is_left_out_of_the_history() -> None:
+async def test_an_unreadable_request_is_left_out_of_the_history(
+    caplog: pytest.LogCaptureFixture,
+) -> None:
     body = body_of(planned(request(uid="x")))
-    body["spec"]["notBefore"] = "0001-01-01T00:00:00+14:00"
+    body["spec"]["riskLevel"] = "harmless"
     requests = [body, body_of(approved())]
     server = PolicyServer(approvalpolicies=[policy_body(cooldown="1h")], approvalrequests=requests)
     harness = Harness(server)
     await harness.run()
     assert harness.policy_cache.synced
     assert len(list(harness.policy_cache.snapshot().past)) == 1
+    assert f"shop/{body['metadata']['name']} cannot be read" in caplog.text
 
 
 @in_virtual_time

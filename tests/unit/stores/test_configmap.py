@@ -10,8 +10,9 @@ from typing import Any
 import pytest
 
 from countersign.errors import ApiError
+from countersign.stores.configmap.old_records import OldRecords
 from countersign.stores.configmap.records import ENTRY_BYTES, SHARD_BYTES, keys_to_prune
-from countersign.stores.records import LISTED_COMMAND, NOT_EXECUTED, encode, warn_unreadable
+from countersign.stores.records import LISTED_COMMAND, NOT_EXECUTED, encode
 from tests.support.fakes.config_map_store import Harness
 from tests.support.for_each import for_each
 from tests.support.objects.builders import after
@@ -239,15 +240,28 @@ def test_pruning_removes_a_tenth_at_once() -> None:
 async def test_invalid_entries_are_skipped_and_logged_once(
     caplog: pytest.LogCaptureFixture,
 ) -> None:
-    warn_unreadable.cache_clear()
     harness = Harness()
     await harness.store.save(entry(1))
     for number, garbage in enumerate(GARBAGE.values()):
         harness.data()[f"garbage-{number}"] = garbage
     assert await harness.store.latest(10) == [entry(1)]
     assert await harness.store.get("garbage-0") is None
-    [logged] = caplog.messages
-    assert "records that this version cannot read" in logged
+    named = [message.split()[2] for message in caplog.messages]
+    assert named == [f"garbage-{number}" for number in range(len(GARBAGE))]
+    assert await harness.store.count_unreadable() == len(GARBAGE)
+
+
+async def test_compressed_records_and_damaged_batches_are_counted_if_they_are_unreadable(
+    caplog: pytest.LogCaptureFixture,
+) -> None:
+    harness = Harness(entries=None)
+    later = {"a": as_text(1, type="LESSON"), "a.execution": "{}", "b": as_text(2), "b.advice": "?"}
+    await OldRecords(harness.config_maps, "system").add(later)
+    assert await harness.store.count_unreadable() == 1
+    damaged = {"binaryData": {"00009-abc.entry": "AAAA"}}
+    await harness.config_maps.patch("system", "countersign-knowledge-old-0001", damaged)
+    assert await harness.store.count_unreadable() == 2
+    assert "countersign-knowledge-old-0001/00009-abc.entry cannot be read" in caplog.messages[-1]
 
 
 async def test_an_entry_that_is_too_large_is_shortened() -> None:

@@ -10,7 +10,9 @@ from pathlib import Path
 import pytest
 
 from countersign.errors import StoreError
+from countersign.stores.records import Records
 from countersign.stores.sql.engine import _parameters, database
+from countersign.stores.sql.schema import EXECUTIONS
 from tests.support.fakes.memory_store import MemoryStore
 from tests.support.for_each import for_each
 from tests.support.harnesses.store_answers import answers, fill
@@ -40,6 +42,17 @@ async def test_records_that_this_version_cannot_read_do_not_count_for_the_limit(
         with closing(sqlite3.connect(file)) as other, other:
             other.execute("UPDATE countersign_knowledge SET document = '{}' WHERE number = 2")
         assert await store.latest(1) == [entry(1)]
+
+
+async def test_unreadable_records_are_counted_on_every_page(tmp_path: Path) -> None:
+    file = tmp_path / "knowledge.db"
+    async with opened(f"sqlite:///{file}") as store:
+        executions = [execution(number) for number in range(250)]
+        await store.copy("source", Records(executions, (), (), ()))
+        assert await store.count_unreadable() == 0
+        with closing(sqlite3.connect(file)) as other, other:
+            other.execute(f"UPDATE {EXECUTIONS.name} SET document = '{{}}'")
+        assert await store.count_unreadable() == len(executions)
 
 
 async def test_a_reader_never_migrates(tmp_path: Path) -> None:

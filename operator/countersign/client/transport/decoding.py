@@ -6,12 +6,12 @@ The models are imported when they are needed, because that takes longer than mos
 from __future__ import annotations
 
 from collections.abc import Iterable
-from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from countersign.client.errors import ClientError
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
+from countersign.telemetry.unreadable import warn_unreadable_item
 
 if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
@@ -26,11 +26,10 @@ def read(item: JsonObject) -> ApprovalRequest:
 
 
 def read_or_none(item: JsonObject) -> ApprovalRequest | None:
-    """The model of a request; None if this version cannot read it."""
-    try:
-        return read(item)
-    except ClientError:
-        return None
+    """The model of a request; None, with a warning, if this version cannot read it."""
+    from countersign.api.approval_request import ApprovalRequest
+
+    return next(iter(readable(ApprovalRequest, [item])), None)
 
 
 def is_listed_command(item: JsonObject) -> bool:
@@ -39,11 +38,16 @@ def is_listed_command(item: JsonObject) -> bool:
 
 
 def readable[Found: "Model"](model: type[Found], items: Iterable[JsonObject]) -> list[Found]:
-    """The models of the objects that this version can read."""
+    """The models of the objects that this version can read. A warning names the others."""
+    from pydantic import ValidationError
+
     found = []
     for item in items:
-        with suppress(ClientError):
-            found.append(read_as(model, item))
+        try:
+            found.append(model.model_validate(item))
+        except ValidationError as error:
+            if item:  # An empty one stands for an object that does not exist.
+                warn_unreadable_item(model.__name__, item, error)
     return found
 
 

@@ -26,6 +26,7 @@ from countersign.notifications.request_updates import approval_reply
 from countersign.notifications.text.content import asks_for_approval
 from countersign.notifications.text.layout import ChatMessage
 from countersign.telemetry.metrics import PrometheusMeter
+from countersign.telemetry.unreadable import warn_unreadable
 from countersign.timing.backoff import delay
 
 log = structlog.get_logger()
@@ -98,8 +99,7 @@ class BotQueue:
                 if (timer := self._timers.pop(subject.uid, None)) is not None:
                     timer.cancel()
                 try:
-                    with suppress(ValidationError):  # Another version has written the request.
-                        await self._update(subject)
+                    await self._update_if_readable(subject)
                 except Exception as error:  # noqa: BLE001 - a bug must not end the worker
                     await self._back_off(subject, error)
                 else:
@@ -127,6 +127,12 @@ class BotQueue:
     def _thread(self, subject: Subject) -> ChatThread | None:
         thread = self._threads.known.get(f"{self.name}.{subject.uid}")
         return thread if thread is not None and thread.chat == self.bot.config.chat else None
+
+    async def _update_if_readable(self, subject: Subject) -> None:
+        try:
+            await self._update(subject)
+        except ValidationError as error:  # Another version has written the request.
+            warn_unreadable("ApprovalRequest", f"{subject.namespace}/{subject.name}", error)
 
     async def _update(self, subject: Subject) -> None:
         request = await self._source.read(subject)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime, timedelta
 
@@ -13,6 +12,7 @@ from countersign.cluster.interface import ObjectPath, PatchType
 from countersign.cluster.objects import strings
 from countersign.errors import ApiError
 from countersign.schema.models import LeanModel, Time
+from countersign.telemetry.unreadable import warn_unreadable
 
 _NAME = "countersign-chat-messages"
 _NO_CONTENT = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
@@ -71,8 +71,10 @@ class Threads:
                 raise
             return
         for key, text in strings(found, "data").items():
-            with suppress(ValidationError):
+            try:
                 self.known[key] = ChatThread.read(text)
+            except ValidationError as error:
+                warn_unreadable("Chat thread", key, error)
 
     async def save(self, thread: ChatThread, now: datetime) -> None:
         """Store a thread, and remove old ones. It is known in memory even if that fails."""

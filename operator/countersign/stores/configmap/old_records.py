@@ -16,7 +16,7 @@ import hashlib
 import json
 import zlib
 from collections import defaultdict
-from collections.abc import Collection, Iterator
+from collections.abc import AsyncIterator, Collection, Iterator
 from dataclasses import dataclass
 
 from pydantic import TypeAdapter
@@ -25,7 +25,8 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings
 from countersign.stores.configmap.records import SHARD_BYTES, split_key
 from countersign.stores.configmap.shards import ConfigMaps, Data, labels_of, selector_of, size_of
-from countersign.stores.records import warn_unreadable
+from countersign.stores.records import RECORD
+from countersign.telemetry.unreadable import warn_unreadable
 
 KIND = "knowledge-old"
 _PREFIX = f"countersign-{KIND}-"
@@ -42,6 +43,11 @@ class Batch:
     packed: str
 
     @property
+    def name(self) -> str:
+        """Its ConfigMap and key."""
+        return f"{_PREFIX}{self.number:04}/{self.key}"
+
+    @property
     def part(self) -> str:
         return self.key.rpartition(".")[2]
 
@@ -50,7 +56,7 @@ class Batch:
         try:
             return _DATA.validate_json(gzip.decompress(base64.b64decode(self.packed)))
         except ValueError, OSError, EOFError, zlib.error:
-            warn_unreadable()
+            warn_unreadable(RECORD, self.name)
             return {}
 
 
@@ -65,13 +71,14 @@ class OldRecords:
 
     async def batches(self, parts: Collection[str]) -> list[Batch]:
         """Return the batches with these parts of records, the newest first."""
-        found = [
-            batch
-            async for each in self._config_maps.each(self._namespace, selector_of(KIND))
-            for key, packed in strings(each, "binaryData").items()
-            if (batch := Batch(_number_of(each), key, packed)).part in parts
-        ]
-        return sorted(found, reverse=True)
+        return sorted([batch async for batch in self.each(parts)], reverse=True)
+
+    async def each(self, parts: Collection[str]) -> AsyncIterator[Batch]:
+        """Like ``batches``, but in any order, and with only a few ConfigMaps in memory."""
+        async for each in self._config_maps.each(self._namespace, selector_of(KIND)):
+            for key, packed in strings(each, "binaryData").items():
+                if (batch := Batch(_number_of(each), key, packed)).part in parts:
+                    yield batch
 
     async def add(self, data: Data) -> None:
         """Store keys and values with one write. Do not call this concurrently."""

@@ -65,6 +65,13 @@ class _Dated(Model):
     )
 
 
+PARTS: Mapping[str, type[Model]] = {
+    "entry": KnowledgeEntry,
+    "execution": Execution,
+    "timeline": _Page,
+}
+
+
 def split_key(key: str) -> tuple[str, str]:
     """Return the id of the record, and the part: ``entry``, ``execution`` or ``timeline``."""
     match = _PART.fullmatch(key)
@@ -113,8 +120,8 @@ def entries_of(shards: Iterable[Data]) -> list[KnowledgeEntry]:
 
     If the number of shards has changed, two may have the same entry. The newer one is returned.
     """
-    texts = (text for data in shards for key, text in data.items() if split_key(key)[1] == "entry")
-    entries = filter(None, (decode(KnowledgeEntry, text) for text in texts))
+    texts = (each for data in shards for each in data.items() if split_key(each[0])[1] == "entry")
+    entries = filter(None, (decode(KnowledgeEntry, key, text) for key, text in texts))
     oldest_first = sorted(entries, key=lambda each: each.created_at)
     return list({each.id: each for each in oldest_first}.values())
 
@@ -123,9 +130,20 @@ def timeline_of(shards: Iterable[Data], owner: str) -> list[TimelineEvent]:
     """Return the events of a record, oldest first."""
     texts = {key: text for data in shards for key, text in data.items()}
     keys = (key for key in sorted(texts) if split_key(key) == (owner, "timeline"))
-    pages = sorted(filter(None, (decode(_Page, texts[key]) for key in keys)), key=_page_order)
+    decoded = (decode(_Page, key, texts[key]) for key in keys)
+    pages = sorted(filter(None, decoded), key=_page_order)
     events = dict.fromkeys(event for page in pages for event in page.events)
     return sorted(events, key=lambda event: event.time)
+
+
+def unreadable_in(data: Data) -> set[str]:
+    """Return the IDs of the records with an unreadable part. No reader needs unknown parts."""
+    found = set()
+    for key, text in data.items():
+        owner, part = split_key(key)
+        if part in PARTS and decode(PARTS[part], key, text) is None:
+            found.add(owner)
+    return found
 
 
 def _page_order(page: _Page) -> tuple[datetime, int, int]:
@@ -186,7 +204,7 @@ def keys_to_prune(data: Data, max_records: int) -> list[str]:
         return pruned
     count, max_count = len(records), max(1, max_records - max_records // 10)
     times = {owner: _written_at(record, owner) for owner, record in records.items()}
-    tags = {owner: _expendable_tag(record.get(owner, "")) for owner, record in records.items()}
+    tags = {owner: _expendable_tag(owner, record) for owner, record in records.items()}
     *older, newest = oldest_first(times)
     if tags[newest] == LISTED_COMMAND:
         older = [owner for owner in (*older, newest) if tags[owner] == LISTED_COMMAND]
@@ -200,10 +218,11 @@ def keys_to_prune(data: Data, max_records: int) -> list[str]:
     return pruned
 
 
-def _expendable_tag(text: str) -> str | None:
+def _expendable_tag(owner: str, record: Data) -> str | None:
     """Return the tag by which an entry is among the first to be removed; None if it has none."""
+    text = record.get(owner, "")
     tag = next((tag for tag in (LISTED_COMMAND, NOT_EXECUTED) if f'"{tag}"' in text), None)
-    entry = decode(KnowledgeEntry, text) if tag else None
+    entry = decode(KnowledgeEntry, owner, text) if tag else None
     return tag if entry is not None and entry.tags[:1] == (tag,) else None
 
 

@@ -120,6 +120,11 @@ class Shards:
         found = await self._config_maps.list(self._namespace, selector_of(self._kind))
         return [each.get("data") or {} for each in found]
 
+    async def each(self) -> AsyncIterator[Data]:
+        """Like ``read``, but with only a few ConfigMaps in memory."""
+        async for each in self._config_maps.each(self._namespace, selector_of(self._kind)):
+            yield each.get("data") or {}
+
     async def _patch(self, name: str, data: Mapping[str, str | None]) -> Data:
         answer = await self._config_maps.patch(self._namespace, name, {"data": dict(data)})
         return answer.get("data") or {}

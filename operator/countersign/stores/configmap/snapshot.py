@@ -26,7 +26,7 @@ class Snapshot:
         recent = {each.id: each for each in entries_of(_only(ids, self.shards))}
         yield from recent.values()
         for key, text in _once(_only(ids, self._unpacked("entry"))):
-            if key not in recent and (entry := decode(KnowledgeEntry, text)):
+            if key not in recent and (entry := decode(KnowledgeEntry, key, text)):
                 yield entry
 
     def oldest_entries_first(self) -> Iterator[KnowledgeEntry]:
@@ -41,8 +41,8 @@ class Snapshot:
 
     def executions(self) -> Iterator[tuple[Execution, str]]:
         """Yield the latest version of each execution, with its JSON."""
-        for _, text in _once(self._data("execution")):
-            if execution := decode(Execution, text):
+        for key, text in _once(self._data("execution")):
+            if execution := decode(Execution, key, text):
                 yield execution, text
 
     def timelines(self) -> Iterator[tuple[str, list[TimelineEvent]]]:

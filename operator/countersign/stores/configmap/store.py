@@ -22,6 +22,7 @@ from countersign.errors import ApiError, StoreError
 from countersign.stores.configmap.executions import StoredExecution
 from countersign.stores.configmap.old_records import OldRecords
 from countersign.stores.configmap.records import (
+    PARTS,
     entry_part,
     execution_part,
     keys_to_move,
@@ -30,6 +31,7 @@ from countersign.stores.configmap.records import (
     split_key,
     time_of,
     timeline_part,
+    unreadable_in,
 )
 from countersign.stores.configmap.shards import Cache, ConfigMaps, Data, Shards
 from countersign.stores.configmap.snapshot import Snapshot
@@ -116,6 +118,18 @@ class ConfigMapStore(Store):
 
     async def oldest_execution(self) -> datetime | None:
         return min((each.finished_at for each in await self._executions.values()), default=None)
+
+    async def count_unreadable(self) -> int:
+        found: set[str] = set()
+        async for data in self._shards.each():
+            found |= unreadable_in(data)
+        async for batch in self._old.each(PARTS):
+            # It is unknown how many records a damaged batch had, so it counts as one.
+            found |= unreadable_in(data) if (data := batch.data()) else {batch.name}
+            await asyncio.sleep(0)  # One page has hundreds of batches.
+        async for data in self._anomalies.each():
+            found |= {key for key, text in data.items() if not decode(Occurrence, key, text)}
+        return len(found)
 
     async def get(self, entry_id: str) -> KnowledgeEntry | None:
         return next((await self._snapshot("entry")).entries({entry_id}), None)
@@ -206,8 +220,8 @@ class ConfigMapStore(Store):
         return frequency_of((each.at for each in occurrences if each.anomaly == wanted), now)
 
     async def _read_occurrences(self) -> Mapping[str, Occurrence]:
-        texts = (text for data in await self._anomalies.read() for text in data.values())
-        found = filter(None, (decode(Occurrence, text) for text in texts))
+        texts = (each for data in await self._anomalies.read() for each in data.items())
+        found = filter(None, (decode(Occurrence, key, text) for key, text in texts))
         return {each.id: each for each in found}
 
 

@@ -23,10 +23,13 @@ from countersign.stores.search import (
 from countersign.stores.sql.schema import EXECUTIONS, KNOWLEDGE, TAGS, TARGETS, TERMS, VOCABULARY
 from countersign.text.untrusted import one_line
 
+_Document = tuple[str, str]
+"""The ID of a record, and its JSON."""
+
 
 def executions(wanted: ExecutionFilter) -> Select[Any]:
     columns = EXECUTIONS.c
-    statement = select(columns.document)
+    statement = select(columns.id, columns.document)
     if wanted.operation is not None:
         statement = statement.where(columns.operation == key_of(wanted.operation))
     if wanted.anomaly is not None:
@@ -49,24 +52,25 @@ def executions(wanted: ExecutionFilter) -> Select[Any]:
 async def selected[AnyModel: Model](
     connection: AsyncConnection, model: type[AnyModel], documents: Select[Any], limit: int
 ) -> list[AnyModel]:
-    """Return the first ``limit`` selected records that this version can read."""
+    """Return the first ``limit`` readable records of the selected IDs and documents."""
 
-    async def page(start: int) -> Sequence[str]:
-        return (await connection.scalars(documents.offset(start).limit(limit))).all()
+    async def page(start: int) -> Sequence[_Document]:
+        rows = await connection.execute(documents.offset(start).limit(limit))
+        return [(row.id, row.document) for row in rows]
 
     return await _first(page, model, limit)
 
 
-async def _documents(connection: AsyncConnection, numbers: Sequence[int]) -> Sequence[str]:
+async def _documents(connection: AsyncConnection, numbers: Sequence[int]) -> Sequence[_Document]:
     """Return the stored documents of the entries with these numbers, in the order given."""
-    by_number = select(KNOWLEDGE.c.number, KNOWLEDGE.c.document)
+    by_number = select(KNOWLEDGE.c.number, KNOWLEDGE.c.id, KNOWLEDGE.c.document)
     rows = await connection.execute(by_number.where(KNOWLEDGE.c.number.in_(numbers)))
-    found = {row.number: row.document for row in rows}
+    found = {row.number: (row.id, row.document) for row in rows}
     return [found[number] for number in numbers]
 
 
 async def _first[AnyModel: Model](
-    page: Callable[[int], Awaitable[Sequence[str]]], model: type[AnyModel], limit: int
+    page: Callable[[int], Awaitable[Sequence[_Document]]], model: type[AnyModel], limit: int
 ) -> list[AnyModel]:
     """Return the first ``limit`` records that this version can read.
 
@@ -77,7 +81,7 @@ async def _first[AnyModel: Model](
         if len(found) >= limit:
             break
         documents = await page(start)
-        found += filter(None, (decode(model, each) for each in documents))
+        found += filter(None, (decode(model, key, text) for key, text in documents))
         if len(documents) < limit:
             break
     return found[:limit]
@@ -94,7 +98,7 @@ async def search(connection: AsyncConnection, query: Query) -> list[KnowledgeEnt
         return await _first(
             lambda start: _documents(connection, best[start : start + limit]), KnowledgeEntry, limit
         )
-    newest = matching.with_only_columns(KNOWLEDGE.c.document).order_by(
+    newest = matching.with_only_columns(KNOWLEDGE.c.id, KNOWLEDGE.c.document).order_by(
         KNOWLEDGE.c.created_at.desc(), KNOWLEDGE.c.number.desc()
     )
     return await selected(connection, KnowledgeEntry, newest, limit)

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import AsyncIterator, Sequence
 from datetime import UTC, datetime
 from itertools import batched
+from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import Column, func, select
 
 from countersign.api.status import KnowledgeReference, TimelineEvent
 from countersign.stores.records import (
@@ -42,7 +43,7 @@ from countersign.stores.sql.schema import (
 )
 from countersign.stores.store import Store, StoreOptions
 
-_COPIED_AT_ONCE = 100
+_COPIED_AT_ONCE = _CHECKED_AT_ONCE = 100
 _COPIES = "copied from another store"
 """The record whose events are the completed copies. A table would need a migration."""
 
@@ -111,7 +112,7 @@ class SqlStore(SqlConnections, Store):
         of_record = select(EVENTS.c.document).where(EVENTS.c.record == key_of(entry_id))
         async with self._reading() as connection:
             found = await connection.scalars(of_record.order_by(EVENTS.c.time, EVENTS.c.number))
-            return list(filter(None, (decode(TimelineEvent, each) for each in found)))
+            return list(filter(None, (decode(TimelineEvent, entry_id, each) for each in found)))
 
     async def executions(self, wanted: ExecutionFilter) -> list[Execution]:
         async with self._reading() as connection:
@@ -128,6 +129,32 @@ class SqlStore(SqlConnections, Store):
         # SQLite does not store the time zone.
         return found.replace(tzinfo=found.tzinfo or UTC) if found else None
 
+    async def count_unreadable(self) -> int:
+        found: set[str] = set()
+        for model, ids in (
+            (KnowledgeEntry, KNOWLEDGE.c.id),
+            (Execution, EXECUTIONS.c.id),
+            (TimelineEvent, EVENTS.c.record),
+        ):
+            async for id_, document in self._documents(ids):
+                if id_ != _COPIES and decode(model, id_, document) is None:
+                    found.add(id_)
+        return len(found)
+
+    async def _documents(self, ids: Column[Any]) -> AsyncIterator[tuple[str, str]]:
+        """Yield the IDs and documents of a whole table, without a long transaction."""
+        [key] = ids.table.primary_key
+        columns = key.label("position"), ids.label("owner"), ids.table.c.document
+        page = first = select(*columns).order_by(key).limit(_CHECKED_AT_ONCE)
+        while True:
+            async with self._reading() as connection:
+                rows = (await connection.execute(page)).all()
+            if not rows:
+                return
+            for row in rows:
+                yield row.owner, row.document
+            page = first.where(key > rows[-1].position)
+
     async def frequency(self, anomaly: str, now: datetime) -> Frequency:
         at = OCCURRENCES.c.at
         counts = [func.count().filter(at > now - span).label(name) for name, span in SPANS.items()]
@@ -141,7 +168,7 @@ class SqlStore(SqlConnections, Store):
         by_id = select(KNOWLEDGE.c.document).where(KNOWLEDGE.c.id == key_of(entry_id))
         async with self._reading() as connection:
             found = await connection.scalar(by_id)
-            return decode(KnowledgeEntry, found) if found is not None else None
+            return decode(KnowledgeEntry, entry_id, found) if found is not None else None
 
     async def search(self, query: Query) -> list[KnowledgeEntry]:
         async with self._reading() as connection:
