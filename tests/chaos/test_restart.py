@@ -25,7 +25,7 @@ from devcluster import Cluster, OperatorProcess
 from tests.chaos.conftest import SETTINGS, StartOperator
 from tests.chaos.crowd import Crowd, numbered
 from tests.chaos.webhook import cut_off_writes, open_writes
-from tests.support.cluster.audit_trail import COUNTING, AuditTrail, now
+from tests.support.cluster.audit_trail import AuditTrail, is_measuring, now
 from tests.support.cluster.caller import place
 from tests.support.cluster.own_operators import kill
 from tests.support.cluster.policies import delete_policies, name_of, policy_object
@@ -59,7 +59,7 @@ def asked_for(audit: AuditTrail, since_: str) -> list[str]:
         if asked.resource == "approvalrequests"
         and asked.verb in ("list", "watch")
         and asked.at > since_
-        and not asked.uri.endswith(COUNTING)
+        and not is_measuring(asked)
         and not is_for_expiry(asked)
     ]
 
@@ -114,9 +114,9 @@ def test_a_new_operator_reads_no_request_that_was_complete_long_before(
         ("list", "configmaps"),
         ("list", "incidents"),
     ]
-    # Those, the compressed knowledge, and the marker's own Event. Around midnight UTC, there is one
-    # more day to list.
-    assert len(others) <= 6 + len(set(selectors))
+    # Those, the compressed knowledge for trust and for the census, and the marker's own Event.
+    # Around midnight UTC, there is one more day to list.
+    assert len(others) <= 7 + len(set(selectors))
 
 
 def test_executions_before_a_restart_count_for_flapping_cooldowns_and_rates(

@@ -185,11 +185,11 @@ tests:
       exp_annotations:
         summary: 'No relay answers the buttons of shop: kubectl countersign status'
 
-- name: Too many requests are stored, as only the leader knows.
+- name: The stored requests are too large, as only the leader knows.
   interval: 1m
   input_series:
-  - {series: 'countersign_stored_requests{pod="a"}', values: '30000x9 30001x80'}
-  - {series: 'countersign_stored_requests{pod="b"}', values: 'NaN+0x90'}
+  - {series: 'countersign_stored_requests_bytes{pod="a"}', values: '419430400x9 419430401x80'}
+  - {series: 'countersign_stored_requests_bytes{pod="b"}', values: 'NaN+0x90'}
   alert_rule_test:
   - {eval_time: 65m, alertname: CountersignManyRequests}
   - eval_time: 75m
@@ -197,7 +197,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning}
       exp_annotations:
-        summary: 'etcd holds more than 30,000 requests. For the cause, run: kubectl countersign status'
+        summary: 'etcd holds more than 400 MiB of requests. For the cause, run: kubectl countersign status'
 
 - name: No operator was ever scraped.
   alert_rule_test:

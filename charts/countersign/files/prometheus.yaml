@@ -94,10 +94,10 @@ spec:
       labels: {severity: warning}
       annotations:
         summary: "No relay answers the buttons of {{ $labels.bot }}: kubectl countersign status"
-    # Only the leader counts them. The other replicas report NaN, which no comparison keeps.
+    # Only the leader measures them. The other replicas report NaN, which no comparison keeps.
     - alert: CountersignManyRequests
-      expr: max by (cluster) (countersign_stored_requests > 30000)
+      expr: max by (cluster) (countersign_stored_requests_bytes > 400 * 1024 * 1024)
       for: 1h
       labels: {severity: warning}
       annotations:
-        summary: "etcd holds more than 30,000 requests. For the cause, run: kubectl countersign status"
+        summary: "etcd holds more than 400 MiB of requests. For the cause, run: kubectl countersign status"

@@ -140,7 +140,7 @@ async def assemble(settings: Settings) -> Parts:
         incidents=IncidentController(incident_service, retry_after=sweep),
         expiry=Expiry(backends, status_writer, settings.watch_namespaces),
         index=index,
-        storage=StorageWatch(connection, meter, store, settings.store, index),
+        storage=StorageWatch(connection, meter, store, settings.store, index, clock),
         store=store,
         outbox=outbox,
         notifier=notifier,

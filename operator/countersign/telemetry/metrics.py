@@ -106,6 +106,12 @@ class PrometheusMeter:
             registry=self.registry,
         )
         self.stores(None)
+        self._stored_bytes = Gauge(
+            "countersign_stored_requests_bytes",
+            "The size of the requests in etcd. NaN if this replica has not measured it.",
+            registry=self.registry,
+        )
+        self.stores_bytes(None)
         self._blocking_policies = Gauge(
             "countersign_blocking_policies",
             "Policies that block all matching requests, by the reason shown on those requests.",
@@ -144,6 +150,9 @@ class PrometheusMeter:
 
     def stores(self, requests: int | None) -> None:
         self._stored.set(math.nan if requests is None else requests)
+
+    def stores_bytes(self, size: int | None) -> None:
+        self._stored_bytes.set(math.nan if size is None else size)
 
     def measure(
         self,

@@ -49,7 +49,8 @@ def test_a_healthy_installation_is_reported_in_a_few_lines(people: People) -> No
     apply_policy(people.team, rollbackOnFailure=True)
     said = people.run("admin", "status")
     assert (said.status, said.err) == (Exit.DONE, "")
-    well, versions, approvers, accounts, requests, archive, knowledge = said.out.splitlines()
+    well, versions, approvers, accounts, requests, size, archive, knowledge = said.out.splitlines()
+    assert " MiB of requests in the cluster at " in size
     assert requests.endswith(f" stored in namespace {people.team.namespace}")
     assert archive.split() == ["Archive", "not", "scheduled"]
     assert "unknown" not in knowledge

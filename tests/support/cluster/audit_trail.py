@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from urllib.parse import urlsplit
 
+from countersign.runtime.census import PAGE_SIZE
 from countersign.schema.resources import INDEX_NAME
 from tests.support.eventually import eventually
 
@@ -90,8 +92,15 @@ def once_logged(count: int, read: Callable[[], list[Asked]]) -> list[Asked]:
     )
 
 
-COUNTING = "/v1alpha1/approvalrequests?limit=1"
-"""How the operator asks for the number of requests, every five minutes."""
+_MEASURING = re.compile(
+    rf"/v1alpha1/(approvalrequests|incidents|playbooks)\?limit=(1|{PAGE_SIZE})(&continue=[^&]*)?$"
+    r"|/configmaps\?limit=\d+&labelSelector=[^&]*store%3D(knowledge|anomalies)(&|$)"
+)
+
+
+def is_measuring(asked: Asked) -> bool:
+    """Whether the operator counts or checks what is stored, which it does on a timer."""
+    return _MEASURING.search(asked.uri) is not None
 
 
 class AuditTrail:
@@ -114,7 +123,7 @@ class AuditTrail:
         for audit_id, asked in self._by(OPERATOR):
             routine = "/leases/" in asked.uri or asked.uri.rstrip("/").count("/") <= 3
             routine |= asked.uri.endswith(f"/configmaps/{INDEX_NAME}")  # Once for a namespace.
-            routine |= asked.uri.endswith(COUNTING)
+            routine |= is_measuring(asked)
             own_watch = asked.verb == "watch" and asked.uri.partition("?")[0].endswith(OWN)
             if asked.at >= since and not routine and not own_watch and about in asked.uri:
                 seen.setdefault(audit_id, asked)

@@ -14,7 +14,7 @@ from countersign.cli.plugin.exits import Exit
 from tests.support.fakes.api_over_http import GROUP, StoringApi
 from tests.support.fakes.installed_admission import admission_lists
 from tests.support.objects.archives import REPORT, reported
-from tests.support.objects.namespace_index import INDEX
+from tests.support.objects.namespace_index import INDEX, census
 
 ADMISSION = "/apis/admissionregistration.k8s.io/v1"
 LEASE = "/apis/coordination.k8s.io/v1/namespaces/countersign-system/leases/countersign-operator"
@@ -32,7 +32,9 @@ def cluster(api: StoringApi) -> StoringApi:
     api.objects = {
         LEASE: {"spec": {"holderIdentity": "a", "renewTime": "9999-01-01T00:00:00.000000Z"}},
         REPORT: reported(lastSuccess={"at": "2026-11-27T03:17:09Z", "managed": 3}),
-        INDEX: {"data": {"knowledgeStore": "configmap", "knowledgeSince": "2026-11-17"}},
+        INDEX: {
+            "data": {"knowledgeStore": "configmap", "knowledgeSince": "2026-11-17", **census()}
+        },
         ADMISSION: {"resources": [{"name": "mutatingadmissionpolicies"}]},
         **{f"{ADMISSION}/{plural}": found for plural, found in admission_lists().items()},
         "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings": items(
@@ -61,6 +63,7 @@ Actions in   team-00, team-01, team-02, team-03, team-04, team-05, team-06,
              team-07, team-08, team-09 and 1 more
 Protected    shop; test (warn only)
 Requests     0 stored
+Storage      1.5 MiB of requests in the cluster at 2026-11-27 11:50:00Z
 Archive      last succeeded 2026-11-27 03:17:09Z, and left 3 managed requests
 Knowledge    reaches back to 2026-11-17
 """

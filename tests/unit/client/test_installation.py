@@ -19,6 +19,7 @@ from tests.support.fakes.installed_admission import admission_lists
 from tests.support.for_each import for_each
 from tests.support.objects.archives import reported
 from tests.support.objects.builders import NOW, item, policy_body
+from tests.support.objects.namespace_index import census
 from tests.support.virtual_time import FakeClock, in_virtual_time
 
 FORBIDDEN = ApiError("forbidden", code=403, reason="Forbidden")
@@ -42,6 +43,7 @@ USUAL: dict[str, Any] = {
     "clusterrolebindings": {"items": [BOUND]},
     "countersign-operator": LED,
     "serviceaccounts": named("shop"),
+    "countersign-namespaces": {"data": census()},
     **admission_lists(),
 }
 
@@ -335,7 +337,6 @@ async def test_each_problem_has_a_command(
                 CRD: {"metadata": {"labels": {"app.kubernetes.io/version": "0.2.0"}}},
             },
         ),
-        (None, {"approvalrequests": {"items": [item(spec={"signatures": 3})]}}),
         (
             "shop",
             {
@@ -500,11 +501,12 @@ def hours_ago(hours: int) -> str:
     return (NOW - timedelta(hours=hours)).isoformat()
 
 
-def stored(requests: int, job: Any = None, **success: Any) -> dict[str, Any]:
-    """So many requests, the archive's CronJob, and the last success in its report."""
+def stored(requests: int, job: Any = None, size: int = 15_000, **success: Any) -> dict[str, Any]:
+    """So many requests of a size, the archive's CronJob, and the last success in its report."""
     page = {"items": [{}], "metadata": {"continue": "x", "remainingItemCount": requests - 1}}
     last = {"at": hours_ago(9), "managed": 0, **success} if success else None
     return {
+        "countersign-namespaces": {"data": census(requests=requests, requestBytes=requests * size)},
         "approvalrequests": lambda call: page if call.query == (("limit", "1"),) else {},
         "countersign-archive": lambda call: (
             job or {} if "cronjobs" in call.path else reported(lastSuccess=last)
@@ -522,8 +524,10 @@ def cron_job(started: int, **status: Any) -> dict[str, Any]:
 @for_each(
     ("answers", "advice"),
     [
-        (stored(30_000), []),
-        (stored(30_001), ["No archive is scheduled"]),
+        (stored(100_000, size=3_000), []),
+        (stored(400, size=2**20), []),
+        (stored(401, size=2**20), ["holds 401.0 MiB in 401 requests"]),
+        (stored(40_000), ["No archive is scheduled"]),
         (stored(40_000, FORBIDDEN), ["No run of the archive is known"]),
         (stored(40_000, {"spec": {"suspend": True}}), ["The archive is suspended"]),
         (stored(40_000, cron_job(10), managed=25_000), ["leaves 25,000 that Git"]),
@@ -544,7 +548,7 @@ async def test_the_advice_about_stored_requests_fits_the_cause(
 
 async def test_status_has_the_reach_of_the_knowledge_base_and_the_last_archiving() -> None:
     index = {"data": {"knowledgeStore": "configmap", "knowledgeSince": "2026-11-17"}}
-    site = await found(**stored(12, cron_job(10), managed=3), **{"countersign-namespaces": index})
+    site = await found(**stored(12, cron_job(10), managed=3) | {"countersign-namespaces": index})
     assert site.to_json()["storage"] == {
         "requests": 12,
         "knowledgeStore": "configmap",
@@ -552,6 +556,35 @@ async def test_status_has_the_reach_of_the_knowledge_base_and_the_last_archiving
         "archiveJob": "scheduled",
         "lastArchived": {"at": "2026-11-27T03:00:00.000000Z", "managed": 3, "onlyCommands": False},
     }
+
+
+async def test_objects_that_the_operator_cannot_read_are_counted() -> None:
+    index = {"data": census(unreadable={"requests": 1, "knowledge": 1200})}
+    [problem] = (await found("shop", **{"countersign-namespaces": index})).problems
+    assert "in this cluster: 1 request, 1,200 knowledge records." in problem.message
+    assert problem.command == f"{LOGS} --tail=-1"
+
+
+async def test_open_requests_that_the_plugin_cannot_read_are_named() -> None:
+    odd = item(name="odd")
+    odd["spec"]["riskLevel"] = "harmless"
+    [problem] = (await found(approvalrequests={"items": [odd]})).problems
+    assert problem.message.startswith("This plugin cannot read shop/odd")
+    assert problem.command == "kubectl get approval odd -n shop -o yaml"
+
+
+@for_each(
+    ("index", "unknown"),
+    [
+        (FORBIDDEN, "the number of unreadable objects are unknown"),
+        ({"data": {"knowledgeStore": "sql"}}, "the number of unreadable objects are unknown"),
+        ({"data": census(incomplete=["knowledge"])}, "could not check all knowledge records"),
+    ],
+)
+async def test_what_was_not_checked_is_listed_as_unknown(index: Any, unknown: str) -> None:
+    site = await found(**{"countersign-namespaces": index})
+    [sentence] = site.unseen
+    assert (site.healthy, unknown in sentence) == (True, True)
 
 
 WAITS, IMMEDIATE = ({"volumeBindingMode": mode} for mode in ("WaitForFirstConsumer", "Immediate"))
@@ -592,7 +625,7 @@ async def test_a_claim_that_keeps_the_archive_from_running_is_a_problem(
     site = await with_claim(live, storage_class, started)
     message = f"The archive cannot run, because its PersistentVolumeClaim records {state}."
     assert [each.message for each in site.problems] == [message] * bool(state)
-    assert site.to_json()["storage"].keys() == {"requests", "archiveJob"}
+    assert site.to_json()["storage"].keys() == {"requests", "census", "archiveJob"}
 
 
 async def test_a_claim_that_the_user_cannot_read_is_not_a_problem() -> None:

@@ -6,7 +6,7 @@ import re
 
 from prometheus_client.parser import text_string_to_metric_families
 
-from countersign.client.installation.storage import TOO_MANY
+from countersign.client.installation.storage import TOO_MANY_BYTES
 from countersign.telemetry.metrics import PrometheusMeter, RelayMeter
 from tests.support.for_each import for_each
 from tests.support.objects.manifests import MANIFESTS, documents
@@ -99,4 +99,4 @@ def test_every_sample_alert_keeps_clusters_apart_and_shares_its_limit_with_statu
     *_, rules = documents(MANIFESTS / "samples" / "prometheus.yaml")
     alerts = {rule["alert"]: rule["expr"] for rule in rules["spec"]["groups"][0]["rules"]}
     assert [name for name, query in alerts.items() if "by (cluster" not in query] == []
-    assert f"> {TOO_MANY})" in alerts["CountersignManyRequests"]
+    assert f"_bytes > {TOO_MANY_BYTES >> 20} * 1024 * 1024)" in alerts["CountersignManyRequests"]

@@ -103,6 +103,7 @@ class Inventory:
     """What there is in one namespace, the ``scope``, or in all (None).
 
     ``waiting`` are the requests that an operator should have looked at, and since when.
+    ``unreadable`` are the open requests that this version cannot read, as namespace/name.
     ``unrecorded`` are those whose knowledge entry could not be written, with the error.
     ``manifests`` is their version. None stands for what the user may not read.
     """
@@ -110,6 +111,7 @@ class Inventory:
     scope: str | None
     now: datetime
     requests: Sequence[ApprovalRequest]
+    unreadable: Sequence[str]
     waiting: Mapping[str, datetime]
     operator: Operator
     manifests: str | None
@@ -165,6 +167,7 @@ async def read_inventory(client: Client, operator_namespace: str) -> Inventory:
         scope=reader.scope,
         now=client.now(),
         requests=requests,
+        unreadable=reader.unreadable,
         waiting=await reader.waiting(requests),
         operator=operator,
         manifests=manifests,
@@ -188,6 +191,7 @@ class _InventoryReader(PermittedReader):
     def __init__(self, client: Client) -> None:
         super().__init__(client)
         self.scope = client.chosen_namespace
+        self.unreadable: list[str] = []
 
     async def requests(self) -> list[ApprovalRequest]:
         """The open requests: of all namespaces or, if that is forbidden, of the user's own."""
@@ -202,7 +206,9 @@ class _InventoryReader(PermittedReader):
             self.scope = self.client.namespace
             self.unseen.append(f"You may not read requests outside of namespace {self.scope}.")
             return await self.requests()
-        return [each for each in map(read_or_none, items) if each is not None]
+        found = {_key(each): read_or_none(each) for each in items}
+        self.unreadable = [key for key, request in found.items() if request is None]
+        return [each for each in found.values() if each is not None]
 
     async def waiting(self, requests: Sequence[ApprovalRequest]) -> dict[str, datetime]:
         """Return the requests that an operator is overdue to process, with their last write."""
@@ -334,9 +340,14 @@ def _failed_writes(requests: Sequence[JsonObject]) -> Iterator[tuple[str, str]]:
     A pending entry has a message only after an attempt has failed.
     """
     for each in requests:
-        task, metadata = part(each, "status", "effects", KNOWLEDGE), part(each, "metadata")
+        task = part(each, "status", "effects", KNOWLEDGE)
         if task.get("state") == TaskState.PENDING and task.get("message"):
-            yield f"{metadata.get('namespace')}/{metadata.get('name')}", str(task["message"])
+            yield _key(each), str(task["message"])
+
+
+def _key(item: JsonObject) -> str:
+    metadata = part(item, "metadata")
+    return f"{metadata.get('namespace')}/{metadata.get('name')}"
 
 
 def _namespaces(found: JsonObject | None) -> tuple[str, ...]:

@@ -11,7 +11,7 @@ from pydantic import Field
 
 from countersign.client.approvers import APPROVER_ROLE
 from countersign.client.installation.inventory import COMPONENT, Inventory
-from countersign.client.installation.storage import TOO_MANY, Job
+from countersign.client.installation.storage import NOUNS, TOO_MANY_BYTES, Job, mebibytes
 from countersign.client.records.archive_report import Success
 from countersign.client.times import age
 from countersign.cluster.objects import selector_query
@@ -47,6 +47,7 @@ def problems_of(found: Inventory, operator_namespace: str) -> Iterator[Problem]:
     yield from _of_store(found, operator_namespace)
     yield from _of_archive(found, operator_namespace)
     yield from _of_stored_requests(found, operator_namespace)
+    yield from _of_unreadable(found, operator_namespace)
     yield from _of_policies(found)
     yield from _of_thresholds(found)
     yield from _of_accounts(found)
@@ -159,17 +160,42 @@ def _of_archive(found: Inventory, namespace: str) -> Iterator[Problem]:
 
 
 def _of_stored_requests(found: Inventory, namespace: str) -> Iterator[Problem]:
-    stored, last = found.storage.requests or 0, found.storage.last_archived
+    census, last = found.storage.census, found.storage.last_archived
     job = found.storage.archive_job
-    if stored <= TOO_MANY:
+    if census is None or census.request_bytes <= TOO_MANY_BYTES:
         return
     is_recent = last is not None and found.now - last.at <= _RECENT_RUN
     if last and is_recent and job not in ("suspended", "failing"):
-        cause = _of_working_archive(stored, last, namespace)
+        cause = _of_working_archive(census.requests, last, namespace)
     else:
         cause = _of_idle_archive(job, namespace)
-    size = f"etcd holds about {stored:,} requests, and accepts no writes when it is full."
+    size = (
+        f"etcd holds {mebibytes(census.request_bytes)} in {census.requests:,} requests, and "
+        "accepts no writes when it is full."
+    )
     yield Problem(message=f"{size} {cause.message}", command=cause.command)
+
+
+def _of_unreadable(found: Inventory, namespace: str) -> Iterator[Problem]:
+    census = found.storage.census
+    if census is not None and census.unreadable:
+        counts = ", ".join(
+            f"{number:,} {NOUNS[kind]}{'' if number == 1 else 's'}"
+            for kind, number in census.unreadable.items()
+        )
+        yield Problem(
+            message=f"The operator skips what it cannot read in this cluster: {counts}. If a later "
+            "version wrote them, upgrade the operator. Otherwise, fix or delete them. To find "
+            'their names, search its log for "cannot be read":',
+            command=f"{_operator_logs(namespace)} --tail=-1",
+        )
+    if found.unreadable:
+        request_namespace, _, name = found.unreadable[0].partition("/")
+        yield Problem(
+            message=f"This plugin cannot read {_named(found.unreadable)}, so lists of what to "
+            "approve are incomplete. Use the plugin of the operator's version, or kubectl:",
+            command=f"kubectl get approval {name} -n {request_namespace} -o yaml",
+        )
 
 
 def _of_idle_archive(job: Job, namespace: str) -> Problem:

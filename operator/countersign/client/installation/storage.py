@@ -1,4 +1,4 @@
-"""Reads how many requests etcd holds, what the archive does, and what the knowledge base covers."""
+"""Reads what etcd holds, what the archive does, and what the knowledge base covers."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from datetime import date, datetime, timedelta
 from http import HTTPStatus
 from typing import Literal, NamedTuple
 
-from pydantic import Field
+from pydantic import Field, ValidationError
 from pydantic.json_schema import SkipJsonSchema
 
 from countersign.client.namespaces import read_index
@@ -18,20 +18,25 @@ from countersign.cluster.connection import count
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import listed, part
 from countersign.errors import ApiError
+from countersign.schema.census import Census, Stored
 from countersign.schema.models import LeanModel
 from countersign.schema.resources import (
     API_VERSION,
     ARCHIVE_NAME,
+    INDEX_CENSUS_KEY,
     INDEX_OLDEST_KEY,
     INDEX_STORE_KEY,
     PLURAL,
 )
 
-TOO_MANY = 30_000
-"""The limit of the alert CountersignManyRequests too.
-
-At up to 15 KB each, they take about a fifth of etcd's default quota of 2 GiB.
-"""
+TOO_MANY_BYTES = 400 * 2**20
+"""About a fifth of etcd's default quota of 2 GiB. The alert CountersignManyRequests has it too."""
+NOUNS: dict[Stored, str] = {
+    "requests": "request",
+    "incidents": "incident",
+    "playbooks": "playbook",
+    "knowledge": "knowledge record",
+}
 _LONGEST_RUN = timedelta(hours=6)
 """The ``activeDeadlineSeconds`` of the archive's Job."""
 _PROVISIONING = timedelta(minutes=5)
@@ -51,6 +56,7 @@ class Storage(LeanModel):
 
     requests: int | None = Field(default=None, description="The API server's estimate.")
     namespace: str | None = Field(default=None, description="Set if only that one was counted.")
+    census: Census | None = Field(default=None, description="The operator's last full read.")
     knowledge_store: str | None = Field(default=None, description="configmap or sql.")
     knowledge_since: date | None = Field(default=None, description="Its oldest execution.")
     archive_job: Job = Field(default="unknown", description="The state of the archive's CronJob.")
@@ -79,12 +85,34 @@ async def read_storage(reader: PermittedReader, scope: str | None, namespace: st
     return Storage(
         requests=requests,
         namespace=scope,
+        census=_census(reader, index.get(INDEX_CENSUS_KEY, "")),
         knowledge_store=index.get(INDEX_STORE_KEY),
         knowledge_since=since,
         archive_job=_job(cron_job, report, client.now()),
         last_archived=report.last_success if report else None,
         unusable_claim=await _unusable_claim(reader, cron_job, namespace),
     )
+
+
+def mebibytes(size: int) -> str:
+    return f"{size / 2**20:,.1f} MiB"
+
+
+def _census(reader: PermittedReader, text: str) -> Census | None:
+    """Parse the operator's census, and report what it does not cover."""
+    try:
+        census = Census.model_validate_json(text)
+    except ValidationError:
+        reader.unseen.append(
+            "The size of the stored requests and the number of unreadable objects are unknown: "
+            "the operator has not reported them yet, or you cannot read the namespace index."
+        )
+        return None
+    reader.unseen += (
+        f"The operator could not check all {NOUNS[kind]}s. Its log shows why."
+        for kind in census.incomplete
+    )
+    return census
 
 
 async def _unusable_claim(

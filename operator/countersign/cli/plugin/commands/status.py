@@ -32,10 +32,10 @@ async def status(
     """Check the health of the Countersign installation.
 
     Checks the admission policies, the operator and its pods, notifications and the relay, writes to
-    the knowledge base, requests and their number, the archive, approval policies, executor service
-    accounts, approvers and versions, in all namespaces unless you add -n. Each problem comes with a
-    command that fixes it or shows more. Anything that you lack permission to read is listed as
-    unknown. Exits with status 1 if something needs attention.
+    the knowledge base, requests and their size, objects that cannot be read, the archive, approval
+    policies, executor service accounts, approvers and versions, in all namespaces unless you add
+    -n. Each problem comes with a command that fixes it or shows more. Anything that you lack
+    permission to read is listed as unknown. Exits with status 1 if something needs attention.
     """
     from countersign.client.installation import inspect
     from countersign.text.suggestions import connection_options
@@ -77,6 +77,7 @@ def _lines(found: Installation, options: str) -> Iterator[Line]:
         "Actions in": _shortened(found.namespaces),
         "Protected": _protected(found),
         "Requests": _requests(found.storage),
+        "Storage": _census(found.storage),
         "Archive": _archive(found.storage),
         "Knowledge": _knowledge(found.storage),
     }
@@ -121,6 +122,16 @@ def _requests(found: Storage) -> str:
     return (
         f"{found.requests:,} stored{f' in namespace {found.namespace}' if found.namespace else ''}"
     )
+
+
+def _census(found: Storage) -> str:
+    from countersign.client.installation.storage import mebibytes
+
+    if (census := found.census) is None:
+        return "unknown"
+    bound = "at least " if "requests" in census.incomplete else ""
+    size = f"{bound}{mebibytes(census.request_bytes)} of requests in the cluster"
+    return f"{size} at {timestamp(census.at)}"
 
 
 def _archive(found: Storage) -> str:
