@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import asyncio
 import json
+import os
 import random
 import re
 import resource
@@ -126,8 +127,10 @@ def _cpu_seconds_of_children() -> float:
 
 def main(*, records: Annotated[int, typer.Option(min=2 * UNCOMPRESSED)] = 40_000) -> None:
     """Measure saving, memory, size and searching."""
+    os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # An installed plugin has bytecode.
     with start(Options(controllers=False)) as cluster:
         asyncio.run(_store(cluster, records))
+        cluster.kubectl("countersign", "search", "--limit=1")  # This writes the bytecode.
         for query in _QUERIES:
             before = _cpu_seconds_of_children()
             cluster.kubectl("countersign", "search", query)
