@@ -143,7 +143,7 @@ async def assemble(settings: Settings) -> Parts:
         expiry=Expiry(backends, status_writer, settings.watch_namespaces),
         temporary=TemporaryRequests(connection, clock, settings.watch_namespaces),
         index=index,
-        storage=StorageWatch(connection, meter, store, settings.store, index),
+        storage=StorageWatch(connection, meter, store, settings.store, index, clock),
         store=store,
         outbox=outbox,
         notifier=notifier,
