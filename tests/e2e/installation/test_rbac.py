@@ -214,7 +214,7 @@ class TestOperator:
         assert self.rights(cluster, OPERATOR, namespace) - self.rights(
             cluster, anybody, namespace
         ) == {
-            ("countersign.dev", "approvalrequests", "", "get,list,patch,watch"),
+            ("countersign.dev", "approvalrequests", "", "delete,get,list,patch,watch"),
             ("countersign.dev", "approvalrequests/status", "", "get,operate,patch,update"),
             ("countersign.dev", "approvalpolicies", "", "get,list,watch"),
             ("countersign.dev", "approvalpolicies/status", "", "patch"),
