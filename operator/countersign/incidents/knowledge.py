@@ -17,6 +17,7 @@ from countersign.api.status import ApprovalMode
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.incidents.anomalies import alert_of, anomaly_key
+from countersign.incidents.shared_actions import shared_notes
 from countersign.incidents.status import disposition_of, is_automatic
 from countersign.parsing.render import on_one_line
 from countersign.stores.records import LISTED_COMMAND, NOT_EXECUTED, Execution, KnowledgeEntry
@@ -49,6 +50,7 @@ def knowledge_entry(
 ) -> KnowledgeEntry:
     """Create the entry of a request that was executed, or that failed in planning.
 
+    Pass its ``shared_request`` and ``shared_action``, because other teams can read the entry.
     ``incident_name`` is the name of the linked incident, which may not exist.
     """
     automatic, translate = is_automatic(request), language.translate
@@ -162,7 +164,7 @@ def incident_entry(
         ("Effectiveness", f"{outcome.effectiveness_score}/5" if outcome else ""),
         ("Incident ID", f"{metadata.namespace}/{metadata.name}"),
     ]
-    learned = outcome.learning_notes if outcome else ""
+    learned = shared_notes(outcome.learning_notes) if outcome else ""
     sections = {
         "Description": summary,
         "What repaired it" if held else "What did not help": learned,

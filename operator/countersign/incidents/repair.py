@@ -26,6 +26,8 @@ from countersign.incidents.knowledge import (
 )
 from countersign.incidents.links import LINK_POLICY, locate_incident
 from countersign.incidents.playbooks import extended_playbook, extract_playbook, with_outcome
+from countersign.incidents.shared_actions import shared_action
+from countersign.incidents.shared_requests import shared_request
 from countersign.incidents.status import NO_INCIDENT, incident_name, resolved, without_repair
 from countersign.incidents.trust import follows, is_part_of
 from countersign.operations.model.change import HIDDEN
@@ -49,7 +51,7 @@ class ExecutedRequest:
         self.store = backends.store
         self.language = backends.language
         self.cluster_name = backends.cluster_name
-        self.action = public_action(request)
+        self.action = shared_action(request)
         self.namespace = request.metadata.namespace
         self.incident_name = incident_name(request, action_text(request))
         self._incident: Incident | None = None
@@ -120,7 +122,7 @@ class ExecutedRequest:
         incident = await self.resolved_incident()
         if incident is None or self.request.spec.undoes is not None:
             return None
-        if self.action == HIDDEN or await self.is_part_of_playbook():
+        if public_action(self.request) == HIDDEN or await self.is_part_of_playbook():
             return None
         return extract_playbook(incident, self.request, self.now)
 
@@ -133,7 +135,7 @@ class ExecutedRequest:
 
 async def save_knowledge(executed: ExecutedRequest) -> TaskResult:
     """Write the knowledge entry and the record of the execution."""
-    request, now, name = public_request(executed.request), executed.now, executed.incident_name
+    request, now, name = shared_request(executed.request), executed.now, executed.incident_name
     incident = extracted = None
     try:
         async with asyncio.timeout(_INCIDENT_TIMEOUT):

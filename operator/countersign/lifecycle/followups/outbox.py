@@ -24,6 +24,7 @@ from countersign.errors import ApiError, CountersignError
 from countersign.evidence.verdicts import Finding
 from countersign.incidents.backends import Backends
 from countersign.incidents.repair import ExecutedRequest, retry_conflicts
+from countersign.incidents.shared_requests import shared_events
 from countersign.lifecycle.execution.later_requests import LaterRequests
 from countersign.lifecycle.followups.helped import EarlierPreviews, preview_helped, task_result
 from countersign.lifecycle.followups.hold import (
@@ -271,7 +272,9 @@ class Outbox:
             return
         try:
             async with asyncio.timeout(_BLOCKING_TIMEOUT):
-                await self._backends.store.add_events(request.metadata.uid, dropped)
+                await self._backends.store.add_events(
+                    request.metadata.uid, shared_events(request, dropped)
+                )
         except Exception as error:  # noqa: BLE001 - the request continues
             self._meter.failed_task("timeline")
             log.warning("events are lost", error=_description(error), count=len(dropped))
