@@ -153,15 +153,18 @@ def test_notes_lose_only_the_values_of_their_commands():
     assert VALUE not in shared_notes(f"kubectl patch cm/a -p 'data:\n  a: {VALUE}'")
 
 
-async def recorded(error=None, **spec):
+async def recorded(error=None, *, in_planning=False, **spec):
     """An operator that has ended a request for an incident. The API server can reject it."""
     operator = OperatorHarness(**(UNWATCHED | {"incident": "inc-2031"} | spec))
     operator.cluster.put(workload(template={"spec": {"containers": [{"name": "main"}]}}))
     operator.incident_repository.put(incident())
-    await operator.propose()
+    if not in_planning:
+        await operator.propose()
     if error:
         operator.cluster.faults["patch"] += [ApiError(error, code=422)] * 3
-    if operator.phase is Phase.PENDING:
+    if in_planning:
+        await operator.propose()
+    elif operator.phase is Phase.PENDING:
         await operator.sign_it()
     return operator
 
@@ -183,12 +186,11 @@ async def test_no_record_has_a_hidden_value_or_an_error_that_quotes_it(error):
 
 @in_virtual_time
 async def test_an_error_of_planning_is_left_out_if_it_can_quote_a_value():
-    target = {"kind": "Deployment", "name": "web"}
-    broken = {"type": "Patch", "target": target, "patch": {"patch": f"a: !{VALUE} b"}}
-    operator = await recorded(action=None, operation=broken)
+    action = patch(container(enb=[{"name": "A", "value": VALUE}]))
+    operator = await recorded(f'Invalid value: "{VALUE}"', in_planning=True, action=action)
     assert VALUE in operator.message
     assert VALUE not in repr(vars(operator.store))
-    assert "failed: Invalid: Only the request" in (await operator.entry()).content
+    assert "failed: DryRunBlocked: Only the request" in (await operator.entry()).content
 
 
 @for_each(
