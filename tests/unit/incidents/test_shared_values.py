@@ -158,13 +158,10 @@ async def recorded(error=None, *, in_planning=False, **spec):
     operator = OperatorHarness(**(UNWATCHED | {"incident": "inc-2031"} | spec))
     operator.cluster.put(workload(template={"spec": {"containers": [{"name": "main"}]}}))
     operator.incident_repository.put(incident())
-    if not in_planning:
-        await operator.propose()
-    if error:
-        operator.cluster.faults["patch"] += [ApiError(error, code=422)] * 3
-    if in_planning:
-        await operator.propose()
-    elif operator.phase is Phase.PENDING:
+    faults = [ApiError(error, code=422)] * 3 if error else []
+    operator.cluster.faults["dry-run" if in_planning else "patch"] += faults
+    await operator.propose()
+    if operator.phase is Phase.PENDING:
         await operator.sign_it()
     return operator
 
