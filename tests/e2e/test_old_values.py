@@ -153,7 +153,8 @@ class Story:
         self.team.approve(name)
 
     def ended(self, name, phase):
-        status = self.team.ended(name)
+        # A request is not recorded in full until its hold has ended.
+        status = self.team.ended(name, recorded=not self.hold)
         assert status["phase"] == phase, f"{name} is {status['phase']}: {status['message']}"
         return status
 
@@ -175,6 +176,8 @@ class Story:
         self.approve(name)
         yield
         status = self.ended(name, "Succeeded")
+        if self.hold:
+            self.team.when(name, lambda status: "hold" in status, "to report its hold")
         is_command = status["operation"] == "Exec"
         assert is_command or self.look() != start, "the request has changed nothing"
         yield from self.undo(name, start)
