@@ -10,6 +10,7 @@ import asyncio
 import itertools
 import json
 import os
+import re
 import shlex
 import subprocess
 from collections import defaultdict
@@ -482,7 +483,9 @@ def _collect(world):
 
 
 async def _ask_agent(world, requests):
-    command, *args = shlex.split(world.server)
+    # Without its namespace, one server can show the requests of all teams.
+    everywhere = re.sub(r" (-n|--namespace)[ =]\S+", "", world.server)
+    command, *args = shlex.split(everywhere)
     server = StdioServerParameters(command=command, args=args, env=People(world.teams[0]).env)
     names = ("{namespace}/{name}".format(**each["metadata"]) for each in requests)
     calls = [("show_request", {"name": name}) for name in names]
