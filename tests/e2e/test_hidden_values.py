@@ -6,6 +6,7 @@ import pytest
 
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy
+from tests.support.cluster.steps import steps
 from tests.support.cluster.team import temporary_team
 
 OLD = {"COMMIT": "9f86d08", "STRIPE_KEY": "made-up-old-key"}
@@ -89,3 +90,14 @@ def test_the_only_approver_can_undo_a_hidden_value_alone(team):
     team.executed("release", action=RELEASE, user="alice")
     People(team).run("alice", "undo", "release", "--name=undo", "--yes")
     assert (team.ended("undo")["phase"], variables(team)) == ("Succeeded", OLD)
+
+
+def test_renaming_a_variable_does_not_reveal_it_to_the_next_step(team):
+    set_env(team, SALT="swordfish")
+    step = {"op": "replace", "path": "/spec/template/spec/containers/0/env/2/name", "value": "A"}
+    rename = f"kubectl patch deployment/web --type=json -p '{json.dumps([step])}'"
+    team.propose("one", action=rename, dryRun=True)
+    team.propose("two", **steps(rename, "kubectl set env deployment/web A-"), dryRun=True)
+    assert team.ended("one")["phase"] == "Succeeded"
+    assert "moves a hidden value" in team.ended("two")["message"]
+    assert "swordfish" not in json.dumps(team.requests())

@@ -13267,7 +13267,7 @@ spec:
       + ''), not to the current object with the same name.'''
   - expression: request.resource.resource != 'approvalrequests' || !has(oldObject.status)
       || !('plan' in dyn(variables).before) || 'plan' in dyn(variables).after
-    message: status.plan cannot be removed.
+    message: This request has a plan, so status.plan cannot be removed.
   - expression: '!dyn(variables).finished || dyn(variables).changed.size() == 0'
     messageExpression: '''This request has finished, so status.'' + dyn(variables).changed[0]
       + '' cannot be changed.'''

@@ -20,6 +20,7 @@ from countersign.operations.model.operation import Operation
 from countersign.operations.model.wait import Wait
 from countersign.operations.objects.documents import DocumentError, documents
 from countersign.operations.objects.harmless import harmless_words, is_harmless
+from countersign.operations.objects.hiding import COMMAND_FIELD, VARIABLES_FIELD
 from countersign.parsing import parse, shell
 from countersign.parsing.kinds import is_built_in
 from countersign.parsing.rejection import Foreign, ParseError
@@ -27,11 +28,10 @@ from countersign.parsing.render import action_text, render
 from countersign.parsing.request_secrets import public_action
 
 _HAS_VALUES = re.compile(
-    r"(?:binary|string)?data|[\w$/]*(?:env|command|cmd|args|argument)\w*|.*/last-applied-.*",
-    re.IGNORECASE,
+    rf"(?:\$\w+/)?(?:{COMMAND_FIELD.pattern}|{VARIABLES_FIELD.pattern})"  # Or a patch's directive.
+    r"|data|binaryData|stringData|.*/last-applied-.*"
 )
-"""The fields below which values are. Custom kinds have their own names, such as extraEnv."""
-_HAS_WORDS = re.compile(r"command|cmd|args|argument", re.IGNORECASE)
+"""The fields below which values are."""
 _NAMES_OBJECTS = ("apiVersion", "kind", "name", "namespace", "image")
 _PLACE_OF_STEP = ("op", "path", "from", "index", "length", "after")
 _UNKNOWN = "[secret]"
@@ -186,7 +186,7 @@ def _element(item: Any) -> str:
 def _field(value: Any, keys: tuple[str, ...], *, is_strict: bool) -> Any:
     """Return the value of the field with this path, with only harmless values at any depth."""
     place = tuple(dropwhile(lambda key: not _HAS_VALUES.fullmatch(key), keys))
-    has_words = bool(place and _HAS_WORDS.search(place[0]))
+    has_words = bool(place and COMMAND_FIELD.search(place[0]))
     if isinstance(value, dict):
         if keys[-1:] == (_UNKNOWN,):
             keys = (*keys[:-1], _element(value))

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import dangers_of_step
-from countersign.operations.model.change import keys_of
+from countersign.operations.model.change import keys_of, words_of
 from countersign.operations.model.phrases import unless_zero
 from countersign.operations.model.plan import MAX_NAMES, MeasuredRadius, Plan, PlanStep
 from countersign.operations.objects.secrets import contains_secret
@@ -16,7 +16,7 @@ from countersign.text.untrusted import clip
 from countersign.view.affected import emptied_services
 from countersign.view.changes.fields import LONGEST_COMMAND
 from countersign.view.changes.net import TASKS
-from countersign.view.changes.rows import COMMAND, words_of
+from countersign.view.changes.rows import COMMAND
 from countersign.view.changes.shown import shown_plan
 from countersign.view.title import MOST_NAMES, joined, some, step_title, titled_steps
 

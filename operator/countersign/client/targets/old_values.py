@@ -13,7 +13,7 @@ from countersign.client.targets import live_objects, old_settings
 from countersign.client.transport.gather import gather
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings
-from countersign.operations.model.change import HIDDEN, compact, digest_of, keys_of
+from countersign.operations.model.change import HIDDEN, compact, digest_of, keys_of, words_of
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.objects.differences import compare, field_path, path_text, text_of
@@ -21,7 +21,7 @@ from countersign.operations.objects.fields import value_at
 from countersign.operations.objects.harmless import harmless_words, is_harmless, suggests_credential
 from countersign.operations.objects.secrets import contains_secret, without_secrets
 from countersign.operations.reverse.saved_values import SavedValues
-from countersign.view.changes.rows import DELETED_CONTENT, saved_key, words_of
+from countersign.view.changes.rows import DELETED_CONTENT, saved_key
 from countersign.view.changes.shown import shown_step
 from countersign.view.request import OldValues
 

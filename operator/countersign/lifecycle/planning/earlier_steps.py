@@ -12,10 +12,10 @@ from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.operations.bases.patch_operation import DRY_RUN
 from countersign.operations.bases.simulation import unplannable
 from countersign.operations.delete_resource import signs_version
-from countersign.operations.model.change import Change, is_hidden, keys_of, starts_rollout
+from countersign.operations.model.change import is_hidden, starts_rollout, words_of
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.target import FUTURE_UID
-from countersign.operations.objects.hiding import variable_name
+from countersign.operations.objects.differences import unquoted
 from countersign.parsing.rejection import TEST_FORM
 from countersign.schema.models import format_time
 from countersign.schema.notices import Notice
@@ -50,7 +50,7 @@ def check_draft(earlier: Sequence[Drafted], operation: Operation, draft: Draft) 
     placeholder = format_time(DRY_RUN.approved_at)
     if any(placeholder in (change.before or "") for change in draft.changes):
         raise unplannable("an earlier step restarts the same object")
-    if _could_reveal_moved_value(earlier, draft):
+    if _reveals_moved_value(same, draft):
         raise unplannable("an earlier step renames or moves a hidden value of the same object")
     if signs_version(draft.changes) and same:
         raise unplannable("an earlier step changes this ConfigMap or Secret before its deletion")
@@ -58,19 +58,25 @@ def check_draft(earlier: Sequence[Drafted], operation: Operation, draft: Draft) 
         _check_pod(earlier, operation, Pod.of(draft.live))
 
 
-def _could_reveal_moved_value(earlier: Sequence[Drafted], draft: Draft) -> bool:
-    """Whether a step replaces a variable or command after a patch has moved a hidden value.
+def _reveals_moved_value(earlier: Sequence[Draft], draft: Draft) -> bool:
+    """Whether a step shows a value that an earlier one on the same object has moved, and hides.
 
-    Under its new name, or without the flag before it, a short password would pass as harmless.
+    Under a new name, or without the flag before it, a short password would pass as harmless.
     """
-    patches = (d for operation, d in earlier if operation.is_free_form and not operation.edits)
-    same = (other for other in patches if other.target.key == draft.target.key)
-    has_moved = any(is_hidden(c.after) and _is_setting(c) for other in same for c in other.changes)
-    return has_moved and any(c.before is not None and _is_setting(c) for c in draft.changes)
+    moved = {
+        word
+        for other in earlier
+        for change in other.changes
+        if change.actual and is_hidden(change.after) and change.field.startswith("spec.")
+        for word in _words(change.actual[1]) - _words(change.after)
+    }
+    shown = (text for change in draft.changes for text in (change.before, change.after))
+    return bool(moved) and any(not moved.isdisjoint(_words(text)) for text in shown)
 
 
-def _is_setting(change: Change) -> bool:
-    return change.field.startswith("spec.") and variable_name(keys_of(change.field)) is not None
+def _words(text: str | None) -> set[str | None]:
+    """Return the words of a command in a plan, or else the value itself."""
+    return {*words_of(text)} or {unquoted(text)} - {None}
 
 
 def _check_pod(earlier: Sequence[Drafted], operation: Operation, pod: Pod) -> None:

@@ -125,6 +125,15 @@ def texts(changes: Iterable[Change]) -> list[tuple[str, str | None, str | None]]
     return [(change.field, change.before, change.after) for change in changes]
 
 
+def words_of(value: str | None) -> list[str]:
+    """Return the words of a command in a plan; none if the plan hides or shortens it."""
+    try:
+        words = json.loads(value or "")
+    except ValueError:
+        return []
+    return words if isinstance(words, list) and all(isinstance(w, str) for w in words) else []
+
+
 def keys_of(field: str) -> tuple[str, ...]:
     """Split a change's path into keys: ``labels[app]`` and ``labels.app`` give the same two."""
     return tuple(

@@ -29,8 +29,8 @@ from countersign.operations.objects.harmless import harmless_words, is_harmless
 from countersign.operations.objects.secrets import contains_secret
 
 # Custom kinds and the values of charts have such fields as extraArgs and envVars.
-_COMMAND = re.compile(r"args|arguments|commands?|\w+(?:Args|Arguments|Commands?)")
-_VARIABLES = re.compile(r"env|environment|\w+Env|\w*[eE]nvVar(?:s|iables)")
+COMMAND_FIELD = re.compile(r"args|arguments|cmd|commands?|\w+(?:Args|Arguments|Cmd|Commands?)")
+VARIABLES_FIELD = re.compile(r"(?:env|\w+Env)(?:ironment)?(?:s|Vars|Variables)?")
 _COPY_OF_MANIFEST = re.compile(r'"(?:args|command|env)": ?\[')
 """Like kubectl, other deployment tools keep the manifest in an annotation."""
 
@@ -120,14 +120,14 @@ def variable_name(path: Path) -> str | None:
     if path[-1:] == ("value",) and _is_holder(path[-3:-2]):
         return path[-2]
     is_in_map = _is_holder(path[-2:-1]) and not isinstance(path[-1], Element)
-    is_command = _is_holder(path[-1:]) and _COMMAND.fullmatch(path[-1])
+    is_command = _is_holder(path[-1:]) and COMMAND_FIELD.fullmatch(path[-1])
     return path[-1] if is_in_map or is_command else None
 
 
 def _is_holder(keys: Path) -> bool:
     """Whether this key, if there is one, is that of a field with variables or with a command."""
     is_field = bool(keys) and not isinstance(keys[0], Element)
-    return is_field and bool(_COMMAND.fullmatch(keys[0]) or _VARIABLES.fullmatch(keys[0]))
+    return is_field and bool(COMMAND_FIELD.fullmatch(keys[0]) or VARIABLES_FIELD.fullmatch(keys[0]))
 
 
 def _word(value: Any) -> str:

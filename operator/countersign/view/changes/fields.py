@@ -13,12 +13,12 @@ from itertools import groupby, pairwise, takewhile
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import DangerousChange
-from countersign.operations.model.change import HIDDEN, is_hidden
+from countersign.operations.model.change import HIDDEN, is_hidden, words_of
 from countersign.operations.model.field_labels import CONTAINER, label_of, short_path
 from countersign.operations.objects.quantities import amount
 from countersign.text.quoting import command_on_one_line
 from countersign.text.untrusted import clip_words, escape
-from countersign.view.changes.rows import compare_lines, has_several_lines, unless_hidden, words_of
+from countersign.view.changes.rows import compare_lines, has_several_lines, unless_hidden
 from countersign.view.model import NetLine, Rank
 
 LONGEST_COMMAND = 200

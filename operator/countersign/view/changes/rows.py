@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -13,7 +12,14 @@ from typing import Literal
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import dangers_of_step
-from countersign.operations.model.change import HIDDEN, SCALED_REPLICAS, Change, is_hidden, keys_of
+from countersign.operations.model.change import (
+    HIDDEN,
+    SCALED_REPLICAS,
+    Change,
+    is_hidden,
+    keys_of,
+    words_of,
+)
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.version_marks import is_version_mark
 from countersign.operations.objects.differences import is_data, unquoted
@@ -75,15 +81,6 @@ def step_view(step: PlanStep, language: Language, old_values: Mapping[str, str])
         compares=step.target.uid is not None and operation.is_predictable,
         state=step.state and language.translate(step.state),
     )
-
-
-def words_of(value: str | None) -> list[str]:
-    """Return the words of a command in a plan; none if the plan hides or shortens it."""
-    try:
-        words = json.loads(value or "")
-    except ValueError:
-        return []
-    return words if isinstance(words, list) and all(isinstance(w, str) for w in words) else []
 
 
 def _as_commands(change: Change) -> Change:
