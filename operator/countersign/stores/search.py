@@ -185,8 +185,8 @@ def score[Key: (str, int)](
     for alternatives in wanted.values():
         hits: dict[Key, float] = {}
         for term, similarity in alternatives.items():
-            for key, weight in index.get(term, {}).items():
-                hits[key] = max(hits.get(key, 0.0), weight * similarity)
+            own = {key: weight * similarity for key, weight in index.get(term, {}).items()}
+            hits |= own | {key: max(hits[key], own[key]) for key in hits.keys() & own.keys()}
         # Inverse document frequency, as in BM25.
         rarity = math.log1p((total - len(hits) + 0.5) / (len(hits) + 0.5))
         for key, hit in hits.items():

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from itertools import chain
 
 from countersign.api.status import TimelineEvent
@@ -20,12 +20,14 @@ class Snapshot:
     shards: Sequence[Data]
     batches: Sequence[Batch]
     """The newest first."""
+    _ids_by_batch: dict[int, frozenset[str]] = field(default_factory=dict)
+    """A search reads all entries, and then its results again."""
 
     def entries(self, ids: Collection[str] | None = None) -> Iterator[KnowledgeEntry]:
         """Yield the latest version of all entries, or of those with some IDs."""
         recent = {each.id: each for each in entries_of(_only(ids, self.shards))}
         yield from recent.values()
-        for key, text in _once(_only(ids, self._unpacked("entry"))):
+        for key, text in _once(_only(ids, self._unpacked_entries(ids))):
             if key not in recent and (entry := decode(KnowledgeEntry, key, text)):
                 yield entry
 
@@ -65,6 +67,16 @@ class Snapshot:
         for data in reversed(self.shards):
             yield {key: text for key, text in data.items() if split_key(key)[1] == part}
         yield from self._unpacked(part)
+
+    def _unpacked_entries(self, ids: Collection[str] | None) -> Iterator[Data]:
+        """Unpack the batches of entries, except those that are known to have none of the IDs."""
+        for index, batch in enumerate(self.batches):
+            known = self._ids_by_batch.get(index)
+            may_have_any = ids is None or known is None or not known.isdisjoint(ids)
+            if batch.part == "entry" and may_have_any:
+                data = batch.data()
+                self._ids_by_batch[index] = frozenset(data)
+                yield data
 
     def _unpacked(self, part: str) -> Iterator[Data]:
         return (batch.data() for batch in self.batches if batch.part == part)
