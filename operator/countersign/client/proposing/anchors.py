@@ -15,6 +15,8 @@ from countersign.operations.objects.documents import MAX_NODES, DocumentError, l
 from countersign.text.files import FILE_LIMIT
 
 _MERGE_KEY = "<<"
+_MERGE_TAG = "tag:yaml.org,2002:merge"
+"""Some versions of yq write it before each merge key."""
 
 
 @dataclass(frozen=True)
@@ -133,8 +135,11 @@ def _merged(written: _Node) -> list[_Node]:
 
 
 def _is_merge_key(key: _Node) -> bool:
-    is_plain = isinstance(key.start, yaml.ScalarEvent) and key.start.implicit[0]
-    return is_plain and key.text == _MERGE_KEY
+    start = key.start
+    is_merge = isinstance(start, yaml.ScalarEvent) and (
+        start.implicit[0] or start.tag == _MERGE_TAG
+    )
+    return is_merge and key.text == _MERGE_KEY
 
 
 def _maps_to_merge(key: _Node, value: _Node) -> list[_Node]:
