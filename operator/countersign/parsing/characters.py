@@ -5,6 +5,7 @@ from __future__ import annotations
 import itertools
 import re
 import unicodedata
+from collections.abc import Iterator
 from contextlib import suppress
 
 from countersign.operations.objects.documents import DocumentError, document
@@ -29,6 +30,8 @@ _CJK_PUNCTUATION = (
 # Greek, Cyrillic, Armenian and Cherokee, without the μ of units such as μs.
 _LOOK_ALIKE = "[\u0370-\u03bb\u03bd-\u058f\u13a0-\u13ff]"
 _MIXED = re.compile(f"[A-Za-z]{_LOOK_ALIKE}|{_LOOK_ALIKE}[A-Za-z]")
+_WORD = re.compile(r"[\w.-]++")
+_DOMAIN = re.compile(r"\w\.[A-Za-z]{2}|[A-Za-z]\.\w{2}")
 CJK = re.compile(f"[{_CJK}{_CJK_PUNCTUATION}]")
 
 
@@ -83,6 +86,13 @@ def look_alike(text: str) -> str | None:
     """The first Greek, Cyrillic, Armenian or Cherokee letter next to a Latin one."""
     found = _MIXED.search(text)
     return found and next(letter for letter in found.group() if not letter.isascii())
+
+
+def hosts_in(text: str) -> Iterator[str]:
+    """Yield the words of a text that may be hosts: those of URLs, and those with a domain."""
+    for word in _WORD.finditer(text):
+        if text.endswith(("://", "@"), 0, word.start()) or _DOMAIN.search(word[0]):
+            yield word[0]
 
 
 def _is_hidden(character: str) -> bool:

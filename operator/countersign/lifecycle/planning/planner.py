@@ -26,6 +26,7 @@ from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.lifecycle.planning.dry_runs import explained, split
 from countersign.lifecycle.planning.file_warnings import file_warnings
 from countersign.lifecycle.planning.holds import changed_objects, with_held_fields, with_hold
+from countersign.lifecycle.planning.look_alikes import reject_look_alikes
 from countersign.lifecycle.planning.missing_config_maps import missing_config_maps
 from countersign.lifecycle.planning.missing_services import missing_services
 from countersign.lifecycle.planning.other_holds import OtherHolds
@@ -46,7 +47,7 @@ from countersign.operations.impact.assessment import Assessor
 from countersign.operations.impact.blast_radius import Impact, measure
 from countersign.operations.impact.duration import least_seconds
 from countersign.operations.impact.pod_code import account_of_new_code
-from countersign.operations.model.change import MAX_PLAN_BYTES, Change
+from countersign.operations.model.change import MAX_PLAN_BYTES
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import (
     MAX_NAMES,
@@ -64,10 +65,9 @@ from countersign.operations.model.safeguards import (
     Safeguards,
 )
 from countersign.operations.model.wait import Wait, awaited
-from countersign.parsing.characters import look_alike
 from countersign.parsing.runbook import ReadOnly
 from countersign.schema.notices import NOT_A_PASSWORD, Notice
-from countersign.text.untrusted import clip, clip_before, code_point
+from countersign.text.untrusted import clip, clip_before
 
 _MAX_MEASUREMENTS = 4
 """Measuring a blast radius reads all pods of a namespace. Without a limit, any requester could make
@@ -157,7 +157,7 @@ class Planner:
             *file_warnings(steps, drafts),
             *overwriting.warnings_of(cautions),
         )
-        _reject_look_alikes(change for _, draft in drafts for change in draft.changes)
+        reject_look_alikes(change for _, draft in drafts for change in draft.changes)
         plan = Plan(
             digest=plan_digest(steps, revision),
             revision=revision,
@@ -492,14 +492,3 @@ def _shortened(step: PlanStep) -> PlanStep:
     """Return a smaller copy of a step, without the full values of its changes."""
     dangers = tuple({(each.reason, each.variant): each for each in step.dangers or ()}.values())
     return step.model_copy(update={"all_changes": (), "dangers": dangers, "shown": None})
-
-
-def _reject_look_alikes(changes: Iterable[Change]) -> None:
-    """Raise ``RejectedError`` if a new value has a look-alike letter, such as a Cyrillic а."""
-    for value in (change.after or "" for change in changes):
-        if found := look_alike(value):
-            raise RejectedError(
-                "Invalid",
-                f'"{clip(value, 64)}" contains {code_point(found)}, which looks like another '
-                "letter. Retype the value.",
-            )

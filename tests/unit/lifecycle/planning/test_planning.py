@@ -276,14 +276,22 @@ async def test_other_admission_policies_and_crds_can_be_changed(kind: str, name:
     assert harness.condition("Planned") == "True/Planned", harness.message
 
 
-async def test_letters_that_look_like_others_are_rejected() -> None:
-    note = {"type": "Annotate", "annotate": {"put": {"owner": "p\u0430yments"}}}
-    target = Target(kind="Deployment", name="web")
-    harness = ReconcilerHarness(operation={"target": target, **note})
-    assert await refused(harness, "Invalid") == (
-        '"p\u0430yments" contains U+0430 CYRILLIC SMALL LETTER A, which looks like another '
-        "letter. Retype the value."
-    )
+def annotating(text):
+    note = {"type": "Annotate", "annotate": {"put": {"owner": text}}}
+    return ReconcilerHarness(operation={"target": Target(kind="Deployment", name="web"), **note})
+
+
+@for_each("host", ["https://p\u0430yments/v1", "p\u0430yments.example.com", "a@p\u0430yments:80"])
+async def test_a_letter_that_looks_like_another_is_rejected_in_a_host(host) -> None:
+    message = await refused(annotating(f"Ask {host} first."), "Invalid")
+    assert "contains U+0430 CYRILLIC SMALL LETTER A, which looks like another letter" in message
+
+
+@for_each("text", ["Здравствуйте!\\nВаш заказ", "[a-zA-Zа-яА-Я]+", "Δt=5", "https://a.ru/wiki/Aб"])
+async def test_a_text_can_mix_alphabets(text) -> None:
+    harness = annotating(text)
+    await harness.reconcile()
+    assert harness.condition("Planned") == "True/Planned", harness.message
 
 
 async def test_our_admission_policies_cannot_be_selected_by_label() -> None:
