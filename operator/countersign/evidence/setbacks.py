@@ -56,6 +56,8 @@ class Value(NamedTuple):
 
 type Values = Mapping[Value, Change]
 """Each value with the change that sets it."""
+type _JobContent = frozenset[tuple[str, str | None]]
+"""The fields of a new Job with their values, without what names the release."""
 
 
 @dataclass(frozen=True)
@@ -65,6 +67,8 @@ class _TakenBack:
     values: frozenset[Value]
     at: datetime
     facts: Mapping[str, Any]
+    failed_job: _JobContent | None = None
+    """The Job whose failure has caused the rollback, if one has."""
 
     def blames(self, target: tuple[str, str]) -> bool:
         """Whether a rollback has named this workload, or a user may have had it in mind."""
@@ -222,7 +226,18 @@ def _rolled_back(request: ApprovalRequest) -> _TakenBack | None:
     if not times:
         return None
     facts = {"reason": SetbackReason.ROLLED_BACK, "request": request.metadata.name}
-    return _TakenBack(frozenset(values), max(times), facts | _cause_of_rollback(request))
+    failure = request.progress.failure if request.progress else None
+    failed = (step.planned for step in request.steps if failure and step.index == failure.step)
+    job = next((_content_of(step) for step in failed if step.creates_job), None)
+    return _TakenBack(frozenset(values), max(times), facts | _cause_of_rollback(request), job)
+
+
+def _content_of(job: PlanStep) -> _JobContent:
+    return frozenset(
+        (change.field, change.after)
+        for change in job.in_full
+        if change.field.startswith("spec.") and "metadata" not in keys_of(change.field)
+    )
 
 
 def _cause_of_rollback(request: ApprovalRequest) -> dict[str, str | None]:
@@ -298,6 +313,8 @@ def _returning(
     steps: Sequence[PlanStep], values: frozenset[Value], taken: _TakenBack
 ) -> frozenset[Value]:
     """Return the values that come back: all that were taken back, or nothing but some of them."""
+    if _is_corrected(steps, values, taken):
+        return frozenset()
     if taken.values <= values or taken.values >= values:
         return taken.values & values
     templates: dict[tuple[str, str], set[Value]] = {}
@@ -315,6 +332,20 @@ def _returning(
         if is_same and template & before & now and (target in revisions or taken.blames(target)):
             return before & now
     return frozenset()
+
+
+def _is_corrected(steps: Sequence[PlanStep], values: frozenset[Value], taken: _TakenBack) -> bool:
+    """Whether a plan no longer has what a rollback has named as its cause.
+
+    That is a Job, which it replaces by another. Or it is a workload, which it leaves alone together
+    with all that the workload may read.
+    """
+    if taken.failed_job is not None:
+        jobs = {_content_of(step) for step in steps if step.creates_job}
+        return bool(jobs) and taken.failed_job not in jobs
+    workloads = {value.target for value in taken.values if value.keys[:2] in _TEMPLATES}
+    others = {target for target in workloads if not taken.blames(target)}
+    return others != workloads and all(value.target in others for value in values & taken.values)
 
 
 def _outdated(

@@ -237,6 +237,16 @@ async def test_a_run_that_has_waited_yields_to_a_newer_one_with_other_files(newe
 
 
 @in_virtual_time
+async def test_a_run_that_has_seen_a_newer_one_cancels_nothing():
+    shop = Releases(FIRST)
+    await shop.propose(Files(web="2"))
+    slow, _, plan = await shop.start_run(Files(web="3"))
+    assert type(answer_for(shop.situation(slow, plan))) is Cancel
+    await shop.start_run(Files(web="2"))  # It follows the first request, which has its files.
+    assert type(answer_for(shop.situation(slow, plan))) is Outdated
+
+
+@in_virtual_time
 async def test_a_run_is_not_newer_because_its_first_plan_is_late():
     shop = Releases(FIRST)
     created = shop.base.clock.now()

@@ -7,6 +7,7 @@ import pytest
 from countersign.evidence.setbacks import MEMORY, compare, memory_of
 from countersign.i18n.language import ENGLISH
 from countersign.operations.model.change import HIDDEN, Change
+from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.view.setback import setback_text
 from tests.support.objects.builders import after, request, step
 from tests.support.objects.setbacks import (
@@ -138,6 +139,33 @@ def test_after_a_corrected_release_only_the_other_values_are_remembered():
     others = (RELEASE, ran("corrected", *corrected, at=HOUR, tries_again=True))
     assert warning([setting(variable("fast"))], *others) is None
     assert warning([setting(image(2, old=3), variable("1", name="OTHER"))], *others)
+
+
+def test_a_release_without_the_workload_that_has_failed_is_corrected():
+    web, worker = setting(image(2)), setting(image(2), name="worker")
+    settings = setting(Change(field="data.a", after="b"), name="settings", kind="ConfigMap")
+    failure = {"cause": "Unhealthy", "step": 1}
+    release = rolled_back("release", settings, web, worker, failure=failure)
+    assert warning([worker], release) is None
+    assert warning([web], release)
+    assert warning([settings, worker], release)  # The settings may be what has broken web.
+    assert warning([worker], rolled_back("unexplained", web, worker))
+
+
+def test_another_migration_corrects_the_settings_that_were_rolled_back_before_it():
+    def job(name, tag):
+        new = Change(field=NEW_OBJECT, after=f"Job shop/{name}")
+        planned = setting(new, image(tag), name=name, kind="Job")
+        return planned.model_copy(
+            update={"target": planned.target.model_copy(update={"uid": None})}
+        )
+
+    settings = setting(Change(field="data.a", after="b"), name="settings", kind="ConfigMap")
+    failure = {"cause": "Unhealthy", "step": 1}
+    release = rolled_back("release", settings, job("migrate-2", 2), failure=failure)
+    assert warning([settings, job("migrate-3", 3)], release) is None
+    assert warning([settings, job("migrate-3", 2)], release)
+    assert warning([settings], release)
 
 
 def test_a_running_undo_counts_and_gives_its_reason():

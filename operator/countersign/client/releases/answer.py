@@ -154,7 +154,8 @@ def answer_for(situation: Situation) -> Answer:
 def _about_requests(situation: Situation) -> Answer | None:
     run, pending = situation.run, rivals_in(situation)
     if superseded := tuple(request for request in _pending(situation) if _supersedes(run, request)):
-        return Cancel(superseded)
+        # A newer run can have gone back to the files of such a request, and be following it.
+        return _outdated(situation) or Cancel(superseded)
     changing = [request for request in situation.others if _changes_objects(situation, request)]
     if request := next(filter(is_under_way, changing), None):
         is_same = request.spec.requested_by == run.requester and content_of(request) == run.content
@@ -231,8 +232,12 @@ def _about_objects(situation: Situation) -> Answer | None:
         restarts = Restarts(overdue=restarts.overdue)
     if not (restarts.added or (plan.does_anything and not own)):
         return None
+    return _outdated(situation) or Propose(restarts)
+
+
+def _outdated(situation: Situation) -> Outdated | None:
     newer = (request for request in situation.others if _is_of_newer_run(situation.run, request))
-    return next(map(Outdated, newer), Propose(restarts))
+    return next(map(Outdated, newer), None)
 
 
 def _is_of_newer_run(run: Run, request: ApprovalRequest) -> bool:
