@@ -42,7 +42,8 @@ def test_the_error_shows_the_option_and_no_policy_approves_the_statement(people:
     assert condition(status, "Verified")["status"] == "True", status["message"]
     assert env_of(team.get("Deployment", "web")) == {"STOP_TOKEN": "end-of-text"}
     assert "end-of-text" not in json.dumps([team.knowledge(status["uid"]), team.events("fix")])
-    assert team.executed("plain", action="kubectl set env deployment/web STOP_TOKEN-")["plan"]
+    team.propose("plain", action="kubectl set env deployment/web STOP_TOKEN-")
+    assert team.ended("plain")["phase"] == "Succeeded"  # It states nothing, so the policy applies.
 
 
 def test_a_file_with_a_stated_value_is_shown_and_rolled_back(people: People):

@@ -140,9 +140,9 @@ async def test_a_field_that_is_left_out_is_removed(requests: RequestsOnServer) -
     of = requests.made()
     status = with_(planned(of, plan()).status, tasks={"knowledge": TO_BE_DONE})
     first = await requests.status_writer.save_status(of, status)
-    assert first.status.plan is not None
+    assert first.status.message
     assert first.status.tasks
-    fewer = with_(first.status, plan=None, signed=None, tasks={}, timeline=())
+    fewer = with_(first.status, message=None, signed=None, tasks={}, timeline=())
     second = await requests.status_writer.save_status(first, fewer)
     assert second.status == fewer
     assert requests.now().status == fewer
