@@ -56,10 +56,10 @@ _NAME = (
 _GAP = r"[ \t]{0,40}+"  # Configuration files align their values.
 _IS = rf"""(?:\\?["'])?{_GAP}(?:=|:(?!\?|-\}})){_GAP}"""  # Not ${TOKEN:?} or ${TOKEN:-}.
 _ABOUT = (
-    r"algo|annotation|arn|attribute|audience|backend|class|cmd|command|dir|enc(?:od|rypt)|endpoint"
+    r"alg|annotation|arn|attribute|audience|backend|class|cmd|command|dir|enc(?:od|rypt)|endpoint"
     r"|env|expir|field|file|format|hash(?:er|ing)|header|hint|host|ids?(?![a-z])|issuer|label|length"
-    r"|location|message|method|mode|mount|name|path|pattern|policy|prefix|prompt|provider|ref"
-    r"|regex|region|reset|scheme|selector|source|store|suffix|template|ttl|type|ur[il]|user|version"
+    r"|location|message|method|mode|mount|name|path|pattern|policy|prefix|project|prompt|provider"
+    r"|ref|regex|region|reset|scheme|selector|source|store|suffix|template|ttl|type|ur[il]|user|version"
 )
 """After a telling word, these begin a word that makes the value a fact about a secret."""
 _NEXT_WORD = r"(?:[_.-]|(?-i:(?<=[a-z])(?=[A-Z])))"

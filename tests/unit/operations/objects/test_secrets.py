@@ -118,6 +118,7 @@ def test_a_password_is_found_and_hidden(text: str) -> None:
         "PASSWORD_FILE=/run/db2 PASSWORD_FILE=db2.txt TOKEN_TTL=1h SECRET_NAME=db2",
         "secretName: web2-tls, tokenUrl: https://sso/oauth2, AWS_ACCESS_KEY_ID=minio1",
         "TOKEN_REFRESH=1h30m TOKEN_BUCKET=1000000 SECRET_SCOPE=my-team TOKEN_REVIEW=https://sso",
+        "TOKEN_SIGNING_ALG=RS256 SECRET_MANAGER_PROJECT=shop-prod-4711",
         "password_encryption = scram-sha-256",
         "kubectl set image deploy/web token-service=example/token-service:3f2a9c1",
         "Deployment shop/password-reset: CrashLoopBackOff",
