@@ -1,6 +1,7 @@
 """Approvers read hidden values themselves, and hiding them turns off no safeguard."""
 
 import json
+import shlex
 
 import pytest
 
@@ -51,7 +52,23 @@ def test_a_reader_of_the_object_sees_its_old_values_and_a_log_no_credential(team
 
     team.propose("back", action="kubectl rollout undo deployment/web")
     team.planned("back")
-    assert "60303ae → 9f86d08" in people.run("admin", "show", "back").out
+    shown = people.run("admin", "show", "back").out
+    assert "60303ae → 9f86d08" in shown
+    assert "Only its readers" not in shown
+    assert "Only its readers can see them." in people.run("admin", "show", "back", "--as=audit").out
+
+
+def test_a_hidden_argument_that_stays_does_not_look_changed(team):
+    def patch(path, value):
+        step = {"op": "add", "path": f"/spec/template/spec/containers/0/{path}", "value": value}
+        return ["patch", "deployment/web", "--type=json", "-p", json.dumps([step])]
+
+    team.kubectl(*patch("args", ["--config=/etc/web.yaml"]))
+    team.settled()
+    team.propose("it", action=shlex.join(["kubectl", *patch("args/0", "--verbose")]))
+    team.planned("it")
+    shown = People(team).run("admin", "show", "it").out
+    assert "'--config=(hidden)' → --verbose '--config=(hidden)'" in " ".join(shown.split())
 
 
 def test_scaling_leaves_the_plan_valid_and_a_hotfix_does_not(team):

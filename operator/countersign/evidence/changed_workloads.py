@@ -154,7 +154,7 @@ def _template_drift(steps: Iterable[PlanStep], live: JsonObject) -> list[str]:
 def pod_spec_digest(live: JsonObject) -> str:
     """Return a digest of a workload's pod spec, to detect a later release.
 
-    It omits a reloader's variables, which only restart pods, and values that a plan would hide.
+    It omits a reloader's variables, which only restart pods, and passwords.
     """
     spec = dict(part(live, "spec", "template", "spec"))
     for name in {"containers", "initContainers"} & spec.keys():

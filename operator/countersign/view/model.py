@@ -166,7 +166,8 @@ class NetObject:
 class NetChange:
     """What all steps change together. ``rest`` has no room, and ``more`` counts its lines in words.
 
-    ``routine`` has a sentence on all version labels and checksums, and one on unchanged objects.
+    ``routine`` has a sentence each on version labels and checksums, on unchanged objects, and on
+    hidden values.
     """
 
     objects: tuple[NetObject, ...] = ()

@@ -29,5 +29,15 @@ def test_a_command_keeps_its_flags_and_harmless_values():
     ]
 
 
+def test_a_script_does_not_look_like_an_assignment():
+    for script in ("MODE=live rake purge", "MODE=live;purge", "MODE=$(purge)"):
+        assert harmless_words(["sh", "-c", script]) == ["sh", "-c", "(hidden)"]
+    assert harmless_words(["env", "HOST=db-1", "MODE=live"]) == [
+        "env",
+        "HOST=(hidden)",
+        "MODE=live",
+    ]
+
+
 def test_a_command_with_a_known_password_shows_no_word():
     assert set(harmless_words(["rabbitmqctl", "add_user", "web", "swordfish"])) == {"(hidden)"}

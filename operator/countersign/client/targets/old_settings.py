@@ -11,7 +11,7 @@ from countersign.client.targets import live_objects
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.errors import RejectedError
-from countersign.operations.model.change import is_hidden, keys_of
+from countersign.operations.model.change import Change, is_hidden, keys_of
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.template_version import TemplateVersion
@@ -44,15 +44,21 @@ async def read(
         return iter(())
     before = await _saved(client, step, step.undo, live) or _present(step, earlier, live)
     after = await _saved(client, step, step.operation, live) or await _taken(client, step, live)
-    return (
-        (change.field, side, text)
-        for change in step.in_full
-        for side, shown, texts in (
-            ("before", change.before, before),
-            ("after", change.after, after),
-        )
-        if is_hidden(shown) and (text := texts.get(keys_of(change.field))) is not None
-    )
+    return (found for change in step.in_full for found in _revealed(change, before, after))
+
+
+def _revealed(change: Change, before: _Texts, after: _Texts) -> Iterator[tuple[str, str, str]]:
+    """Yield the hidden sides of a change that are known.
+
+    The old side alone would make each hidden word of the new one look like a change.
+    """
+    old, new = (texts.get(keys_of(change.field)) for texts in (before, after))
+    if is_hidden(change.after):
+        if new is None:
+            return
+        yield change.field, "after", new
+    if is_hidden(change.before) and old is not None:
+        yield change.field, "before", old
 
 
 def _present(step: PlanStep, earlier: Sequence[PlanStep], live: JsonObject) -> _Texts:

@@ -26,7 +26,9 @@ _SUGGESTS_CREDENTIAL = re.compile(
     re.IGNORECASE,
 )
 _FLAG = re.compile(r"-[A-Za-z]|--|--?[a-z]{1,16}(?:(?:[-._][a-z]|[A-Z])[a-z]{0,16}){0,6}")
-_ASSIGNMENT = re.compile(rf"({_FLAG.pattern}|[A-Z][A-Z_]{{0,40}})=(.*)", re.DOTALL)
+_VARIABLE = r"[A-Z][A-Z_]{0,40}(?==[^\s;&|`(]*+\Z)"
+"""A script can begin with a variable, but must not look as if it only set that."""
+_ASSIGNMENT = re.compile(rf"({_FLAG.pattern}|{_VARIABLE})=(.*)", re.DOTALL)
 _PASSWORD_FLAGS = ("-a", "-k", "-p", "-P", "-u", "-w")
 """Well-known programs take a password after these, or directly attached to them."""
 

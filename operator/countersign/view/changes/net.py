@@ -15,7 +15,7 @@ from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import dangers_of_step, severity
 from countersign.operations.impact.dangers import RULES
-from countersign.operations.model.change import Change, changes_template, keys_of
+from countersign.operations.model.change import Change, changes_template, is_hidden, keys_of
 from countersign.operations.model.field_labels import CONTAINER
 from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.operations.model.plan import Plan, PlanStep
@@ -42,6 +42,7 @@ from countersign.view.changes.rows import (
     has_hidden_result,
     is_routine,
     revealed,
+    saved_key,
     version_marks_of,
     without_quotes,
 )
@@ -100,7 +101,18 @@ def net_change(
     net = _fitted(plan, objects, language)
     if net.omitted and may_join:
         net = _fitted(plan, _joined(objects, language), language)
-    return replace(net, routine=tuple(map(language.word, _routine(plan))) if has_news else ())
+    notes = [*_routine(plan)] if has_news else []
+    if any(_sets_hidden_value(step, old_values) for step in plan.steps):
+        notes.append(Phrase("Hidden values are from the object. Only its readers can see them."))
+    return replace(net, routine=tuple(map(language.word, notes)))
+
+
+def _sets_hidden_value(step: PlanStep, old_values: Mapping[str, Mapping[str, str]]) -> bool:
+    """Whether a step keeps or brings back a variable or command that the viewer has not read."""
+    known = old_values.get(step.target.uid or "", {})
+    hidden = (c.field for c in step.in_full if is_hidden(c.after) and c.field.startswith("spec."))
+    is_unread = any(saved_key(step, field, "after") not in known for field in hidden)
+    return is_unread and step.target.uid is not None
 
 
 def _joined(objects: Sequence[_Changed], language: Language) -> list[_Changed]:
