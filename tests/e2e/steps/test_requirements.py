@@ -84,7 +84,7 @@ def test_only_all_reverse_steps_in_their_order_are_an_undo(web: Team) -> None:
 
 
 def test_a_secret_in_a_later_step_is_rejected_and_not_repeated(web: Team) -> None:
-    secret = """kubectl patch secret/db -p '{"stringData":{"password":"hunter2hunter2"}}'"""
+    secret = "kubectl exec deploy/web -- mysql -phunter2hunter2"  # Admission does not know it.
     web.propose("leak", **steps(SCALE, secret))
     status = web.ended("leak")
     assert "is exposed" in status["message"]
@@ -120,7 +120,7 @@ def test_steps_and_safeguards_cannot_be_changed_added_or_removed(web: Team) -> N
     [
         ("kubectl set env deployment/web QUEUE=orders", True),
         ("kubectl rollout restart deployment/web", True),
-        ("kubectl set env deployment/web API_TOKEN-", False),
+        ("kubectl set env deployment/web API_TOKEN-", True),  # The old revision has the value.
         ("kubectl delete configmap settings", False),
     ],
 )
