@@ -17,6 +17,7 @@ from countersign.api.approval_request_status import (
     MEMORY_STATE,
     OBSERVED_GENERATION,
     OLD_VALUES_STATE,
+    TEMPORARY,
     WITHOUT_COMMANDS,
 )
 from countersign.policy.facts import history_selectors
@@ -43,15 +44,14 @@ LONG_AGO = {"status": {"completedOn": "2026-01-01"}}
 
 
 def is_for_expiry(asked) -> bool:
-    return any(
-        field in asked.uri for field in (OLD_VALUES_STATE, MEMORY_STATE, OBSERVED_GENERATION)
-    )
+    fields = (OLD_VALUES_STATE, MEMORY_STATE, OBSERVED_GENERATION, TEMPORARY)
+    return any(field in asked.uri for field in fields)
 
 
 def asked_for(audit: AuditTrail, since_: str) -> list[str]:
     """Field selectors of the requests that the operator has listed or watched since a moment.
 
-    The search for expired values is left out, because it runs on a timer of its own.
+    The search for what has expired is left out, because it runs on a timer of its own.
     """
     return [
         parse_qs(urlsplit(asked.uri).query)["fieldSelector"][0].removesuffix(f",{WITHOUT_COMMANDS}")

@@ -119,7 +119,9 @@ def test_nothing_can_delete_until_the_archive_is_on_and_then_only_what_it_should
 
         eventually(lambda: is_rejected("change"), what="the admission policy")
         assert is_rejected("open")
-        assert not operator.may("delete", "approvalrequests", namespace="shop")
+        for name in left():
+            answer = operator.ask("DELETE", place("ApprovalRequest", "shop", name), dryRun="All")
+            assert answer.is_refusal, name
         assert not job.may("list", "incidents", namespace="shop")
         assert job.create(config_map(), SYSTEM).is_refusal
         index = ("create", "configmap", "countersign-namespaces", *NAMESPACE)
