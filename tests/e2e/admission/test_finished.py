@@ -49,6 +49,7 @@ FINAL: dict[str, tuple[Any, Any]] = {
     ),
     "denials": ([{"policy": "night", "message": "Not now."}], []),
     "message": ("Done.", "Nothing was done."),
+    "temporary": ("DryRun", "Password"),
 }
 """Each final field with its value, and a merge patch that changes it."""
 LEARNED_LATER = {

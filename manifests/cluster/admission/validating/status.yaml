@@ -64,14 +64,14 @@ spec:
     messageExpression: >-
       'This status belongs to a deleted object (UID ' + object.status.uid +
       '), not to the current object with the same name.'
+  - expression: "!dyn(variables).finished || dyn(variables).changed.size() == 0"
+    messageExpression: >-
+      'This request has finished, so status.' + dyn(variables).changed[0] + ' cannot be changed.'
   # A request without a plan has never run, so countersign-deletion lets the operator delete it.
   - expression: >-
       request.resource.resource != 'approvalrequests' || !has(oldObject.status) ||
       !('plan' in dyn(variables).before) || 'plan' in dyn(variables).after
     message: This request has a plan, so status.plan cannot be removed.
-  - expression: "!dyn(variables).finished || dyn(variables).changed.size() == 0"
-    messageExpression: >-
-      'This request has finished, so status.' + dyn(variables).changed[0] + ' cannot be changed.'
   - expression: "!dyn(variables).finished || dyn(variables).finalConditions[0] == dyn(variables).finalConditions[1]"
     message: This request has finished, so only the conditions Reverted, Recorded, Ready and Stalled can be changed.
   # Ready and Stalled follow the health of a success. Helm and Flux must never go on after any other end.
