@@ -13060,7 +13060,7 @@ spec:
   - expression: dyn(variables).owners == dyn(variables).ownersBefore || dyn(variables).mayDelete
     messageExpression: '''A request is deleted together with its owners, so changing
       metadata.ownerReferences requires the '' + ''delete verb on approvalrequests,
-      which '' + dyn(variables).caller + '' does not have for all requests.'''
+      which '' + dyn(variables).caller + '' does not have.'''
     reason: Forbidden
   - expression: dyn(variables).leftAlone.all(key, dyn(variables).appliers.all(b, !(key
       in b.fieldsV1['f:spec']['f:signatures']) || dyn(variables).appliersAfter.exists(a,

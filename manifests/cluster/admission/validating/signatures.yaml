@@ -439,7 +439,7 @@ spec:
     reason: Forbidden
     messageExpression: >-
       'A request is deleted together with its owners, so changing metadata.ownerReferences requires the '
-      + 'delete verb on approvalrequests, which ' + dyn(variables).caller + ' does not have for all requests.'
+      + 'delete verb on approvalrequests, which ' + dyn(variables).caller + ' does not have.'
   # Server-side apply removes a signature only if managedFields has its manager. Anyone who may label the
   # request could otherwise clear that.
   - expression: >-
