@@ -74,7 +74,8 @@ async def test_a_plan_of_either_format_is_executed(name: str) -> None:
         written = (await made.plan()).to_json() | {
             each: PLANS[name][each] for each in ("changes", "effect")
         }
-        await made.execute(stored(PlanStep.model_validate(written), *newer))
+        of_today = ("allChanges",) if "now" in PLANS[name] else ()
+        await made.execute(stored(PlanStep.model_validate(written), *newer, *of_today))
 
 
 @pytest.mark.slow
