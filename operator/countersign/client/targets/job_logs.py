@@ -54,11 +54,10 @@ def _has_stored_logs(request: ApprovalRequest) -> bool:
 
 
 def _jobs_of(request: ApprovalRequest) -> list[ObjectPath]:
-    jobs, is_sequence = [], request.status.plan is not None and request.status.plan.is_sequence
+    jobs = []
     for step in request.steps:
         if step.forward and step.forward.changed and step.forward.has_ended:
-            position = step.index if is_sequence else None
-            context = StepContext(request.metadata.uid, step.forward.started_at, position=position)
+            context = StepContext(request.metadata.uid, step.forward.started_at, position=step.index)
             if name := step.planned.operation.started_job(context):
                 jobs.append(ObjectPath("batch/v1", "jobs", step.planned.target.namespace, name))
     return jobs
