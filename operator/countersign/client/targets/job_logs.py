@@ -57,7 +57,8 @@ def _jobs_of(request: ApprovalRequest) -> list[ObjectPath]:
     jobs = []
     for step in request.steps:
         if step.forward and step.forward.changed and step.forward.has_ended:
-            context = StepContext(request.metadata.uid, step.forward.started_at, position=step.index)
+            uid, started_at = request.metadata.uid, step.forward.started_at
+            context = StepContext(uid, started_at, position=step.index)
             if name := step.planned.operation.started_job(context):
                 jobs.append(ObjectPath("batch/v1", "jobs", step.planned.target.namespace, name))
     return jobs
