@@ -89,7 +89,8 @@ async def _serve(parts: Parts, stop: asyncio.Event, readiness: Readiness) -> Non
         asyncio.create_task(parts.policies.run()),
         asyncio.create_task(parts.protection.run()),
         asyncio.create_task(parts.index.run()),
-        asyncio.create_task(parts.storage.run()),
+        asyncio.create_task(parts.storage.keep_measuring()),
+        asyncio.create_task(parts.storage.keep_taking_censuses()),
         asyncio.create_task(parts.expiry.run(settings.sweep_seconds)),
         asyncio.create_task(parts.temporary.run(settings.sweep_seconds)),
         asyncio.create_task(_drain_then_stop(parts, stop, kopf_stop)),
@@ -102,7 +103,7 @@ async def _serve(parts: Parts, stop: asyncio.Event, readiness: Readiness) -> Non
     if parts.follower is not None:
         background.append(asyncio.create_task(parts.follower.run()))
     await asyncio.sleep(0)
-    before = asyncio.all_tasks()
+    before = asyncio.all_tasks()  # At its end, Kopf waits five seconds for any later task.
     tasks = await start_kopf(
         handlers(parts.requests, parts.incidents, parts.index),
         settings,

@@ -50,17 +50,12 @@ class StorageWatch:
     clock: Clock
     _request_bytes: int = field(default=0, init=False)
 
-    async def run(self) -> None:
-        """Measure now and from time to time, until canceled."""
-        stored = await self.measure()
-        is_small = stored is not None and stored <= _FEW_REQUESTS
-        async with asyncio.TaskGroup() as tasks:
-            tasks.create_task(self._keep_measuring())
-            tasks.create_task(self._keep_taking_censuses(0 if is_small else _INTERVAL_SECONDS))
-
-    async def _keep_taking_censuses(self, delay: float) -> None:
+    async def keep_taking_censuses(self) -> None:
+        """Take one soon, and then from time to time, until canceled."""
         loop = asyncio.get_running_loop()
-        await asyncio.sleep(delay)
+        stored = await self._count_requests()
+        if stored is None or stored > _FEW_REQUESTS:
+            await asyncio.sleep(_INTERVAL_SECONDS)
         while True:
             started = loop.time()
             try:
@@ -80,19 +75,15 @@ class StorageWatch:
             self._request_bytes = census.request_bytes
             self.meter.stores_bytes(census.request_bytes)
 
-    async def _keep_measuring(self) -> None:
+    async def keep_measuring(self) -> None:
+        """Measure now and every five minutes, until canceled."""
         while True:
-            await asyncio.sleep(_INTERVAL_SECONDS)
             await self.measure()
+            await asyncio.sleep(_INTERVAL_SECONDS)
 
-    async def measure(self) -> int | None:
-        """Measure what is cheap. Returns the number of requests, if it is known."""
-        stored = None
-        try:
-            stored = await count(self.connection, ObjectPath(API_VERSION, PLURAL, None))
-        except ApiError as error:
-            log.warning("failed to count the stored requests", error=str(error))
-        else:
+    async def measure(self) -> None:
+        """Measure what is cheap."""
+        if (stored := await self._count_requests()) is not None:
             self.meter.stores(stored)
         try:
             oldest = await self.store.oldest_execution()
@@ -101,4 +92,10 @@ class StorageWatch:
         else:
             since = oldest.astimezone(UTC).date().isoformat() if oldest else ""
             self.index.announce({INDEX_STORE_KEY: self.store_name, INDEX_OLDEST_KEY: since})
-        return stored
+
+    async def _count_requests(self) -> int | None:
+        try:
+            return await count(self.connection, ObjectPath(API_VERSION, PLURAL, None))
+        except ApiError as error:
+            log.warning("failed to count the stored requests", error=str(error))
+            return None

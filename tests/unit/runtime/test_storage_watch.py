@@ -133,6 +133,7 @@ async def test_a_large_census_is_rarer_and_is_no_part_of_the_start(
 ) -> None:
     store = CountingStore(seconds=seconds)
     counted = {"metadata": {"continue": "x", "remainingItemCount": requests}}
+    watch = watching(Server(counted, *[EMPTY] * 40), store)
     with pytest.raises(TimeoutError):
-        await asyncio.wait_for(watching(Server(counted, *[EMPTY] * 40), store).run(), 2500)
+        await asyncio.wait_for(watch.keep_taking_censuses(), 2500)
     assert store.counted_at == times
