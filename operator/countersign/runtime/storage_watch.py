@@ -83,8 +83,7 @@ class StorageWatch:
 
     async def measure(self) -> None:
         """Measure what is cheap."""
-        if (stored := await self._count_requests()) is not None:
-            self.meter.stores(stored)
+        await self._count_requests()
         try:
             oldest = await self.store.oldest_execution()
         except (ApiError, StoreError) as error:
@@ -94,8 +93,11 @@ class StorageWatch:
             self.index.announce({INDEX_STORE_KEY: self.store_name, INDEX_OLDEST_KEY: since})
 
     async def _count_requests(self) -> int | None:
+        """Set the metric to the number of requests. Returns that number, if it is known."""
         try:
-            return await count(self.connection, ObjectPath(API_VERSION, PLURAL, None))
+            stored = await count(self.connection, ObjectPath(API_VERSION, PLURAL, None))
         except ApiError as error:
             log.warning("failed to count the stored requests", error=str(error))
             return None
+        self.meter.stores(stored)
+        return stored
