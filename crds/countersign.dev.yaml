@@ -492,6 +492,10 @@ spec:
                         type: boolean
                         description: 'Apply like kubectl apply: remove the fields that the previously
                           applied manifest had and this one lacks. Has no effect on Secrets.'
+                      replacesHelm:
+                        type: boolean
+                        description: With clientSide, also remove the fields of spec and data that only
+                          Helm owns.
                       createOnly:
                         type: boolean
                         description: 'Like kubectl create: reject the request if an object exists.'
@@ -1318,6 +1322,10 @@ spec:
                               type: boolean
                               description: 'Apply like kubectl apply: remove the fields that the previously
                                 applied manifest had and this one lacks. Has no effect on Secrets.'
+                            replacesHelm:
+                              type: boolean
+                              description: With clientSide, also remove the fields of spec and data that
+                                only Helm owns.
                             createOnly:
                               type: boolean
                               description: 'Like kubectl create: reject the request if an object exists.'
@@ -2830,6 +2838,8 @@ spec:
                                   default: false
                                 clientSide:
                                   type: boolean
+                                replacesHelm:
+                                  type: boolean
                                 createOnly:
                                   type: boolean
                               required:
@@ -3380,6 +3390,8 @@ spec:
                                   type: boolean
                                   default: false
                                 clientSide:
+                                  type: boolean
+                                replacesHelm:
                                   type: boolean
                                 createOnly:
                                   type: boolean
@@ -4197,6 +4209,15 @@ spec:
                             the new probes of its pods do, if that is more than five minutes. Not part
                             of the digest.
                           minimum: 1
+                        hook:
+                          type: string
+                          description: 'For a hook of Helm or Argo CD, and for the deletion of its finished
+                            Job: when it runs, relative to the other objects of its manifest. Not part
+                            of the digest.'
+                          enum:
+                          - Before
+                          - Together
+                          - After
                         removesPassword:
                           type: boolean
                           description: True if it removes a password that a copy would keep. The copy
@@ -4352,6 +4373,15 @@ spec:
                           type: boolean
                           description: True if it is one of the plan's Deployments, has an unpaused rolling
                             update, and the executor service account may restart it.
+                        restart:
+                          type: string
+                          description: 'Why it needs a restart after the steps. Changed: they change keys
+                            that it reads. Overdue: an earlier request has. Unasked: it mounts changed
+                            keys, but is not restartable.'
+                          enum:
+                          - Changed
+                          - Overdue
+                          - Unasked
                       required:
                       - name
                       - oldestPodAt
@@ -6766,6 +6796,8 @@ spec:
                         default: false
                       clientSide:
                         type: boolean
+                      replacesHelm:
+                        type: boolean
                       createOnly:
                         type: boolean
                     required:
@@ -9081,6 +9113,10 @@ spec:
                               type: boolean
                               description: 'Apply like kubectl apply: remove the fields that the previously
                                 applied manifest had and this one lacks. Has no effect on Secrets.'
+                            replacesHelm:
+                              type: boolean
+                              description: With clientSide, also remove the fields of spec and data that
+                                only Helm owns.
                             createOnly:
                               type: boolean
                               description: 'Like kubectl create: reject the request if an object exists.'

@@ -1583,6 +1583,10 @@ spec:
                             in quotes. Control characters are not allowed either.'
                           optionalOldSelf: true
                           rule: oldSelf.hasValue() || (!self.matches('\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'))
+                      replacesHelm:
+                        description: With clientSide, also remove the fields of spec
+                          and data that only Helm owns.
+                        type: boolean
                     required:
                     - manifest
                     type: object
@@ -2742,6 +2746,10 @@ spec:
                                   a name in quotes. Control characters are not allowed
                                   either.'
                                 rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                            replacesHelm:
+                              description: With clientSide, also remove the fields
+                                of spec and data that only Helm owns.
+                              type: boolean
                           required:
                           - manifest
                           type: object
@@ -4495,6 +4503,15 @@ spec:
                           description: When the oldest of those pods was created.
                           format: date-time
                           type: string
+                        restart:
+                          description: 'Why it needs a restart after the steps. Changed:
+                            they change keys that it reads. Overdue: an earlier request
+                            has. Unasked: it mounts changed keys, but is not restartable.'
+                          enum:
+                          - Changed
+                          - Overdue
+                          - Unasked
+                          type: string
                         restartable:
                           description: True if it is one of the plan's Deployments,
                             has an unpaused rolling update, and the executor service
@@ -5099,6 +5116,15 @@ spec:
                           description: True if the request holds fields of this step's
                             target. Absent in older plans. Not part of the digest.
                           type: boolean
+                        hook:
+                          description: 'For a hook of Helm or Argo CD, and for the
+                            deletion of its finished Job: when it runs, relative to
+                            the other objects of its manifest. Not part of the digest.'
+                          enum:
+                          - Before
+                          - Together
+                          - After
+                          type: string
                         needsEarlierStep:
                           description: True if the API server rejected the dry run
                             for a reason that an earlier step may remove. Such a plan
@@ -5149,6 +5175,8 @@ spec:
                                   maxLength: 65536
                                   minLength: 2
                                   type: string
+                                replacesHelm:
+                                  type: boolean
                               required:
                               - manifest
                               type: object
@@ -5816,6 +5844,8 @@ spec:
                                   maxLength: 65536
                                   minLength: 2
                                   type: string
+                                replacesHelm:
+                                  type: boolean
                               required:
                               - manifest
                               type: object
@@ -8146,6 +8176,8 @@ spec:
                         maxLength: 65536
                         minLength: 2
                         type: string
+                      replacesHelm:
+                        type: boolean
                     required:
                     - manifest
                     type: object
@@ -9425,6 +9457,10 @@ spec:
                                   a name in quotes. Control characters are not allowed
                                   either.'
                                 rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                            replacesHelm:
+                              description: With clientSide, also remove the fields
+                                of spec and data that only Helm owns.
+                              type: boolean
                           required:
                           - manifest
                           type: object

@@ -28,9 +28,9 @@ from countersign.api.status_updates import (
     status_changes,
 )
 from countersign.cluster.admission import was_checked
-from countersign.cluster.connection import Call, Connection
+from countersign.cluster.connection import METADATA_ONLY, Call, Connection, pages
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
-from countersign.cluster.objects import part
+from countersign.cluster.objects import listed, part
 from countersign.errors import ApiError
 from countersign.evidence.outcome import status_patch
 from countersign.incidents.firing_label import FIRING, read_label
@@ -98,6 +98,15 @@ class IncidentRepository:
         """Return the requests of a namespace that became complete on a day, in UTC."""
         selector = ("fieldSelector", f"{COMPLETED_ON}={day}")
         return await self._list(ApprovalRequest, namespace, selector)
+
+    async def request_names(self, namespace: str) -> dict[str, str]:
+        """Return the names of a namespace's requests by their UIDs, which no selector can match."""
+        call = Call("GET", _path(ApprovalRequest, namespace).url, accept=METADATA_ONLY)
+        return {
+            item["metadata"]["uid"]: item["metadata"]["name"]
+            async for page in pages(self._connection, call)
+            for item in listed(page, "items")
+        }
 
     async def keeping_old_values(self, namespace: str | None) -> list[ApprovalRequest]:
         """Return the requests whose saved values are to be deleted, in one namespace or in all."""

@@ -45,6 +45,9 @@ class RequestReader(Protocol):
     async def remembered_requests(self, namespace: str) -> list[ApprovalRequest]:
         """List the requests with which new plans are compared."""
 
+    async def request_names(self, namespace: str) -> dict[str, str]:
+        """Return the names of all requests, by their UIDs."""
+
     async def is_checked_by(self, policy: str, request: ApprovalRequest) -> bool:
         """Whether an admission policy has been in effect since the request was created."""
 

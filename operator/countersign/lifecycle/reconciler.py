@@ -122,7 +122,7 @@ class Reconciler:
         rounds_of = _shared_rounds(url_rounds)
         planner = Planner(
             cluster,
-            other_holds,
+            requests,
             is_writer,
             rounds_of=rounds_of,
             has_prometheus=prometheus is not None,

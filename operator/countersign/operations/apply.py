@@ -42,7 +42,9 @@ from countersign.operations.model.roles import OBJECTS
 from countersign.operations.model.target import Target
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.gitops import GITOPS_MANAGERS, HELM, deploys_files
+from countersign.operations.objects.helm_fields import patch_in_place_of_helm
 from countersign.operations.objects.hiding import differences
+from countersign.operations.objects.hooks import phases_of
 from countersign.operations.objects.managed_fields import (
     entries_of,
     is_autoscaled,
@@ -83,6 +85,10 @@ class ApplyParameters(Parameters):
         default=None,  # The API server would add a default to stored requests.
         description="Apply like kubectl apply: remove the fields that the previously applied "
         "manifest had and this one lacks. Has no effect on Secrets.",
+    )
+    replaces_helm: bool | None = Field(
+        default=None,
+        description="With clientSide, also remove the fields of spec and data that only Helm owns.",
     )
     create_only: bool | None = Field(
         default=None, description="Like kubectl create: reject the request if an object exists."
@@ -130,6 +136,14 @@ class Apply(DryRunOperation):
     @property
     def manifest(self) -> str:
         return self.parameters.manifest
+
+    @property
+    def has_hooks(self) -> bool:
+        return not self.parameters.create_only and _has_hooks(self.parameters.manifest)
+
+    @property
+    def replaces_helm(self) -> bool:
+        return self._is_client_side and bool(self.parameters.replaces_helm)
 
     def for_request(self, uid: str) -> Operation:
         return self._named(f"{self.one.name}{suffix(uid)}") if self.is_test else self
@@ -211,7 +225,8 @@ class Apply(DryRunOperation):
             except ApiError as error:
                 raise self.explain(error) from error
         executed = reference(path, self.one.kind, live).executed
-        patch = apply_patch(self.body(live, stamp_after(context.stamp, executed)), live)
+        body = self.body(live, stamp_after(context.stamp, executed))
+        patch = (patch_in_place_of_helm if self.replaces_helm else apply_patch)(body, live)
         try:
             after = await write(
                 api, path, patch, live, context, form=PatchType.MERGE, dry_run=dry_run
@@ -277,7 +292,8 @@ class Apply(DryRunOperation):
             content = {k: v for k, v in part(entry, "fieldsV1").items() if k in _CONTENT}
             if entry.get("operation") != "Apply":
                 content = without_possible_defaults(content)
-            if manager in (HELM, *GITOPS_MANAGERS) and omits_any(_manifest(self), content):
+            is_kept = manager in GITOPS_MANAGERS or (manager == HELM and not self.replaces_helm)
+            if is_kept and omits_any(_manifest(self), content):
                 return (
                     f"The file omits fields of {self.one.described} that {manager} has applied, "
                     "and they stay. To remove them, propose kubectl patch."
@@ -404,6 +420,13 @@ def _test_container(text: str) -> str | None:
         if is_test(pod := read_manifest(text)[0]):
             return next((str(c.get("name")) for c in listed(part(pod, "spec"), "containers")), "")
     return None
+
+
+@lru_cache(64)
+def _has_hooks(text: str) -> bool:
+    with suppress(RejectedError):  # Planning reports the error.
+        return any(map(phases_of, read_manifest(text)))
+    return False
 
 
 def _without_nulls(value: Any) -> Any:

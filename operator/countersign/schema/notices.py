@@ -36,7 +36,7 @@ RUNS_TOGETHER = "RunsTogether"
 NOT_COMPARED = "NotCompared"
 """The reason of the warning that a plan could not be compared with earlier requests."""
 HOOK = "Hook"
-"""The reason of the warning that a hook of Helm or Argo CD is applied as an ordinary object."""
+"""The reason of the warning that a hook or a Job runs at another time than it may need to."""
 
 
 class Notice(LeanModel):

@@ -38,6 +38,8 @@ SIGNATURES_MISSING = "SignaturesMissing"
 
 REQUEST_EXTRA = f"{GROUP}/request"
 """The extra of an impersonated user that names the request for which the operator acts."""
+ADDED_RESTARTS = f"{GROUP}/run-restarts"
+"""The annotation of a request with the workloads whose restarts a pipeline's run has added."""
 PROTECTION_LABEL = f"{GROUP}/protection"
 """The label of a namespace in which nothing changes without an approved request."""
 GIT_APPROVALS_LABEL = f"{GROUP}/git-approvals"

@@ -52,7 +52,7 @@ class ConcurrentRequests:
         self._is_up.set()
         base.status_writer.vanish(base.request)
         stored = IncidentRepository(base.status_writer.server)
-        for name in ("request", "incomplete_requests", "completed_requests"):
+        for name in ("request", "request_names", "incomplete_requests", "completed_requests"):
             setattr(base.incident_repository, name, getattr(stored, name))
 
     async def run(self, *attempts, down=None):

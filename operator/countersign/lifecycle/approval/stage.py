@@ -20,9 +20,10 @@ from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.approval.decider import Decider
 from countersign.lifecycle.approval.other_requests import OtherRequests
 from countersign.lifecycle.approval.transitions import Transition, event_draft
+from countersign.lifecycle.planning.action_planner import Wanted
 from countersign.lifecycle.planning.actions import parse_operations
 from countersign.lifecycle.planning.missing_permissions import with_advice
-from countersign.lifecycle.planning.planner import Planner, Wanted
+from countersign.lifecycle.planning.planner import Planner
 from countersign.lifecycle.planning.self_protection import (
     check_role_bindings,
     namespace_objection,

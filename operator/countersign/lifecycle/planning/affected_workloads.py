@@ -20,6 +20,7 @@ from countersign.lifecycle.planning.plan_builder import PlanBuilder
 from countersign.lifecycle.planning.rollback_plan import RollbackPlanner
 from countersign.operations.impact.affected_workloads import changes_workload, workload_of
 from countersign.operations.impact.blast_radius import FoundPods, Impact
+from countersign.operations.impact.restarts import affected_by
 from countersign.operations.model.affected_pods import continued_rollout
 from countersign.operations.model.operation import Draft
 from countersign.operations.model.plan import MAX_AFFECTED, MAX_NAMES, Plan, PlanStep
@@ -48,7 +49,8 @@ async def with_affected(
             evidence.add_read(workload, draft.live)  # Only that of its first step is kept.
         services = await affected_services(api, builder.view, drafts, index)
         blocked = await _blocked_by_quota(api, step)
-        lists.append([*_affected_workloads(step, impact.of_steps[index]), *blocked, *services])
+        workloads = _affected_workloads(step, draft, impact.of_steps[index])
+        lists.append([*workloads, *blocked, *services])
     plan = plan.model_copy(update={"steps": tuple(_with_affected_entries(plan, lists))})
     await evidence.add_baselines(plan, plan.planned_at)
     steps = [
@@ -78,7 +80,7 @@ async def _with_stuck_pods(
     return step.model_copy(update=fields)
 
 
-def _affected_workloads(step: PlanStep, found: FoundPods) -> Iterator[Affected]:
+def _affected_workloads(step: PlanStep, draft: Draft, found: FoundPods) -> Iterator[Affected]:
     """Yield the workloads that a step affects, and how.
 
     A step can change a workload's spec, delete or evict its pods, or change an object that they
@@ -98,7 +100,7 @@ def _affected_workloads(step: PlanStep, found: FoundPods) -> Iterator[Affected]:
         )
     else:
         using = _workloads_of_pods(
-            found.using, "Unblocking" if is_created(step) else "Configuration"
+            affected_by(draft, found.using), "Unblocking" if is_created(step) else "Configuration"
         )
         yield from (entry for entry in using if entry.workload.kind in WORKLOADS)
 

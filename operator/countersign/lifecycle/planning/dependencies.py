@@ -25,13 +25,17 @@ _CLAIM = "PersistentVolumeClaim"
 
 
 def verified_after(
-    drafts: Sequence[Drafted], repaired: Collection[str] = (), manifests: Collection[range] = ()
+    drafts: Sequence[Drafted],
+    repaired: Collection[str] = (),
+    manifests: Collection[range] = (),
+    gates: Collection[int] = (),
 ) -> list[int | None]:
     """Return for each step the index of the later step after which it is verified, or None.
 
     The steps on a workload in ``repaired`` wait for all later steps that change it. Each range in
     ``manifests`` has the steps of one apply, all of which are written before any is verified. No
-    step waits beyond a test, because a test needs the earlier steps to be complete.
+    step waits beyond a test or one of the ``gates``, the Jobs of hooks. Those need the earlier
+    steps to be complete, and their failure has to stop the later ones.
     """
     last: list[int | None] = [None] * len(drafts)
     for index in reversed(range(len(drafts))):
@@ -40,7 +44,7 @@ def verified_after(
         # Kubernetes accepts no custom resource until its definition is established.
         is_definition = step[1].target.kind == "CustomResourceDefinition"
         manifest = next((own for own in manifests if index in own and not is_definition), ())
-        tests = (at for at in range(index, len(drafts)) if drafts[at][0].is_test)
+        tests = (at for at in range(index, len(drafts)) if drafts[at][0].is_test or at in gates)
         awaited = (
             last[at] or at
             for at, later in enumerate(drafts[index + 1 : next(tests, None)], index + 1)

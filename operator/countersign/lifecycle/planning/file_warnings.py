@@ -4,38 +4,66 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from countersign.lifecycle.planning.dependencies import Drafted
+from countersign.lifecycle.planning.dependencies import Drafted, pod_spec_of
+from countersign.operations.impact.restarts import ChangedKeys
 from countersign.operations.model.plan import PlanStep, are_written_together
 from countersign.operations.objects.hooks import is_hook
 from countersign.schema.notices import HOOK, RUNS_TOGETHER, Notice
-from countersign.text.suggestions import suggested
 
-_JOB_FIRST = 'propose "kubectl apply -f job.yaml && kubectl apply -f rest.yaml"'
+_AS_HOOK = "To run the Job first, give it the annotation helm.sh/hook: pre-upgrade."
 
 
-def file_warnings(steps: Sequence[PlanStep], drafts: Sequence[Drafted]) -> Iterator[Notice]:
-    """Yield a warning for Jobs that run during a rollout, and one for all hooks."""
-    jobs = [at for at, step in enumerate(steps) if step.starts_job and step.operation.manifest]
-    rollouts = [at for at, step in enumerate(steps) if _starts_pods(step) and not step.creates_job]
+def file_warnings(
+    steps: Sequence[PlanStep], drafts: Sequence[Drafted], *, is_verified: bool
+) -> Iterator[Notice]:
+    """Yield the warnings about when Jobs and hooks run."""
+    yield from _jobs_beside_rollouts(steps)
+    yield from _jobs_before_their_settings(steps, drafts)
+    if not is_verified and (job := next((s.described for s in steps if s.is_hook_job), None)):
+        text = f"The hook {job} is not awaited, because the request turns verification off."
+        yield Notice.of(HOOK, text, job)
+    others = [
+        step.described
+        for step, (_, draft) in zip(steps, drafts, strict=True)
+        if step.operation.manifest and not step.hook and is_hook(draft.after or {})
+    ]
+    if others:
+        text = (
+            f"{others[0]} is a hook of Helm or Argo CD, but is applied as an ordinary object. Its "
+            "annotations neither delay it, nor make it run again."
+        )
+        yield Notice.of(HOOK, text, others[0]).also_for(len(others) - 1)
+
+
+def _jobs_beside_rollouts(steps: Sequence[PlanStep]) -> Iterator[Notice]:
+    applied = [(at, step) for at, step in enumerate(steps) if not step.hook]
+    jobs = [at for at, step in applied if step.starts_job and step.operation.manifest]
+    rollouts = [at for at, step in applied if _starts_pods(step) and not step.creates_job]
     pairs = ((job, at) for job in jobs for at in rollouts if are_written_together(steps, job, at))
     if pair := next(pairs, None):
         job, workload = (steps[index].described for index in pair)
-        text = (
-            f"{job} runs at the same time as the rollout of {workload}. To run the Job first, "
-            "propose it as a file of its own"
-        )
-        yield Notice.of(RUNS_TOGETHER, text, job, suggested(_JOB_FIRST, for_anyone=True))
-    hooks = [
-        draft.target.described
-        for operation, draft in drafts
-        if operation.manifest and is_hook(draft.after or {})
-    ]
-    if hooks:
-        text = (
-            f"{hooks[0]} is a hook of Helm or Argo CD, but is applied as an ordinary object. Its "
-            "annotations neither delay it, nor make it run again."
-        )
-        yield Notice.of(HOOK, text, hooks[0]).also_for(len(hooks) - 1)
+        text = f"{job} runs at the same time as the rollout of {workload}. {_AS_HOOK}"
+        yield Notice.of(RUNS_TOGETHER, text, job)
+
+
+def _jobs_before_their_settings(
+    steps: Sequence[PlanStep], drafts: Sequence[Drafted]
+) -> Iterator[Notice]:
+    """Warn of each Job that ends before a later step changes keys that it reads."""
+    for index, step in enumerate(steps):
+        if not step.starts_job:
+            continue
+        spec = pod_spec_of(drafts[index][1].after)
+        for _, later in drafts[(step.verified_after or index) + 1 :]:
+            keys, target = ChangedKeys.of(later), later.target
+            if keys and target.namespace == step.target.namespace and keys.are_read_by(spec):
+                verb = "creates" if keys.is_new else "changes"
+                text = (
+                    f"{step.described} reads {target.described} before a later step {verb} it, so "
+                    "the Job does not get the new values. If it needs them, give it a ConfigMap "
+                    "that is an earlier hook or step."
+                )
+                yield Notice.of(HOOK, text, step.described)
 
 
 def _starts_pods(step: PlanStep) -> bool:

@@ -37,6 +37,7 @@ from countersign.operations.impact.duration import allowed_seconds
 from countersign.operations.impact.early_rounds import is_rolling_update
 from countersign.operations.model.affected_pods import POD_CONTROLLERS
 from countersign.operations.model.change import Change, is_hidden, keys_of
+from countersign.operations.model.hook_phase import HookPhase
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan import (
     MAX_STEPS,
@@ -74,6 +75,7 @@ class _DraftedStep:
     combined: Draft | None = None
     not_validated: str | None = None
     needs_earlier_step: bool = False
+    hook: HookPhase | None = None
 
     @property
     def draft(self) -> Draft:
@@ -155,9 +157,18 @@ class PlanBuilder:
             )
         )
 
+    def mark_as_hook(self, first: int, hook: HookPhase | None) -> None:
+        """Record that the steps from index ``first`` on belong to a hook."""
+        self._steps[first:] = (replace(step, hook=hook) for step in self._steps[first:])
+
     def verify_together(self, first: int) -> None:
-        """Group the steps from index ``first`` on, to be verified only once all are written."""
-        self._manifests.append(range(first, len(self._steps)))
+        """Group the steps from index ``first`` on, to be verified only once all are written.
+
+        The hooks before and after the ordinary objects are verified one by one.
+        """
+        steps = enumerate(self._steps[first:], first)
+        if own := [index for index, step in steps if step.hook in (None, HookPhase.TOGETHER)]:
+            self._manifests.append(range(own[0], own[-1] + 1))
 
     async def _dry_run(
         self, request: ApprovalRequest, operation: Operation
@@ -246,7 +257,13 @@ class PlanBuilder:
     @property
     def _verified_after(self) -> list[int | None]:
         """For each step, the index of the later step after which it is verified, or None."""
-        return verified_after(self.drafts, unavailable_workloads(self.drafts), self._manifests)
+        drafts = self.drafts
+        gates = [
+            index
+            for index, step in enumerate(self._steps)
+            if step.hook in (HookPhase.BEFORE, HookPhase.AFTER) and step.draft.target.kind == "Job"
+        ]
+        return verified_after(drafts, unavailable_workloads(drafts), self._manifests, gates)
 
     @property
     def replaced_in_turn(self) -> list[int]:
@@ -267,6 +284,7 @@ class PlanBuilder:
             fields: dict[str, object] = {
                 "verified_after": awaited,
                 "workload": _replacing_workload(operation, draft),
+                "hook": step.hook,
                 "dangers": step.dangers(assessor),
                 "reaches_node": assessor.reaches_node(operation, draft),
                 "removes_password": rollback.removes_password or None,
@@ -297,7 +315,8 @@ class PlanBuilder:
         If it ``must_match``, this raises ``StaleError`` for other changes than the approved ones.
         """
         # In a plain plan, no later step depends on a deletion, so it may find nothing to delete.
-        may_be_gone = step.is_deletion and self._simulation is None
+        # Nor does it matter whether the finished Job of a hook has expired meanwhile.
+        may_be_gone = step.is_deletion and (self._simulation is None or step.is_hook_job)
         try:
             await self.add(request, step.operation)
         except RejectedError as error:
@@ -305,7 +324,8 @@ class PlanBuilder:
                 return
             raise
         draft = self._steps[-1].draft
-        if may_be_gone and (draft.target.uid != step.target.uid or not draft.changes):
+        is_other = draft.target.uid != step.target.uid or not draft.changes
+        if may_be_gone and is_other and self._simulation is None:
             self._steps.pop()
         elif must_match:
             step.planned.check_same_object(draft.live)

@@ -8,36 +8,36 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
-from dataclasses import replace
 from datetime import datetime, timedelta
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import format_duration
 from countersign.cluster.interface import Api, Cluster, ServiceAccount
-from countersign.errors import ApiError, RejectedError, StaleError
-from countersign.lifecycle.planning.actions import in_action, parse_actions
+from countersign.errors import RejectedError, StaleError
+from countersign.lifecycle.planning.action_planner import ActionPlanner, Wanted
+from countersign.lifecycle.planning.actions import parse_actions
 from countersign.lifecycle.planning.affected_workloads import with_affected
-from countersign.lifecycle.planning.config_map_users import with_config_map_users
 from countersign.lifecycle.planning.default_rollback import (
     obstacle_to_rollback,
     stored_data_warnings,
 )
 from countersign.lifecycle.planning.dependencies import Drafted
-from countersign.lifecycle.planning.dry_runs import explained, split
 from countersign.lifecycle.planning.file_warnings import file_warnings
 from countersign.lifecycle.planning.holds import changed_objects, with_held_fields, with_hold
 from countersign.lifecycle.planning.look_alikes import reject_look_alikes
 from countersign.lifecycle.planning.missing_config_maps import missing_config_maps
 from countersign.lifecycle.planning.missing_services import missing_services
+from countersign.lifecycle.planning.needed_restarts import NeededRestarts
 from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.planning.plan_builder import PlanBuilder
 from countersign.lifecycle.planning.present_health import with_present_health
 from countersign.lifecycle.planning.rollback_plan import RollbackPlanner
 from countersign.lifecycle.planning.shown_changes import with_shown_changes
-from countersign.lifecycle.planning.target_lookup import look_up
+from countersign.lifecycle.planning.stamped_requests import StampedRequests
 from countersign.lifecycle.planning.url_warnings import RoundsOf, url_warnings
 from countersign.lifecycle.planning.waits import WaitPlanner
 from countersign.lifecycle.planning.warning_order import with_notices
+from countersign.lifecycle.ports import RequestReader
 from countersign.operations.impact import overwriting
 from countersign.operations.impact.affected_workloads import (
     can_fail_after_a_change,
@@ -48,7 +48,6 @@ from countersign.operations.impact.blast_radius import Impact, measure
 from countersign.operations.impact.duration import least_seconds
 from countersign.operations.impact.pod_code import account_of_new_code
 from countersign.operations.model.change import MAX_PLAN_BYTES
-from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import (
     MAX_NAMES,
     MAX_WARNINGS,
@@ -64,8 +63,7 @@ from countersign.operations.model.safeguards import (
     OBSERVE_SECONDS,
     Safeguards,
 )
-from countersign.operations.model.wait import Wait, awaited
-from countersign.parsing.runbook import ReadOnly
+from countersign.operations.model.wait import Wait
 from countersign.schema.notices import NOT_A_PASSWORD, Notice
 from countersign.text.untrusted import clip, clip_before
 
@@ -74,8 +72,6 @@ _MAX_MEASUREMENTS = 4
 the operator run out of memory."""
 _RISK_IS_CURRENT = timedelta(minutes=1)
 """How long after planning the risk is not assessed again, which takes several requests."""
-type Wanted = tuple[Operation, str | None]
-"""An operation, and the type of the operation that it undoes."""
 type IsWriter = Callable[[ServiceAccount], Awaitable[bool]]
 """Whether a service account is a writer of a protected namespace. Raises ``ApiError``."""
 
@@ -86,7 +82,7 @@ class Planner:
     def __init__(
         self,
         cluster: Cluster,
-        other_holds: OtherHolds,
+        requests: RequestReader,
         is_writer: IsWriter | None = None,
         *,
         rounds_of: RoundsOf | None = None,
@@ -96,7 +92,8 @@ class Planner:
     ) -> None:
         self.observe_seconds = observe
         self._keep_old_values = keep_old_values
-        self._other_holds = other_holds
+        self._requests = requests
+        self._other_holds = OtherHolds(cluster, requests)
         self._rounds_of = rounds_of
         self._has_prometheus = has_prometheus
         self._cluster = cluster
@@ -122,13 +119,16 @@ class Planner:
         has_checks = any(isinstance(action.meaning, Wait) for action in parse_actions(request))
         # The default rollback does not make the objects of one action build on each other.
         chosen = NO_SAFEGUARDS if safeguards == DEFAULT_ROLLBACK else safeguards
-        is_one_action = not (request.spec.steps or has_checks or chosen != NO_SAFEGUARDS)
+        has_order = request.spec.steps or has_checks or any(own.has_hooks for own, _ in wanted)
+        is_one_action = not (has_order or chosen != NO_SAFEGUARDS)
         is_sequence |= not is_one_action or safeguards != NO_SAFEGUARDS
         api = self._cluster.acting_as(request.service_account)
         rollbacks = self._rollbacks(request, safeguards)
         builder = PlanBuilder(api, rollbacks, is_sequence=is_sequence)
         waits = WaitPlanner(api, builder, request.spec.verify.under(safeguards))
-        await self._add_actions(request, iter(wanted), builder, waits)
+        earlier = StampedRequests(self._requests, request.metadata.namespace)
+        restarts = NeededRestarts(self._cluster, request, earlier, now)
+        await ActionPlanner(self._cluster, request, builder, waits, restarts).add_all(iter(wanted))
         drafts = builder.drafts
         async with self._measurements:
             impact = await _measure(api, builder, rollbacks)
@@ -154,7 +154,7 @@ class Planner:
             *(Notice.of("DoubtfulCheck", text) for text in waits.warnings),
             *stored_data_warnings(request, drafts),
             *builder.warnings,
-            *file_warnings(steps, drafts),
+            *file_warnings(steps, drafts, is_verified=rollbacks.is_verified),
             *overwriting.warnings_of(cautions),
         )
         reject_look_alikes(change for _, draft in drafts for change in draft.changes)
@@ -186,7 +186,8 @@ class Planner:
         if request.spec.dry_run:
             async with self._measurements:
                 plan = await with_present_health(plan, api, drafts)
-                plan = await with_config_map_users(plan, self._cluster, request, drafts)
+                users = await restarts.after(drafts)
+            plan = plan.model_copy(update={"config_map_users": users or None})
         return _within_size_limit(_sealed(plan)), risk
 
     def with_observation(self, request: ApprovalRequest, plan: Plan) -> Plan:
@@ -298,68 +299,6 @@ class Planner:
         named |= {step.operation.one.described for step in plan.steps if step.is_deletion}
         deleted = (name for _, draft in builder.drafts for name in draft.deletes)
         return (risk, "; ".join(reasons)), tuple(name for name in deleted if name not in named)
-
-    async def _add_actions(
-        self,
-        request: ApprovalRequest,
-        wanted: Iterator[Wanted],
-        builder: PlanBuilder,
-        waits: WaitPlanner,
-    ) -> None:
-        """Add each command of a request to the plan: as a step, a check, or a note."""
-        for action in parse_actions(request):
-            first = len(builder.drafts)
-            with in_action(request, action.entry + 1):
-                if isinstance(action.meaning, ReadOnly):
-                    waits.notes.append(action.meaning.note)
-                elif isinstance(action.meaning, Wait):
-                    await waits.add(action.meaning.in_namespace(request.metadata.namespace), action)
-                elif action.ignores_missing:
-                    waits.notes += await self._add_steps_if_found(request, next(wanted), builder)
-                else:
-                    await self._add_steps(request, next(wanted), builder)
-                if seconds := action.own_timeout:
-                    waits.own_timeouts |= dict.fromkeys(range(first, len(builder.drafts)), seconds)
-        if not builder.drafts:
-            message = "None of the objects to delete exists, so there is nothing to approve."
-            raise RejectedError("TargetNotFound", message)
-
-    async def _add_steps_if_found(
-        self, request: ApprovalRequest, wanted: Wanted, builder: PlanBuilder
-    ) -> list[str]:
-        """Add a deletion step for each target that exists, and return a note for each other."""
-        (operation, undone), notes = wanted, []
-        for target in operation.all_targets:
-            try:
-                await self._add_steps(request, (operation.on(target), undone), builder)
-            except RejectedError as error:
-                if error.reason != "TargetNotFound":
-                    raise
-                notes.append(f"{awaited(target)} does not exist, so its deletion is left out.")
-        return notes
-
-    async def _add_steps(
-        self, request: ApprovalRequest, wanted: Wanted, builder: PlanBuilder
-    ) -> None:
-        """Dry-run an operation on each of its targets, and add a step for each to ``builder``."""
-        operation, undone = wanted
-        if operation.values_from and undone is None:
-            message = "Only kubectl countersign undo can restore saved values."
-            raise RejectedError("Invalid", message)
-        account = replace(
-            request.service_account, operation=operation.type, undone_operation=undone
-        )
-        try:
-            await self._cluster.acting_as(account).check_account()
-        except ApiError as error:
-            raise explained(request, operation, error) from error
-        operation = await look_up(request, operation, builder.view)
-        first = len(builder.drafts)
-        async for on_one in split(request, operation, builder.view):
-            own = on_one.as_reverse() if undone else on_one.for_request(request.metadata.uid)
-            await builder.add(request, own, undone)
-        if operation.manifest:
-            builder.verify_together(first)
 
     async def _assessor(self, builder: PlanBuilder, impact: Impact) -> Assessor:
         """Create the ``Assessor``, which rates the risk of the planned steps."""

@@ -67,8 +67,8 @@ async def with_present_health(plan: Plan, api: Api, drafts: Sequence[Drafted]) -
         for name, record in records.items()
         if record.has_canaries
     ]
-    if plan.does_anything and not findings:  # As before an installation, nothing has a health yet.
-        return plan
+    if plan.does_more_than_hooks and not findings:
+        return plan  # As before an installation, nothing has a health yet.
     health = min((own for own, _ in findings), key=_WORST_FIRST.index, default=Health.HEALTHY)
     message = " ".join(dict.fromkeys(text for own, text in findings if own is health))
     present = PresentHealth(health=health, message=clip_words(message, VALUE_LIMIT))
@@ -76,11 +76,15 @@ async def with_present_health(plan: Plan, api: Api, drafts: Sequence[Drafted]) -
 
 
 def _existing_objects(plan: Plan, drafts: Sequence[Drafted]) -> list[tuple[PlanStep, JsonObject]]:
-    """Return the first step on each object that exists, because later ones see a prediction."""
+    """Return the first step on each object that exists, because later ones see a prediction.
+
+    The old Job of a hook does not count, because the request that ran it has its result.
+    """
     first: dict[object, tuple[PlanStep, JsonObject]] = {}
     for step, (_, draft) in zip(plan.steps, drafts, strict=True):
         first.setdefault(step.target.key, (step, draft.live or {}))
-    return [(step, live) for step, live in first.values() if live and not is_created(step)]
+    existing = ((step, live) for step, live in first.values() if live and not is_created(step))
+    return [(step, live) for step, live in existing if not step.is_hook_job]
 
 
 def _labels_of_templates(drafts: Sequence[Drafted]) -> Iterator[Mapping[str, str]]:

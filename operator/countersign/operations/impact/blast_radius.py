@@ -138,12 +138,14 @@ async def measure(
     ``in_turn`` has the indexes of the deletions of pods whose replacements are awaited. Raises
     ``ApiError`` if a retry may help.
     """
-    affected = _affected(drafts)
+    affected = affected_pods_of(drafts)
     lists = _Lists(api, [of_step.unknown for of_step in affected if of_step.unknown])
     of_rollouts = await _rollouts_or_unknown(lists, drafts)
     found = await _find_pods(lists, affected)
     lists.unknown += _bound_volumes(found)
-    wholes = [step.disruption for step in (*affected, *_affected(combined)) if step.disruption]
+    wholes = [
+        step.disruption for step in (*affected, *affected_pods_of(combined)) if step.disruption
+    ]
     disruptions = _per_workload([*wholes, *of_rollouts], _single_pods(found))
     namespaces = await _read_namespaces(lists, disruptions, _ready_pods(found))
     at_once = found
@@ -174,7 +176,8 @@ async def measure(
     return Impact(radius, using, found, lists.has_all_pods)
 
 
-def _affected(drafts: Iterable[tuple[Operation, Draft]]) -> list[AffectedPods]:
+def affected_pods_of(drafts: Iterable[tuple[Operation, Draft]]) -> list[AffectedPods]:
+    """Return which pods each step affects."""
     return [
         that_refer_to(operation.one)
         if draft.live is None

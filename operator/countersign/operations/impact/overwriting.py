@@ -15,6 +15,7 @@ from countersign.operations.model.affected_pods import loses_label
 from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.version_marks import is_version_mark, without_version_marks
+from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.fields import is_only_moved, managers
 from countersign.operations.objects.gitops import (
     GITOPS_MANAGERS,
@@ -24,6 +25,7 @@ from countersign.operations.objects.gitops import (
     is_applied_by_helm,
     may_restore,
 )
+from countersign.operations.objects.hooks import is_hook
 from countersign.operations.objects.managed_fields import entries_of
 from countersign.schema.notices import AUTOSCALED, Notice
 
@@ -217,6 +219,11 @@ def _helm(operation: Operation, draft: Draft) -> Iterator[Caution]:
     """Yield a warning if the next ``helm upgrade`` may undo the change, or fail because of it."""
     live, where = draft.live or {}, operation.one.described
     if not any(entry.get("manager") == HELM for entry in entries_of(live)):
+        return
+    has_left_helm = operation.replaces_helm and LAST_APPLIED in part(
+        live, "metadata", "annotations"
+    )
+    if has_left_helm or is_hook(live):
         return
     if operation.is_deletion:
         text = f"Helm manages {where}, and the next helm upgrade may create it again."

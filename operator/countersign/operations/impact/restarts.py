@@ -6,43 +6,87 @@ mount with ``subPath``, and an init container that has ended does not run again.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part
-from countersign.cluster.pod_spec import PodSpec
+from countersign.cluster.pod_spec import PodSpec, required_config_maps
 from countersign.cluster.pods import Pod
 from countersign.operations.model.affected_pods import AffectedPods
+from countersign.operations.model.change import keys_of
 from countersign.operations.model.operation import Draft
-from countersign.operations.model.target import ObjectReference
+from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.target import FUTURE_UID, ObjectReference
 
 _FIELDS = {"ConfigMap": "configMap", "Secret": "secret"}
+_DATA = ("data", "binaryData")
+
+
+class Unread(NamedTuple):
+    """A pod that started before a change to keys that it reads."""
+
+    pod: Pod
+    only_at_start: bool
+    is_overdue: bool = False
+    """Whether an earlier request has made that change."""
 
 
 def outdated_workloads(
     drafts: Sequence[Draft], affected: Sequence[AffectedPods], using: Sequence[Pod]
 ) -> set[str]:
-    """The workloads that need a restart after all steps, unless a later step replaces their pods.
+    """Name the workloads whose pods get a change of the steps only through a restart."""
+    unread = unread_after(drafts, affected, using)
+    return {name for name, own in unread.items() if any(each.only_at_start for each in own)}
 
-    ``affected`` has one entry for each draft. ``using`` are the pods that use a changed object.
+
+def unread_after(
+    drafts: Sequence[Draft],
+    affected: Sequence[AffectedPods],
+    using: Sequence[Pod],
+    before: Iterable[Unread] = (),
+) -> dict[str, list[Unread]]:
+    """Return the pods that are older than their settings after all steps, by their workloads.
+
+    ``affected`` has one entry for each draft. ``using`` are the pods that use a changed object, and
+    ``before`` those that are outdated already. A step that replaces pods ends that only for the
+    changes before it.
     """
-    outdated: dict[str, set[str]] = {}
-    for draft, of_draft in zip(drafts, affected, strict=True):
-        if keys := _ChangedKeys.of(draft):
-            for replicas, uses in keys.uses_by(using):
-                for pod in replicas if any(use.only_at_start for use in uses) else ():
-                    outdated.setdefault(pod.workload_name, set()).add(pod.name)
-        replaced = of_draft.disruption
-        if replaced and replaced.pods >= len(outdated.get(replaced.workload, ())):
-            outdated.pop(replaced.workload, None)
-    return set(outdated)
+    unread: dict[str, list[Unread]] = {}
+
+    def add(found: Iterable[Unread]) -> None:
+        for each in found:
+            unread.setdefault(each.pod.workload_name, []).append(each)
+
+    add(before)
+    for index, (draft, of_draft) in enumerate(zip(drafts, affected, strict=True)):
+        if keys := ChangedKeys.of(_with_deleted_version(draft, drafts[:index])):
+            add(keys.readers_among(using))
+        if replaced := of_draft.disruption:
+            old = {each.pod.name for each in unread.get(replaced.workload, ())}
+            if replaced.pods >= len(old):
+                unread.pop(replaced.workload, None)
+    return unread
+
+
+def _with_deleted_version(draft: Draft, earlier: Sequence[Draft]) -> Draft:
+    """Compare an object that is created again with the one that the pods have read."""
+    versions = (other.live for other in earlier if other.target.key == draft.target.key)
+    return draft if draft.live else replace(draft, live=next(versions, None))
+
+
+def affected_by(draft: Draft, using: Sequence[Pod]) -> Sequence[Pod]:
+    """Leave out the pods that read only other keys than those that a draft changes."""
+    if draft.live is None or draft.target.kind != "ConfigMap":
+        return using
+    keys = ChangedKeys.of(draft)
+    return [each.pod for each in keys.readers_among(using)] if keys else using
 
 
 def mounting_workloads(draft: Draft, pods: Sequence[Pod]) -> set[str]:
     """Name the workloads whose pods mount a draft's ConfigMap as a folder, which gets updates."""
-    every_key = _ChangedKeys("configMap", draft.target, frozenset(_data(draft.live)))
+    every_key = ChangedKeys("configMap", draft.target, frozenset(_data(draft.live)))
     groups = every_key.uses_by(pods)
     mounting = (group for group, uses in groups if not all(use.only_at_start for use in uses))
     return {pod.workload_name for group in mounting for pod in group}
@@ -50,7 +94,7 @@ def mounting_workloads(draft: Draft, pods: Sequence[Pod]) -> set[str]:
 
 def removed_keys(draft: Draft) -> frozenset[str]:
     """Return the keys that a draft removes from a ConfigMap or Secret."""
-    changed = _ChangedKeys.of(draft)
+    changed = ChangedKeys.of(draft)
     return changed.keys.difference(_data(draft.after)) if changed else frozenset()
 
 
@@ -58,7 +102,7 @@ def removed_keys_in_use(draft: Draft, using: Sequence[Pod]) -> set[str]:
     """Return the keys that a draft removes although pods use them."""
     if not (removed := removed_keys(draft)):
         return set()
-    groups = _ChangedKeys(_FIELDS[draft.target.kind], draft.target, removed).uses_by(using)
+    groups = ChangedKeys(_FIELDS[draft.target.kind], draft.target, removed).uses_by(using)
     return {key for _, uses in groups for use in uses for key in use.keys}
 
 
@@ -70,7 +114,7 @@ class _Use(NamedTuple):
 
 
 @dataclass(frozen=True)
-class _ChangedKeys:
+class ChangedKeys:
     """The keys of a ConfigMap or Secret that are added, changed or removed.
 
     ``field`` is how pods refer to its kind: ``configMap`` or ``secret``.
@@ -79,16 +123,39 @@ class _ChangedKeys:
     field: str
     target: ObjectReference
     keys: frozenset[str]
+    is_new: bool = False
 
     @classmethod
-    def of(cls, draft: Draft) -> _ChangedKeys | None:
+    def of(cls, draft: Draft) -> ChangedKeys | None:
         """Return the keys that a draft changes in a ConfigMap or Secret; None if there are none."""
         field = _FIELDS.get(draft.target.kind)
-        if field is None or draft.live is None or draft.after is None:
+        is_new = draft.live is None
+        if field is None or draft.after is None or (is_new and field != "configMap"):
             return None
         before, after = _data(draft.live), _data(draft.after)
         keys = frozenset(key for key in before | after if before.get(key) != after.get(key))
-        return cls(field, draft.target, keys) if keys else None
+        return cls(field, draft.target, keys, is_new) if keys else None
+
+    @classmethod
+    def of_step(cls, step: PlanStep) -> ChangedKeys:
+        """Return the keys that a planned step changes in a ConfigMap."""
+        paths = (keys_of(change.field) for change in step.in_full)
+        keys = frozenset(path[1] for path in paths if path[1:] and path[0] in _DATA)
+        return cls("configMap", step.target, keys, is_new=step.target.uid in (None, FUTURE_UID))
+
+    def readers_among(self, pods: Sequence[Pod]) -> Iterator[Unread]:
+        """Yield the pods that read some of the keys.
+
+        A pod that requires a new ConfigMap waits for it, and then starts with its keys.
+        """
+        for replicas, uses in self.uses_by(pods):
+            spec = replicas[0].spec.to_json()
+            if uses and not (self.is_new and self.target.name in required_config_maps(spec)):
+                yield from (Unread(pod, any(use.only_at_start for use in uses)) for pod in replicas)
+
+    def are_read_by(self, spec: JsonObject) -> bool:
+        """Whether a pod with this spec reads some of the keys."""
+        return any(self._uses(spec))
 
     def uses_by(self, pods: Sequence[Pod]) -> Iterator[tuple[list[Pod], set[_Use]]]:
         """Yield each group of pods that have the same spec, and how they read the keys."""
@@ -135,4 +202,4 @@ class _ChangedKeys:
 
 
 def _data(version: JsonObject | None) -> JsonObject:
-    return part(version, "data") | part(version, "binaryData")
+    return {key: value for field in _DATA for key, value in part(version, field).items()}

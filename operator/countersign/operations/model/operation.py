@@ -104,6 +104,16 @@ class Operation(Definition, ABC):
         return ""
 
     @property
+    def has_hooks(self) -> bool:
+        """Whether its manifest has hooks of Helm or Argo CD that a release runs."""
+        return False
+
+    @property
+    def replaces_helm(self) -> bool:
+        """Whether its manifest takes the place of the one that Helm has applied."""
+        return False
+
+    @property
     def test_container(self) -> str | None:
         """For a test: the container whose exit code is the result. Otherwise None."""
         return None

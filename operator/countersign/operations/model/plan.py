@@ -20,7 +20,9 @@ from countersign.operations.model.change import (
     starts_rollout,
     texts,
 )
+from countersign.operations.model.config_map_user import ConfigMapUser
 from countersign.operations.model.first_format import MAX_CHANGES, first_format
+from countersign.operations.model.hook_phase import HookPhase
 from countersign.operations.model.no_rollback import NoRollback
 from countersign.operations.model.operation import OPERATIONS, Draft, Operation
 from countersign.operations.model.planned_change import PlannedChange
@@ -247,6 +249,11 @@ class PlanStep(Model):
         "probes of its pods do, if that is more than five minutes. Not part of the digest.",
         ge=1,
     )
+    hook: HookPhase | None = Field(
+        default=None,
+        description="For a hook of Helm or Argo CD, and for the deletion of its finished Job: when "
+        "it runs, relative to the other objects of its manifest. Not part of the digest.",
+    )
     removes_password: bool | None = Field(
         default=None,
         description="True if it removes a password that a copy would keep. The copy is then made "
@@ -329,6 +336,11 @@ class PlanStep(Model):
     @property
     def is_test(self) -> bool:
         return self.operation.is_test
+
+    @property
+    def is_hook_job(self) -> bool:
+        """Whether it runs the Job of a hook, or deletes the finished Job of the same name."""
+        return self.hook is not None and self.target.kind == "Job"
 
     @property
     def creates_job(self) -> bool:
@@ -436,21 +448,6 @@ class PresentHealth(Model):
         max_length=63,
     )
     message: str = Field(description="What was seen.", max_length=VALUE_LIMIT)
-
-
-class ConfigMapUser(Model):
-    """A workload whose pods use a ConfigMap of a dry run."""
-
-    name: str = Field(description="For example, Deployment shop/web.", max_length=400)
-    oldest_pod_at: Time = Field(description="When the oldest of those pods was created.")
-    mounts: Names | None = Field(
-        default=None, description="The names of those ConfigMaps that it mounts as folders."
-    )
-    restartable: bool | None = Field(
-        default=None,
-        description="True if it is one of the plan's Deployments, has an unpaused rolling update, "
-        "and the executor service account may restart it.",
-    )
 
 
 class Plan(Model):
@@ -712,6 +709,12 @@ class Plan(Model):
         """Whether it changes an object, or runs a program or a check."""
         runs = self.has_waits or any(step.runs_program for step in self.steps)
         return self.changes_anything or runs
+
+    @property
+    def does_more_than_hooks(self) -> bool:
+        """The same without the Jobs of hooks, which every plan of their files runs."""
+        others = (step for step in self.steps if not step.is_hook_job)
+        return self.has_waits or any(step.changes or step.runs_program for step in others)
 
 
 def plan_digest(

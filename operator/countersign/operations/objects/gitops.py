@@ -7,6 +7,7 @@ has changed, so the others of an adopted object still belong to kubectl or Helm.
 from __future__ import annotations
 
 from collections.abc import Sequence
+from datetime import datetime
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings
@@ -75,6 +76,14 @@ def is_applied_by_helm(live: JsonObject) -> bool:
     """Whether Helm applies an object server-side, as Helm 4 does, and no GitOps program has it."""
     writers = {(entry.get("manager"), entry.get("operation")) for entry in entries_of(live)}
     return (HELM, "Apply") in writers and not gitops_managers(live)
+
+
+def deployer_after(live: JsonObject, time: datetime) -> str | None:
+    """Name Helm or a GitOps program that has written an object after a time; None if none has."""
+    tools = {HELM: "Helm"} | {manager: name for manager, (name, _) in GITOPS_MANAGERS.items()}
+    entries = (entry for entry in entries_of(live) if entry.get("manager") in tools)
+    later = (e for e in entries if e.get("time") and datetime.fromisoformat(e["time"]) > time)
+    return next((tools[entry["manager"]] for entry in later), None)
 
 
 def synced_manifest(live: JsonObject) -> JsonObject | None:

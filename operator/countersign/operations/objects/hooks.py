@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
+import re
+from collections.abc import Mapping
+
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
+from countersign.operations.model.hook_phase import HookPhase
 
 _HELM, _ARGO_CD = "helm.sh/hook", "argocd.argoproj.io/hook"
 _OTHER_OCCASIONS = {
@@ -14,6 +18,16 @@ _OTHER_OCCASIONS = {
     _ARGO_CD: {"syncfail", "predelete", "postdelete", "skip"},
 }
 """The values that are known to have no part in a successful upgrade, in lower case."""
+_IN_UPGRADES = {
+    _HELM: {"pre-upgrade": HookPhase.BEFORE, "post-upgrade": HookPhase.AFTER},
+    _ARGO_CD: {
+        "presync": HookPhase.BEFORE,
+        "sync": HookPhase.TOGETHER,
+        "postsync": HookPhase.AFTER,
+    },
+}
+_IN_INSTALLATIONS = {_HELM: {"pre-install": HookPhase.BEFORE, "post-install": HookPhase.AFTER}}
+_WEIGHTS = ("helm.sh/hook-weight", "argocd.argoproj.io/sync-wave")
 
 
 def is_hook(manifest: JsonObject) -> bool:
@@ -27,7 +41,32 @@ def is_skipped_in_upgrades(manifest: JsonObject) -> bool:
 
 
 def is_for_installations(manifest: JsonObject) -> bool:
-    return not _occasions(manifest, _HELM).isdisjoint(("pre-install", "post-install"))
+    return bool(_phases(manifest, _IN_INSTALLATIONS))
+
+
+def phases_of(manifest: JsonObject, *, is_installation: bool = False) -> list[HookPhase]:
+    """Return when a release runs a hook, the earliest first; nothing for an ordinary object.
+
+    A hook that is only for upgrades runs in an installation too, because new workloads do not prove
+    that their database is new.
+    """
+    own = _phases(manifest, _IN_INSTALLATIONS) if is_installation else []
+    return own or _phases(manifest, _IN_UPGRADES)
+
+
+def weight_of(manifest: JsonObject) -> int:
+    """Return what orders the hooks of one phase. Like Helm, it reads an invalid weight as 0."""
+    annotations = part(manifest, "metadata", "annotations")
+    written = next((str(annotations[key]) for key in _WEIGHTS if key in annotations), "")
+    return int(written) if re.fullmatch(r"[-+]?[0-9]{1,18}", written) else 0
+
+
+def _phases(manifest: JsonObject, known: Mapping[str, Mapping[str, HookPhase]]) -> list[HookPhase]:
+    """Helm's annotation counts first, because a chart may have Argo CD's only for its users."""
+    for key, phases in known.items():
+        if found := [phases[word] for word in phases if word in _occasions(manifest, key)]:
+            return found
+    return []
 
 
 def _occasions(manifest: JsonObject, key: str) -> set[str]:

@@ -34,6 +34,13 @@ def applied_fields(live: JsonObject) -> JsonObject:
     )
 
 
+def fields_of(live: JsonObject, manager: str) -> tuple[JsonObject, JsonObject]:
+    """Return the fields that a manager owns, and those that any other one owns."""
+    entries = entries_of(live)
+    own = [each for each in entries if each.get("manager") == manager]
+    return _union(own), _union(each for each in entries if each not in own)
+
+
 def taken_fields(live: JsonObject, after: JsonObject) -> Iterator[tuple[str, str]]:
     """Yield the manager and path of each field that a write takes from another program."""
     for manager in sorted({str(each.get("manager")) for each in entries_of(live)} - {MANAGER}):

@@ -1,0 +1,118 @@
+"""Puts the objects of a manifest with hooks into the order in which Helm runs them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from typing import NamedTuple, cast
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.cluster.interface import Api, JsonObject
+from countersign.cluster.objects import has_condition
+from countersign.errors import ApiError, RejectedError
+from countersign.lifecycle.planning.dry_runs import explained
+from countersign.operations.bases.stamp import path_of
+from countersign.operations.model.hook_phase import HookPhase
+from countersign.operations.model.operation import OPERATIONS, Operation
+from countersign.operations.model.workloads import OF_RELEASES
+from countersign.operations.objects.hooks import is_for_installations, phases_of, weight_of
+
+_PLACES = (HookPhase.BEFORE, None, HookPhase.TOGETHER, HookPhase.AFTER)
+_OF_ACCESS = ("ServiceAccount", "Role", "RoleBinding", "ClusterRole", "ClusterRoleBinding")
+
+
+class Placed(NamedTuple):
+    """An operation on one object. ``hook`` is None for an ordinary object."""
+
+    operation: Operation
+    hook: HookPhase | None
+
+
+async def in_order(request: ApprovalRequest, apply: Operation, api: Api) -> list[Placed]:
+    """Return an operation for each object of a manifest. Raises ``RejectedError``, ``ApiError``."""
+    parts = apply.split(request.metadata.namespace)
+    manifests = [cast("JsonObject", part.written()) for part in parts]
+    may_differ = any(map(is_for_installations, manifests))
+    is_installation = may_differ and await _are_workloads_new(request, parts, api)
+    ranked = []
+    for part, manifest in zip(parts, manifests, strict=True):
+        phases = phases_of(manifest, is_installation=is_installation)
+        _check_supported(part, phases)
+        hook = next(iter(phases), None)
+        # Helm orders by weight, then by name, and then by kind, with a Job after what it needs.
+        order = (weight_of(manifest), part.one.name, part.one.kind == "Job") if hook else ()
+        ranked.append(((_PLACES.index(hook), *order), Placed(part, hook)))
+    return [placed for _, placed in sorted(ranked, key=lambda pair: pair[0])]
+
+
+async def deletion_before(request: ApprovalRequest, placed: Placed, api: Api) -> Operation | None:
+    """Return the deletion that frees the name of a hook's Job; None if it is free.
+
+    Raises ``RejectedError`` if that Job is running, and ``ApiError``. A dry run plans as if it had
+    ended, because a pipeline learns from it whether an earlier run's request is under way.
+    """
+    job = placed.operation.one
+    if placed.hook is None or job.group_kind != "Job":
+        return None
+    if (live := await _live(request, placed.operation, api)) is None:
+        return None
+    if not (
+        request.spec.dry_run or has_condition(live, "Complete") or has_condition(live, "Failed")
+    ):
+        raise RejectedError(
+            "Conflict",
+            f"The hook {job.described} is still running, so it is not replaced. Propose this again "
+            f"after it has ended. If it is stuck, first propose kubectl delete job/{job.name}.",
+        )
+    return OPERATIONS["DeleteResource"](target=job)
+
+
+@contextmanager
+def with_advice(placed: Placed) -> Iterator[None]:
+    """Say how a hook gets its account and its roles, which an executor usually may not write."""
+    target = placed.operation.one
+    try:
+        yield
+    except RejectedError as error:
+        if not (placed.hook and target.kind in _OF_ACCESS and error.reason == "Forbidden"):
+            raise
+        selected = f'select(.kind == "{target.kind}" and .metadata.name == "{target.name}")'
+        raise RejectedError(
+            error.reason,
+            f"The executor may not apply the hook {target.described}. The plugin leaves it out if "
+            "the requester can read it and it is unchanged, but Helm may have deleted it. Ask an "
+            f"administrator to run: yq '{selected}' FILE | kubectl apply "
+            f"-n {target.namespace or 'NAMESPACE'} -f -",
+        ) from error
+
+
+def _check_supported(part: Operation, phases: Sequence[HookPhase]) -> None:
+    target = part.one
+    if phases and target.group_kind == "Pod":
+        message = f"The hook {target.described} cannot be awaited. Make it a Job."
+        raise RejectedError("Unsupported", message)
+    if phases[1:] and target.group_kind == "Job":
+        raise RejectedError(
+            "Unsupported",
+            f"The hook {target.described} would run twice in one release. Give each of its phases "
+            "a Job with another name.",
+        )
+
+
+async def _are_workloads_new(
+    request: ApprovalRequest, parts: Sequence[Operation], api: Api
+) -> bool:
+    workloads = [part for part in parts if part.one.kind in OF_RELEASES]
+    for workload in workloads:
+        if await _live(request, workload, api) is not None:
+            return False
+    return bool(workloads)
+
+
+async def _live(request: ApprovalRequest, operation: Operation, api: Api) -> JsonObject | None:
+    try:
+        return await api.get(await path_of(api, operation.one))
+    except (ApiError, RejectedError) as error:
+        if isinstance(error, ApiError) and error.not_found:
+            return None
+        raise explained(request, operation, error) from error

@@ -1,0 +1,13 @@
+"""When a hook runs."""
+
+from __future__ import annotations
+
+from enum import StrEnum
+
+
+class HookPhase(StrEnum):
+    """The place of a hook, relative to the ordinary objects of its manifest."""
+
+    BEFORE = "Before"
+    TOGETHER = "Together"
+    AFTER = "After"
