@@ -11,7 +11,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.client.goal import Goal
 from countersign.client.releases import bodies
 from countersign.client.releases.answer import Situation
-from countersign.client.releases.restarts import restarts_for
+from countersign.client.releases.restarts import Restarts
 from countersign.client.releases.runs import Run
 from tests.support.cases.objects import apply
 from tests.support.fakes.api_server.clients import body_of
@@ -79,7 +79,7 @@ class Releases:
     async def propose(self, files: Files, *, is_run=True, **spec):
         """Propose files with the restarts that a run adds. Returns the request's harness."""
         _, body, plan = await self.start_run(files, **spec)
-        body = bodies.with_restarts(body, restarts_for(plan, self.requests))
+        body = bodies.with_restarts(body, Restarts.of(plan))
         return await self.create(body if is_run else body | {"metadata": {}})
 
     async def create(self, body, created=None):

@@ -29,7 +29,6 @@ from countersign.client.releases.answer import (
     answer_for,
     rivals_in,
 )
-from countersign.client.releases.leftovers import last_release
 from countersign.client.releases.restarts import Restarts
 from countersign.client.releases.runs import Run
 from tests.support.cases.objects import apply
@@ -355,16 +354,6 @@ async def test_a_run_checks_all_objects_after_its_request(meanwhile, expected, h
     meanwhile(shop)
     plan = await shop.plan_again(bodies.only_files(body))
     assert type(answer_for(shop.situation(run, plan, own))) is expected
-
-
-@in_virtual_time
-async def test_the_last_release_is_the_latest_one_that_was_not_rolled_back():
-    shop = Releases(FIRST, has_rollback=True)
-    good = await shop.release(Files(web="2"))
-    await shop.release(Files(web="bad"))
-    await shop.release(Files(web="2", worker="2"), requestedBy="dana")
-    run, _, _ = await shop.start_run(FIRST)
-    assert last_release(run, shop.requests) == good.request
 
 
 def test_the_dry_run_after_a_request_has_only_its_files():

@@ -6,27 +6,31 @@ first run and its retry are judged alike.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import dropwhile
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.outcome import ChangeState, Health
 from countersign.api.phase import MOVING, Phase
 from countersign.api.step_states import Step
 from countersign.client.goal import Goal
-from countersign.client.releases.restarts import Restarts, restarted_by, restarts_for
+from countersign.client.releases.restarts import Restarts, restarted_by
 from countersign.client.releases.runs import (
+    STARTED,
     Key,
     Run,
     changed_objects,
     content_of,
+    is_cleanup,
     is_recent,
     objects_of,
+    releases_of,
 )
 from countersign.client.waiting import has_reached, is_unseen
 from countersign.evidence.change_state import change_state_of, step_state_of
-from countersign.operations.model.change import REPLICAS
-from countersign.operations.model.plan import Plan, PresentHealth
+from countersign.operations.model.change import REPLICAS, Change, is_hidden
+from countersign.operations.model.plan import Plan, PlanStep, PresentHealth
 from countersign.operations.reverse.dependencies import is_created
 from countersign.schema.notices import AUTOSCALED
 
@@ -38,7 +42,7 @@ class Situation:
     """What a run knows. ``plan`` is that of its latest dry run, and ``others`` were read after it.
 
     ``own`` are the requests that the run has followed, and that have reached its goal. ``goal`` is
-    None if it waits for nothing.
+    None if it waits for nothing. ``follows_helm`` is whether Helm has made the last release.
     """
 
     run: Run
@@ -46,6 +50,7 @@ class Situation:
     goal: Goal | None
     others: Sequence[ApprovalRequest] = ()
     own: Sequence[ApprovalRequest] = ()
+    follows_helm: bool = False
 
 
 @dataclass(frozen=True)
@@ -155,7 +160,7 @@ def _about_requests(situation: Situation) -> Answer | None:
     run, pending = situation.run, rivals_in(situation)
     if superseded := tuple(request for request in _pending(situation) if _supersedes(run, request)):
         # A newer run can have gone back to the files of such a request, and be following it.
-        return _outdated(situation) or Cancel(superseded)
+        return outdated(situation) or Cancel(superseded)
     changing = [request for request in situation.others if _changes_objects(situation, request)]
     if request := next(filter(is_under_way, changing), None):
         is_same = request.spec.requested_by == run.requester and content_of(request) == run.content
@@ -179,8 +184,9 @@ def rivals_in(situation: Situation) -> list[ApprovalRequest]:
     own = situation.run.content
 
     def is_rival(request: ApprovalRequest) -> bool:
-        shared, theirs = changed_objects(request) & own.keys(), content_of(request)
-        return any(theirs[key] != own[key] for key in shared & theirs.keys())
+        # What its plan leaves unchanged counts too, because it is planned again once that differs.
+        theirs = content_of(request)
+        return any(theirs[key] != own[key] for key in own.keys() & theirs.keys())
 
     return list(filter(is_rival, _pending(situation)))
 
@@ -212,8 +218,11 @@ def _supersedes(run: Run, request: ApprovalRequest) -> bool:
         return False
     # Approvers have decided about a request that only waits for its time.
     has_approvals = request.current_plan is not None and not request.status.missing_signatures
+    if is_cleanup(request):  # The run proposes again to delete what its files still lack.
+        return not has_approvals and not objects_of(request).isdisjoint(run.content)
     steps = (step.planned for step in request.steps if step.planned.stays_applied)
-    existing = (step for step in steps if not (is_created(step) or step.operation.is_restart))
+    lasting = (step for step in steps if not (step.is_hook_job or step.operation.is_restart))
+    existing = (step for step in lasting if not is_created(step))
     return not has_approvals and all(step.target.key in run.content for step in existing)
 
 
@@ -222,7 +231,7 @@ def _supersedes(run: Run, request: ApprovalRequest) -> bool:
 
 def _about_objects(situation: Situation) -> Answer | None:
     plan, own = situation.plan, situation.own
-    restarts = restarts_for(plan, (*situation.others, *own))
+    restarts = Restarts.of(plan)
     if own:
         if changed := tuple(_changed_since(situation)):
             return ChangedSince(changed)
@@ -230,42 +239,74 @@ def _about_objects(situation: Situation) -> Answer | None:
         if in_vain := tuple(name for name in restarts.overdue if name in restarted):
             return NotRestarted(in_vain)
         restarts = Restarts(overdue=restarts.overdue)
-    if not (restarts.added or (plan.does_anything and not own)):
+    if not (restarts.added or (not own and has_news(situation))):
         return None
-    return _outdated(situation) or Propose(restarts)
+    return outdated(situation) or Propose(restarts)
 
 
-def _outdated(situation: Situation) -> Outdated | None:
+def has_news(situation: Situation) -> bool:
+    """Whether the files need a request, apart from restarts.
+
+    The first release after Helm's always does, so that later runs know what it has had.
+    """
+    if situation.plan.does_more_than_hooks or (situation.follows_helm and situation.run.files):
+        return True
+    last = releases_of(situation.run, situation.others)[-1:]
+    ran = [step for request in last for step in request.steps if _runs_hook(step.planned)]
+    if any(step.state != "Succeeded" for step in ran):
+        return True
+    wanted = [step.operation.written() for step in situation.plan.steps if _runs_hook(step)]
+    return bool(wanted) and wanted != [step.planned.operation.written() for step in ran]
+
+
+def _runs_hook(step: PlanStep) -> bool:
+    return step.is_hook_job and not step.is_deletion
+
+
+def outdated(situation: Situation) -> Outdated | None:
+    """Return the answer if a run with other files has started while this one was waiting."""
     newer = (request for request in situation.others if _is_of_newer_run(situation.run, request))
     return next(map(Outdated, newer), None)
 
 
 def _is_of_newer_run(run: Run, request: ApprovalRequest) -> bool:
-    """Whether a run with other files has started while this one was waiting."""
     other = Run.of(request)
-    if other is None or other.started <= run.started:
+    if other is None or other.started <= run.started or not _has_whole_content(request):
         return False
     return run.is_of_same_pipeline(other) and other.content != run.content
+
+
+def _has_whole_content(request: ApprovalRequest) -> bool:
+    """Whether it is the first dry run or the release of its run. Others can have only a part."""
+    if request.spec.dry_run:
+        return not (request.metadata.annotations or {}).get(STARTED)
+    return bool(content_of(request)) and not is_cleanup(request)
 
 
 def _changed_since(situation: Situation) -> Iterator[str]:
     """Yield the objects that differ from the files, although the run's request has succeeded.
 
-    That request has judged what it wrote itself, unless another one has followed it. Those values
-    can differ on purpose: a Job may have expired, or a later command has set the field again.
+    A value can differ on purpose: an autoscaler has taken it, or a later step has set it again.
     """
-    last = max(filter(None, (request.status.approved_at for request in situation.own)))
-    later = (other for other in situation.others if (other.status.approved_at or last) > last)
-    unjudged = {key for other in later for key in changed_objects(other)}
-    steps = (step.planned for request in situation.own for step in request.steps)
-    judged = [step for step in steps if step.target.key not in unjudged]
-    created = {step.target.key for step in judged if is_created(step)}
-    expected = {(step.described, change.field) for step in judged for change in step.in_full}
     notices = situation.plan.notices or ()
-    expected |= {(notice.target, REPLICAS) for notice in notices if notice.reason == AUTOSCALED}
-    for step in (step for step in situation.plan.steps if step.target.key not in created):
-        if any((step.described, change.field) not in expected for change in step.in_full):
+    autoscaled = {(notice.target, REPLICAS) for notice in notices if notice.reason == AUTOSCALED}
+    own = [step.planned for request in situation.own for step in request.steps]
+    first = {step.target.key: step for step in reversed(situation.plan.steps)}
+    for key, step in reversed(first.items()):
+        on_object = (other for other in own if other.target.key == key)
+        later = list(dropwhile(lambda other: not other.operation.manifest, on_object))[1:]
+        if any(other.is_deletion for other in later):
+            continue
+        values = {change.field: change.after for other in later for change in other.in_full}
+        differing = (c for c in step.in_full if (step.described, c.field) not in autoscaled)
+        if not all(_has_value(change, values) for change in differing):
             yield step.described
+
+
+def _has_value(change: Change, values: Mapping[str, str | None]) -> bool:
+    """Whether a dry run has found the value of a later step. A hidden one cannot be compared."""
+    is_set = change.field in values
+    return is_set and (is_hidden(change.before) or change.before == values[change.field])
 
 
 # --- The health -----------------------------------------------------------------------------------
@@ -277,7 +318,7 @@ def _about_health(situation: Situation) -> Answer:
         return Pass()
     results = (_bad_result_on(key, situation, goal) for key in situation.run.content)
     request = next(filter(None, results), None)
-    left = restarts_for(situation.plan, (*situation.others, *situation.own)).left
+    left = Restarts.of(situation.plan).left
     if left and goal is Goal.HEALTHY and (request is None or request.phase is Phase.SUCCEEDED):
         return MaybeUnread(left)
     if request is not None:

@@ -2,28 +2,51 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from copy import deepcopy
+from itertools import batched
 
-from countersign.api.approval_request_spec import MAX_REQUEST_STEPS
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_spec import DESCRIPTION_LIMIT, MAX_REQUEST_STEPS
 from countersign.client.errors import ClientError
+from countersign.client.proposing.manifests import ManifestFile, combined
 from countersign.client.releases.restarts import Restarts
-from countersign.client.releases.runs import STARTED, Run
+from countersign.client.releases.runs import FILES, STARTED, Run
 from countersign.cluster.interface import JsonObject
+from countersign.cluster.kinds import built_in
 from countersign.cluster.objects import part
+from countersign.operations.bases.manifest import read_manifest
+from countersign.operations.model.change import digest_of
+from countersign.operations.model.operation import MAX_TARGETS
+from countersign.operations.model.target import ObjectReference
+from countersign.schema.resources import ADDED_RESTARTS
+from countersign.text.untrusted import clip
 from countersign.view.restarts import restart_commands
 
 DRY_RUN_PREFIX = "dry-run-"
+CLEANUP_PREFIX = "delete-removed-"
+_REMOVED = "The pipeline's files no longer have these objects."
 _OVERDUE = (
     "An earlier request has changed a ConfigMap, and the pods of {names} have not been restarted "
     "since. A rollback of this request will not restore that ConfigMap."
 )
 
 
+def of_run(body: JsonObject, arguments: Collection[str]) -> JsonObject:
+    """Return a copy whose manifests take the place of Helm's. ``arguments`` have named them."""
+    copy = deepcopy(body)
+    for step in copy["spec"].get("steps") or [copy["spec"]]:
+        if _applies_files(step) and step["operation"]["apply"].get("clientSide"):
+            step["operation"]["apply"]["replacesHelm"] = True
+    if arguments:  # A digest reveals no path of the requester's machine.
+        _annotate(copy, {FILES: digest_of(sorted(arguments))})
+    return copy
+
+
 def marked(body: JsonObject, run: Run | None) -> JsonObject:
     """Return a copy with the annotations of its run. ``run`` is None for its first dry run."""
     copy = deepcopy(body)
-    annotations = run.annotations if run else {STARTED: ""}
-    copy["metadata"]["annotations"] = part(copy, "metadata", "annotations") | annotations
+    _annotate(copy, run.annotations if run else {STARTED: ""})
     return copy
 
 
@@ -33,14 +56,18 @@ def as_dry_run(body: JsonObject) -> JsonObject:
     return dry_run
 
 
-def only_files(body: JsonObject) -> JsonObject | None:
+def only_files(body: JsonObject, own: Iterable[ApprovalRequest] = ()) -> JsonObject | None:
     """Return a body for a dry run with only the steps that apply files; None if there are none.
 
-    Other commands, such as ``kubectl create``, cannot be planned again once they have run. An
-    autoscaler may have taken the replicas by then, which must show as a change, not as a conflict.
+    Other commands, such as ``kubectl create``, cannot be planned again once they have run. Nor can
+    the Jobs that the run's ``own`` requests have created and judged. An autoscaler may have taken
+    the replicas by then, which must show as a change, not as a conflict.
     """
     copy = deepcopy(body)
+    steps = (step.planned for request in own for step in request.steps)
+    jobs = {step.target.name for step in steps if step.creates_job}
     files = [step for step in _take_steps(copy) if _applies_files(step)]
+    files = [rest for step in files if (rest := _without_jobs(step, jobs))] if jobs else files
     for step in files:
         step["operation"]["apply"]["forceConflicts"] = True
     copy["spec"] |= {"steps": files} if "steps" in body["spec"] else next(iter(files), {})
@@ -59,6 +86,7 @@ def with_restarts(body: JsonObject, restarts: Restarts) -> JsonObject:
             "steps. Nothing was proposed."
         )
     spec["steps"] = [*steps, *({"action": command} for command in commands)]
+    _annotate(copy, {ADDED_RESTARTS: ",".join(restarts.added)})
     if restarts.overdue:
         # If the pods fail with those settings, nothing brings the old ones back. With this field,
         # no policy approves the request.
@@ -70,10 +98,52 @@ def with_restarts(body: JsonObject, restarts: Restarts) -> JsonObject:
 
 def only_restarts(body: JsonObject, restarts: Restarts) -> JsonObject:
     """Return a second request for a run whose first one has left old pods."""
-    empty = _renamed(body, "restart-")
+    return with_restarts(_further_request(body, "restart-"), restarts)
+
+
+def cleanup(body: JsonObject, targets: Sequence[ObjectReference]) -> JsonObject:
+    """Return the request that deletes what the files of ``body`` lack. No policy approves it."""
+    copy, steps = _further_request(body, CLEANUP_PREFIX), list[JsonObject]()
+    for namespace in dict.fromkeys(target.namespace for target in targets):
+        names = [resource_name(target) for target in targets if target.namespace == namespace]
+        options = "--ignore-not-found" + (f" -n {namespace}" if namespace else "")
+        for some in batched(names, MAX_TARGETS, strict=False):
+            steps.append({"action": f"kubectl delete {' '.join(some)} {options}"})
+    spec = copy["spec"]
+    spec |= {"steps": steps} if steps[1:] else steps[0]
+    spec.setdefault("requiredSignatures", 1)
+    sentences = " ".join(filter(None, (_REMOVED, spec.get("description"))))
+    spec["description"] = clip(sentences, DESCRIPTION_LIMIT)
+    return copy
+
+
+def resource_name(target: ObjectReference) -> str:
+    """Name an object as kubectl's commands do: ``cronjob/cleanup``."""
+    group = "" if built_in(target.kind, target.api_version) else f".{target.key[0]}"
+    return f"{target.kind.lower()}{group}/{target.name}"
+
+
+def _further_request(body: JsonObject, prefix: str) -> JsonObject:
+    """Return a body with the terms and the reason of the run's release, but without steps."""
+    empty = _renamed(body, prefix)
     _take_steps(empty)
-    empty["spec"].pop("hold", None)
-    return with_restarts(empty, restarts)
+    for field in ("hold", "leftOut", "notPasswords"):
+        empty["spec"].pop(field, None)
+    return empty
+
+
+def _without_jobs(step: JsonObject, names: Collection[str]) -> JsonObject | None:
+    apply = step["operation"]["apply"]
+    objects = read_manifest(apply["manifest"])
+    rest = [own for own in objects if own["kind"] != "Job" or own["metadata"]["name"] not in names]
+    if not rest:
+        return None
+    apply["manifest"] = combined([ManifestFile.of("", rest)])
+    return step
+
+
+def _annotate(body: JsonObject, annotations: Mapping[str, str]) -> None:
+    body["metadata"]["annotations"] = {**part(body, "metadata", "annotations"), **annotations}
 
 
 def _renamed(body: JsonObject, prefix: str) -> JsonObject:

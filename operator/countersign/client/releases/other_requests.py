@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import AsyncIterator, Collection, Iterable, Sequence
 from http import HTTPStatus
 
 from countersign.api.approval_request import ApprovalRequest
@@ -11,16 +11,17 @@ from countersign.api.phase import Phase
 from countersign.client.api import Client, in_phases
 from countersign.client.errors import NotFoundError
 from countersign.client.records import recent
-from countersign.client.releases.bodies import DRY_RUN_PREFIX
+from countersign.client.releases.bodies import CLEANUP_PREFIX, DRY_RUN_PREFIX
 from countersign.client.releases.runs import RECENT, Run, objects_of, subjects_in
 from countersign.client.transport import listing
 from countersign.client.transport.decoding import read_or_none
 from countersign.client.transport.gather import gather
 from countersign.cluster.connection import METADATA_ONLY, Call
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
-from countersign.cluster.objects import part, strings
+from countersign.cluster.objects import listed, part, strings
 from countersign.errors import ApiError
 from countersign.operations.bases.stamp import request_of
+from countersign.operations.model.target import ObjectReference
 from countersign.schema.resources import API_VERSION, PLURAL
 from countersign.text.untrusted import clip
 
@@ -52,28 +53,62 @@ async def recent_requests(
 async def older_requests(
     client: Client, run: Run, dry_run: ApprovalRequest, known: Collection[str]
 ) -> list[ApprovalRequest]:
-    """Return the last few requests that were executed on a run's objects, however old they are.
+    """Return the last few releases and cleanups of a run's pipeline, however old they are.
 
-    The stamps of the objects name most of them. A release that has only created an object is found
-    by its annotation. Requests with a ``known`` UID are not read again. Raises ``ApiError``.
+    Those of runs are found by their annotation, and others by the stamps of the objects. Requests
+    with a ``known`` UID are not read again. Raises ``ApiError``.
     """
     stamps = (step.planned.target.executed or "" for step in dry_run.steps)
     stamped = {request_of(stamp) for own in stamps for stamp in own.split(",")}
 
-    def is_wanted(item: JsonObject) -> bool:
-        is_dry_run = part(item, "metadata").get("generateName") == DRY_RUN_PREFIX
+    def prefix_in_pipeline(item: JsonObject) -> str | None:
         subjects = subjects_in(strings(item, "metadata", "annotations"))
-        is_release = not (is_dry_run or run.subjects.isdisjoint(subjects))
-        return is_release or item["metadata"]["uid"] in stamped
+        prefix = str(part(item, "metadata").get("generateName"))
+        return None if run.subjects.isdisjoint(subjects) else prefix
+
+    def is_of_run(item: JsonObject) -> bool:
+        return prefix_in_pipeline(item) not in (None, DRY_RUN_PREFIX, CLEANUP_PREFIX)
 
     namespace = dry_run.metadata.namespace
-    query = (("fieldSelector", f"{in_phases((Phase.SUCCEEDED, Phase.FAILED))},{WITHOUT_COMMANDS}"),)
-    url = ObjectPath(API_VERSION, PLURAL, namespace).url
-    call = Call("GET", url, query=query, accept=METADATA_ONLY)
-    pages = listing.pages(client.connection, call)
-    found = (item["metadata"] for item in await listing.newest(pages, is_wanted, _MOST_OLDER))
+    releases, cleanups = await gather(
+        listing.newest(
+            _metadata(client, namespace, (Phase.SUCCEEDED, Phase.FAILED)),
+            lambda item: is_of_run(item) or item["metadata"]["uid"] in stamped,
+            _MOST_OLDER,
+            order=lambda item: (is_of_run(item), item["metadata"]["creationTimestamp"]),
+        ),
+        listing.newest(
+            _metadata(client, namespace, [phase for phase in Phase if phase.terminal]),
+            lambda item: prefix_in_pipeline(item) == CLEANUP_PREFIX,
+            _MOST_OLDER,
+        ),
+    )
+    found = (item["metadata"] for item in (*releases, *cleanups))
     names = (f"{namespace}/{each['name']}" for each in found if each["uid"] not in known)
     return list(filter(None, await gather(*(_read(client, name) for name in names))))
+
+
+def _metadata(
+    client: Client, namespace: str, phases: Sequence[Phase]
+) -> AsyncIterator[list[JsonObject]]:
+    query = (("fieldSelector", f"{in_phases(phases)},{WITHOUT_COMMANDS}"),)
+    url = ObjectPath(API_VERSION, PLURAL, namespace).url
+    return listing.pages(client.connection, Call("GET", url, query=query, accept=METADATA_ONLY))
+
+
+async def requests_on(
+    client: Client, namespace: str, targets: Iterable[ObjectReference]
+) -> list[ApprovalRequest]:
+    """Return the latest requests and dry runs that name some objects. Raises ``ApiError``."""
+    names = {(target.kind, target.name) for target in targets}
+
+    def is_wanted(item: JsonObject) -> bool:
+        planned = (part(step, "target") for step in listed(part(item, "status", "plan"), "steps"))
+        return any((target.get("kind"), target.get("name")) in names for target in planned)
+
+    pages = client.pages(namespace, WITHOUT_COMMANDS)
+    items = await listing.newest(pages, is_wanted, _MOST_RECENT)
+    return list(filter(None, map(read_or_none, items)))
 
 
 async def _read(client: Client, name: str) -> ApprovalRequest | None:

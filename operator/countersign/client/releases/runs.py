@@ -6,7 +6,7 @@ requests of its own requester, who may cancel those anyway.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
@@ -21,6 +21,8 @@ STARTED = f"{GROUP}/run-started"
 """The annotation with the ``Start`` of a run. It is empty in the run's first dry run."""
 RELEASES = f"{GROUP}/run-releases"
 """The annotation that lists ``subjects_of`` the run, so that a list of only metadata has them."""
+FILES = f"{GROUP}/run-files"
+"""The annotation with a digest of the run's ``-f`` and ``-k`` arguments, if it has any."""
 RECENT = timedelta(hours=1)
 """For so long, what a request has left unproven counts. It has seen more than a dry run can."""
 
@@ -46,12 +48,14 @@ class Run:
     started: Start
     subjects: frozenset[str]
     content: Mapping[Key, object]
+    files: str | None = None
 
     @classmethod
     def starting_with(cls, dry_run: ApprovalRequest, plan: Plan) -> Run:
         """Return the run whose first dry run has this plan."""
         started = Start(dry_run.metadata.creation_timestamp, plan.planned_at)
-        return cls(dry_run.spec.requested_by, started, subjects_of(plan), content_of(dry_run))
+        requester, files = dry_run.spec.requested_by, files_of(dry_run)
+        return cls(requester, started, subjects_of(plan), content_of(dry_run), files)
 
     @classmethod
     def of(cls, request: ApprovalRequest) -> Run | None:
@@ -66,9 +70,8 @@ class Run:
         except ValueError:
             return None
         started = Start(created.replace(tzinfo=UTC), planned.replace(tzinfo=UTC))
-        return cls(
-            request.spec.requested_by, started, subjects_in(annotations), content_of(request)
-        )
+        requester, subjects = request.spec.requested_by, subjects_in(annotations)
+        return cls(requester, started, subjects, content_of(request), files_of(request))
 
     @property
     def annotations(self) -> dict[str, str]:
@@ -79,6 +82,37 @@ class Run:
     def is_of_same_pipeline(self, other: Run) -> bool:
         """Two pipelines can share a requester and a ConfigMap, but no workload."""
         return self.requester == other.requester and not self.subjects.isdisjoint(other.subjects)
+
+    def has_files_of(self, request: ApprovalRequest) -> bool:
+        """Whether a run of the same pipeline with the same arguments has made a request."""
+        other = Run.of(request)
+        is_same = other is not None and self.is_of_same_pipeline(other)
+        return is_same and self.files is not None and self.files == files_of(request)
+
+
+def files_of(request: ApprovalRequest) -> str | None:
+    return (request.metadata.annotations or {}).get(FILES)
+
+
+def is_cleanup(request: ApprovalRequest) -> bool:
+    """Whether it is the request, or the dry run, with which a run deletes what its files lack."""
+    steps = request.steps
+    return bool(files_of(request) and steps) and all(step.planned.is_deletion for step in steps)
+
+
+def releases_of(run: Run, requests: Iterable[ApprovalRequest]) -> list[ApprovalRequest]:
+    """Return the ended requests that have executed files of a run's pipeline, the latest last."""
+
+    def is_release(request: ApprovalRequest) -> bool:
+        plan = request.status.plan
+        is_own = request.spec.requested_by == run.requester and not request.spec.undoes
+        if plan is None or not (is_own and request.progress and request.phase.terminal):
+            return False
+        has_files = any(step.operation.manifest for step in plan.steps)
+        return has_files and not run.subjects.isdisjoint(subjects_of(plan))
+
+    now = run.started.planned
+    return sorted(filter(is_release, requests), key=lambda each: each.status.approved_at or now)
 
 
 def subjects_of(plan: Plan) -> frozenset[str]:

@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Sequence
-from copy import deepcopy
 from dataclasses import dataclass, field
 from functools import partial
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.outcome import Health
+from countersign.api.phase import Phase
+from countersign.cli.plugin.commands.cleanup import Cleanup
 from countersign.cli.plugin.commands.wait import print_result, wait_for, wait_while, write_latest
+from countersign.cli.plugin.inputs.action_source import Proposed
 from countersign.cli.plugin.inputs.request_options import PlanWaitOptions
 from countersign.cli.plugin.options import OutputOptions
 from countersign.cli.plugin.output.run_log import RunLog, failure_message
@@ -21,7 +23,7 @@ from countersign.client.errors import UnsuccessfulError, WaitTimeoutError
 from countersign.client.goal import Goal
 from countersign.client.proposing import installation_hooks
 from countersign.client.proposing.manifests import short_name
-from countersign.client.releases import bodies, other_requests
+from countersign.client.releases import bodies, leftovers, other_requests
 from countersign.client.releases.answer import (
     Answer,
     Await,
@@ -35,12 +37,14 @@ from countersign.client.releases.answer import (
     Situation,
     answer_for,
     is_under_way,
+    outdated,
 )
-from countersign.client.releases.leftovers import Leftover, leftovers_of
-from countersign.client.releases.runs import Run
+from countersign.client.releases.helm_release import objects_of_helm
+from countersign.client.releases.runs import Run, releases_of
 from countersign.client.waiting import patiently
 from countersign.cluster.interface import JsonObject
 from countersign.operations.model.plan import Plan
+from countersign.operations.model.target import ObjectReference
 
 _PAUSES = (5, 10, 15)
 """Seconds before each further dry run while pods are starting, as they do after autoscaling."""
@@ -49,31 +53,33 @@ _QUIET = OutputOptions()
 
 @dataclass
 class IfChanged:
-    """One run. ``hooks`` and the names of ``unchanged`` objects are left out of its ``body``.
+    """One run. The ``unchanged`` objects, by name, have been left out of what is ``proposed``.
 
     Its methods raise ``UnsuccessfulError`` if the release has not reached the goal.
     """
 
     client: Client
-    body: JsonObject
+    proposed: Proposed
+    unchanged: Sequence[str]
     until: PlanWaitOptions
     screen: Screen
     output: OutputOptions
-    hooks: Sequence[JsonObject] = ()
-    unchanged: Sequence[str] = ()
     _given: JsonObject = field(init=False)
     """The body without the restarts that the run adds."""
     _run: Run = field(init=False)
     _dry_run: ApprovalRequest = field(init=False)
     _older: list[ApprovalRequest] | None = None
     _own: list[ApprovalRequest] = field(default_factory=list)
-    _leftovers: Sequence[Leftover] = ()
-    """They are named at the end, because the old pods need them until the release is in place."""
+    _of_helm: Sequence[ObjectReference] = ()
+    """The objects of Helm's release, if that is the last one."""
+    _latest: Situation = field(init=False)
+    _is_under_way: bool = False
+    """Whether the run ends before the request with its files has succeeded."""
     _reported: JsonObject | None = None
     """The request that a program gets as the output, unless the run proposes one."""
 
     def __post_init__(self) -> None:
-        self._given = deepcopy(self.body)
+        self._given = bodies.of_run(self.proposed.body, self.proposed.arguments)
         self._log = RunLog(self.screen, is_for_programs=self.output.for_programs)
 
     async def has_answered(self) -> bool:
@@ -83,9 +89,10 @@ class IfChanged:
             answer = await self._final_answer()
             if isinstance(answer, Propose):
                 self._reported = None
-                self.body |= bodies.with_restarts(self._given, answer.restarts)
+                self.proposed.body.update(bodies.with_restarts(self._given, answer.restarts))
+                self._is_under_way = True
             if isinstance(answer, Pass) or not self.until.wait:
-                self._log.leftovers(self._leftovers)
+                await self._settle_leftovers()
             return isinstance(answer, Pass)
         finally:
             if self._reported is not None and self.output.for_programs:
@@ -95,7 +102,25 @@ class IfChanged:
         """Check the release again, after the request for ``body`` has reached the goal."""
         if await self._goes_on_after(request):
             await self._final_answer()
-        self._log.leftovers(self._leftovers)
+        await self._settle_leftovers()
+
+    async def _settle_leftovers(self) -> None:
+        """Delete or name what the files lack. Old pods need it until the release is in place."""
+        left_out = [*map(short_name, self.proposed.hooks), *self.unchanged]
+        namespace, others = self._dry_run.metadata.namespace, self._latest.others
+        lacking = leftovers.lacking(self._run, others, self._of_helm)
+        look = partial(leftovers.in_cluster, self.client, self._run, namespace, lacking, left_out)
+        found = await patiently(look)
+        doomed = [] if self._is_under_way else [own for own in found if own.is_to_delete]
+        self._log.leftovers(own for own in found if own not in doomed)
+        if not doomed:
+            return
+        if newer := outdated(await patiently(self._situation)):
+            raise UnsuccessfulError(failure_message(newer, self._own))
+        cleanup = Cleanup(self.client, self.until, self.screen, self._log)
+        if item := await cleanup.propose(self._given, doomed):
+            self._reported = self._reported if self._own else item
+            await cleanup.follow(item, doomed)
 
     async def _begin(self) -> None:
         body = bodies.as_dry_run(bodies.marked(self._given, None))
@@ -103,7 +128,7 @@ class IfChanged:
         self._dry_run = await self._ended(self._reported)
         self._run = Run.starting_with(self._dry_run, self._plan)
         self._given = bodies.marked(self._given, self._run)
-        installation_hooks.check_with_plan(self.hooks, self._plan)
+        installation_hooks.check_with_plan(self.proposed.hooks, self._plan)
 
     async def _final_answer(self) -> Propose | Pass:
         """Carry out answers until the run passes, fails, or needs its first request."""
@@ -115,7 +140,7 @@ class IfChanged:
                 await asyncio.sleep(pause)
                 answer = Repeat()
             if not isinstance(answer, Cancel | Await | Repeat):
-                await self._report(situation, answer)
+                self._log.answer(answer, situation, self._dry_run)
             if final := await self._carry_out(answer):
                 return final
 
@@ -149,15 +174,11 @@ class IfChanged:
         own = {request.metadata.uid for request in self._own}
         others = [request for request in (*recent, *self._older) if request.metadata.uid not in own]
         goal = self.until.goal if self.until.wait else None
-        return Situation(run, self._plan, goal, others, self._own)
-
-    async def _report(self, situation: Situation, answer: Answer) -> None:
-        """Log an answer with which the run proposes, follows a request, or ends."""
-        self._log.answer(answer, situation, self._dry_run)
         if not self._own:
-            left_out = [*map(short_name, self.hooks), *self.unchanged]
-            run, plan, others = situation.run, situation.plan, situation.others
-            self._leftovers = await leftovers_of(self.client, run, plan, others, left_out)
+            is_first = not releases_of(run, others)
+            self._of_helm = await objects_of_helm(client, run, self._plan) if is_first else ()
+        self._latest = Situation(run, self._plan, goal, others, self._own, bool(self._of_helm))
+        return self._latest
 
     async def _cancel(self, requests: Sequence[ApprovalRequest]) -> None:
         for request in requests:
@@ -176,9 +197,10 @@ class IfChanged:
         """Wait for a request, print its result, and return whether the run goes on."""
         self._reported, until = item, self.until
         if not until.wait:
+            self._is_under_way = True
             return False
         ended = await wait_for(
-            self.client, item, until.goal, until.seconds, self.screen, _QUIET, shows_plan=True
+            self.client, item, until.goal, until.seconds, self.screen, _QUIET, shown_plans=set()
         )
         if not self.output.for_programs:
             print_result(self.screen, ended)
@@ -187,13 +209,14 @@ class IfChanged:
     async def _goes_on_after(self, request: ApprovalRequest) -> bool:
         """Repeat the dry run after a request of the run, unless its result is all that counts."""
         self._own.append(request)
-        if self.until.goal is not Goal.HEALTHY or bodies.only_files(self._given) is None:
+        self._is_under_way = request.phase is not Phase.SUCCEEDED
+        if self.until.goal is not Goal.HEALTHY or not bodies.only_files(self._given, self._own):
             return False
         await self._repeat_dry_run()
         return True
 
     async def _repeat_dry_run(self) -> None:
-        given = (self._own and bodies.only_files(self._given)) or self._given
+        given = (self._own and bodies.only_files(self._given, self._own)) or self._given
         body = bodies.as_dry_run(given)
         item = await patiently(partial(proposals.propose, self.client, body))
         if not self._own:

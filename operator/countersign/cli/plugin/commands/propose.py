@@ -17,7 +17,7 @@ from countersign.cli.plugin.commands.proposed import (
     show_proposed,
     warn_of_others,
 )
-from countersign.cli.plugin.commands.wait import wait_for
+from countersign.cli.plugin.commands.wait import print_result, wait_for
 from countersign.cli.plugin.inputs.action_source import (
     ActionSource,
     Proposed,
@@ -28,7 +28,6 @@ from countersign.cli.plugin.inputs.action_source import (
 from countersign.cli.plugin.inputs.request_options import PlanWaitOptions, RequestFields
 from countersign.cli.plugin.options import ClusterOptions, OutputOptions, command
 from countersign.cli.plugin.output.screen import Screen
-from countersign.client.goal import Goal
 from countersign.cluster.interface import JsonObject
 
 if TYPE_CHECKING:
@@ -94,7 +93,7 @@ async def propose(
     only for the plan, add --for planned. --dry-run always waits for its plan, and fails without
     one.
     """
-    screen, seconds, words = Screen(), until.seconds, action or []
+    screen, _, words = Screen(), until.seconds, action or []  # An invalid --timeout fails early.
     until.check(is_dry_run=terms.dry_run)
     will_wait = until.wait or terms.dry_run
     source.check(action, terms.incident)
@@ -119,7 +118,7 @@ async def propose(
         if until.if_changed:
             from countersign.cli.plugin.commands.if_changed import IfChanged
 
-            run = IfChanged(client, proposed.body, until, screen, output, proposed.hooks, unchanged)
+            run = IfChanged(client, proposed, unchanged, until, screen, output)
             if await run.has_answered():
                 return
         proposal = await proposals.propose_once(client, proposed.body)
@@ -127,7 +126,7 @@ async def propose(
         if not repair:
             await repairs.warn_of_missing_incident(client, screen, proposal.item)
         if will_wait:
-            ended = await _wait_and_show(client, proposal.item, until.goal, seconds, screen, output)
+            ended = await _wait_and_show(client, proposal.item, until, screen, output)
             if run is not None:
                 await run.confirm(ended)
         elif not output.for_programs:
@@ -161,15 +160,22 @@ def _report_proposal(
 async def _wait_and_show(
     client: Client,
     item: JsonObject,
-    goal: Goal,
-    seconds: float | None,
+    until: PlanWaitOptions,
     screen: Screen,
     output: OutputOptions,
 ) -> ApprovalRequest:
     """Wait until the request has reached a goal, print its plan and its state, and return it."""
-    request = await wait_for(client, item, goal, seconds, screen, output, shows_plan=True)
+    shown = set[str]()
+    request = await wait_for(
+        client, item, until.goal, until.seconds, screen, output, shown_plans=shown
+    )
     check_not_denied(request)
-    if not output.for_programs:
+    if output.for_programs:
+        return request
+    # A pipeline's log has both streams, so it has the plan already.
+    if until.if_changed and request.status.plan and request.status.plan.digest in shown:
+        print_result(screen, request)
+    else:
         await print_plan(client, request, screen)
     return request
 

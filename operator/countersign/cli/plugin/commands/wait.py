@@ -134,11 +134,12 @@ async def wait_for(
     output: OutputOptions,
     *,
     fail_fast: bool = False,
-    shows_plan: bool = False,
+    shown_plans: set[str] | None = None,
 ) -> ApprovalRequest:
     """Wait, and write the request if programs read the output, however the wait ends.
 
-    With ``shows_plan``, each plan that waits for approvers is written to standard error.
+    With ``shown_plans``, each plan that waits for approvers is written to standard error, and its
+    digest is added to them.
     Raises ``UnsuccessfulError`` if the request ends without reaching the goal.
     """
     from countersign.api.outcome import Health
@@ -147,7 +148,7 @@ async def wait_for(
     from countersign.evidence.outcome import outcome_of
 
     request = read(item)
-    log = ProgressLog(screen, request, goal, shows_plan=shows_plan)
+    log = ProgressLog(screen, request, goal, shown_plans)
 
     async def report(version: ApprovalRequest) -> None:
         old = None

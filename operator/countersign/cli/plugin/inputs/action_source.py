@@ -39,6 +39,8 @@ class Proposed:
     commands: Sequence[Command] = ()
     hooks: Sequence[JsonObject] = ()
     """The hooks that are left out of the files."""
+    arguments: Sequence[str] = ()
+    """The ``-f`` and ``-k`` arguments that have named the files."""
 
 
 @dataclass(frozen=True)
@@ -166,7 +168,7 @@ class ActionSource:
         )
         if outline is None:
             proposed = self.read_files(spec, name, where.namespace, machine)
-            return replace(proposed, hooks=machine.hooks)
+            return replace(proposed, hooks=machine.hooks, arguments=machine.arguments)
         if command := _only_apply(outline):
             if where.namespace and command.namespace not in (None, where.namespace):
                 raise ClientError(
@@ -178,7 +180,13 @@ class ActionSource:
         else:
             proposed = self._read_steps(outline, spec, name, machine)
         notes = [*machine.notes, *left_out.notes_of(outline)]
-        return replace(proposed, notes=notes, commands=outline.commands, hooks=machine.hooks)
+        return replace(
+            proposed,
+            notes=notes,
+            commands=outline.commands,
+            hooks=machine.hooks,
+            arguments=machine.arguments,
+        )
 
     def _read_steps(
         self, outline: Outline, spec: dict[str, Any], name: str | None, machine: LocalMachine
@@ -220,13 +228,12 @@ class ActionSource:
     def read_files(
         self, spec: dict[str, Any], name: str | None, chosen: str | None, machine: LocalMachine
     ) -> Proposed:
-        from countersign.cli.plugin.inputs.local_machine import read_manifests
         from countersign.client import actions, proposals
         from countersign.client.proposing.apply_command import FileOptions
         from countersign.client.proposing.release_files import how_to_render
 
         options = FileOptions(self.file or [], self.kustomize, self.recursive)
-        files = machine.to_apply(read_manifests(options))
+        files = machine.to_apply(machine.read_manifests(options))
         body = actions.from_files(files, force_conflicts=self.force_conflicts, client_side=True)
         body["spec"] |= proposals.without_empty(spec)
         metadata = body["metadata"] = proposals.without_empty(body["metadata"])

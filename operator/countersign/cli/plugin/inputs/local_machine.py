@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from os.path import expanduser
+from os.path import expanduser, relpath
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -28,20 +28,11 @@ if TYPE_CHECKING:
     from countersign.cli.plugin.options import ClusterOptions
 
 
-def read_manifests(options: FileOptions) -> list[ManifestFile]:
-    """Read the files, or build the kustomization. Raises ``ClientError``."""
-    if bool(options.files) == (options.kustomize is not None):
-        raise ClientError("Specify the objects to apply with either -f FILE or -k DIRECTORY.")
-    if options.kustomize is not None:
-        return [kustomization.build(options.kustomize)]
-    return manifest_files.read_files(options.files, recursive=options.recursive)
-
-
 @dataclass
 class LocalMachine(Machine):
     """``drafts`` collects the files that the user has edited, and ``notes`` what to tell them.
 
-    ``hooks`` collects the hooks that are left out of files.
+    ``hooks`` collects the hooks that are left out of files, and ``arguments`` what has named those.
     """
 
     where: ClusterOptions
@@ -49,10 +40,24 @@ class LocalMachine(Machine):
     not_passwords: Sequence[str] = ()
     notes: list[str] = field(default_factory=list)
     hooks: list[JsonObject] = field(default_factory=list)
+    arguments: list[str] = field(default_factory=list)
+
+    def read_manifests(self, options: FileOptions) -> list[ManifestFile]:
+        """Read the files, or build the kustomization. Raises ``ClientError``."""
+        if bool(options.files) == (options.kustomize is not None):
+            raise ClientError("Specify the objects to apply with either -f FILE or -k DIRECTORY.")
+        if options.kustomize is not None:
+            built = kustomization.build(options.kustomize)
+            self.arguments.append(f"-k {relpath(options.kustomize)}")
+            return [built]
+        files = manifest_files.read_files(options.files, recursive=options.recursive)
+        flag = "-Rf" if options.recursive else "-f"
+        self.arguments += (f"{flag} {relpath(name)}" for name in options.files)
+        return files
 
     def read(self, command: Command, files: FileOptions) -> list[ManifestFile]:
         if (name := command.pipeline.stdin_file) is None:
-            return read_manifests(files)
+            return self.read_manifests(files)
         return [manifest_files.read_file(expanduser(name))]  # noqa: PTH111 - Path would drop "./"
 
     def to_apply(self, files: list[ManifestFile]) -> list[ManifestFile]:

@@ -23,9 +23,14 @@ class ProgressLog:
     """Writes a line to standard error when a step ends, or when there is other news."""
 
     def __init__(
-        self, screen: Screen, request: ApprovalRequest, goal: Goal, *, shows_plan: bool = False
+        self,
+        screen: Screen,
+        request: ApprovalRequest,
+        goal: Goal,
+        shown_plans: set[str] | None = None,
     ) -> None:
-        self._shows_plan, self._shown_plan = shows_plan, ""
+        self._shows_plan = shown_plans is not None
+        self._shown_plans = set[str]() if shown_plans is None else shown_plans
         self._needed: list[Line] = []
         self._screen, self._request, self._goal = screen, request, goal
         self._result: ResultView | None = None
@@ -38,7 +43,7 @@ class ProgressLog:
         """Whether ``update`` would print a plan, for which it needs the old values."""
         plan = request.current_plan
         is_waiting = self._shows_plan and request.status.missing_signatures
-        return bool(plan and is_waiting and plan.digest != self._shown_plan)
+        return bool(plan and is_waiting and plan.digest not in self._shown_plans)
 
     def update(self, request: ApprovalRequest, old_values: OldValues | None = None) -> None:
         self._request, self._result = request, result_of(request)
@@ -71,7 +76,8 @@ class ProgressLog:
             self._screen.info_lines(brief(request, datetime.now(UTC), old_values))
         elif needed != self._needed:
             self._screen.info_lines(needed)
-        self._shown_plan, self._needed = plan.digest, needed
+        self._shown_plans.add(plan.digest)
+        self._needed = needed
 
     def _report_steps(self, request: ApprovalRequest) -> None:
         steps = reported_steps(request)

@@ -22,15 +22,15 @@ from countersign.client.releases.answer import (
     Pass,
     Propose,
     Situation,
+    has_news,
     rivals_in,
 )
-from countersign.client.releases.leftovers import Leftover
+from countersign.client.releases.bodies import resource_name
+from countersign.client.releases.leftovers import KEEP, Leftover
 from countersign.client.releases.restarts import Restarts
 from countersign.client.releases.runs import RECENT
-from countersign.cluster.kinds import built_in
 from countersign.cluster.metadata import Workload
 from countersign.operations.model.plan import PresentHealth
-from countersign.operations.model.target import ObjectReference
 from countersign.schema.models import format_seconds
 from countersign.text.quoting import quoted
 from countersign.text.suggestions import suggested
@@ -39,6 +39,11 @@ from countersign.view.restarts import restart_commands
 from countersign.view.title import title
 
 type _Explained = Outdated | Blocked | ChangedSince | NotRestarted | MaybeUnread | NotHealthy
+_FOR_RECORD = (
+    "No object changes, but this is the first release after Helm's. It is proposed so that later "
+    "runs know what it has."
+)
+_FOR_HOOKS = "No other object changes, but the last release had other hooks, or did not end them."
 _TOO_OLD = (
     "This cluster's Countersign does not report whether unchanged objects work. Ask an "
     "administrator to upgrade it."
@@ -65,8 +70,7 @@ class RunLog:
         """Say what leads to an answer. The error of a failure follows that."""
         if not isinstance(answer, Blocked):  # Its error says the same.
             self._rivals(rivals_in(situation))
-        has_news = situation.plan.does_anything or isinstance(answer, Propose | Follow)
-        if not (has_news or situation.own):
+        if not (has_news(situation) or situation.own or isinstance(answer, Propose | Follow)):
             self._unchanged(dry_run)
         match answer:
             case Follow(request):
@@ -74,6 +78,8 @@ class RunLog:
             case EndedBadly(request):
                 self._ended_badly(request, situation.plan.present_health)
             case Propose(restarts):
+                if not (situation.plan.does_more_than_hooks or situation.own or restarts.added):
+                    self.screen.info(_FOR_RECORD if situation.follows_helm else _FOR_HOOKS)
                 self._restarts(restarts)
             case Pass(seen) if seen is not None:
                 state = seen.message or "It has no pods, Jobs or controllers to check."
@@ -94,8 +100,10 @@ class RunLog:
 
     def _unchanged(self, dry_run: ApprovalRequest) -> None:
         self._say("Nothing to change.")
+        hooks = {step.planned.described for step in dry_run.steps if step.planned.is_hook_job}
         for notice in view_of(dry_run).notices:
-            self._warn(notice.text, notice.command)
+            if notice.target not in hooks:
+                self._warn(notice.text, notice.command)
 
     def _restarts(self, restarts: Restarts) -> None:
         for command in restart_commands(restarts.for_changes):
@@ -115,14 +123,33 @@ class RunLog:
             )
 
     def leftovers(self, leftovers: Iterable[Leftover]) -> None:
+        """Name the objects that the files lack, and that the run does not delete."""
         for leftover in leftovers:
-            state = "still exists" if leftover.is_seen else "may still exist"
-            source = "Helm's release" if leftover.is_of_helm else "The last release"
-            self._warn(
-                f"{source} had {leftover.target.described}, which these files lack, and which "
-                f"{state}. If nothing needs it, not even a rollback, propose its deletion",
-                _deletion_of(leftover.target),
+            target, state = (
+                leftover.target,
+                "still exists" if leftover.is_seen else "may still exist",
             )
+            source = "An earlier release" if leftover.released_at else "Helm's release"
+            had = f"{source} had {target.described}, which these files lack"
+            if leftover.taken_by:
+                self.screen.info(f"{had}. It stays, because {leftover.taken_by} has had it since.")
+            elif leftover.is_to_delete:
+                self._warn(
+                    f"{had}. To have its deletion proposed, run this again after the release."
+                )
+            else:
+                self._warn(
+                    f"{had}, and which {state}. If nothing needs it, not even a rollback, propose "
+                    "its deletion",
+                    _proposal(f"kubectl delete {resource_name(target)}", target.namespace),
+                )
+
+    def deleting(self, leftovers: Iterable[Leftover]) -> None:
+        names = ", ".join(leftover.target.described for leftover in leftovers)
+        self._say(f"The files no longer have {names}. Deleting that needs its own approval.")
+
+    def kept(self, request: ApprovalRequest) -> None:
+        self._say(f"An approver has denied {request.key}, so its objects stay. No run asks again.")
 
     def _warn(self, text: str, command: str = "") -> None:
         if text not in self._warnings:
@@ -188,6 +215,11 @@ def _proposal(action: str, namespace: str | None) -> str:
     return suggested(f"propose {quoted(action)}" + (f" -n {namespace}" if namespace else ""))
 
 
-def _deletion_of(target: ObjectReference) -> str:
-    group = "" if built_in(target.kind, target.api_version) else f".{target.key[0]}"
-    return _proposal(f"kubectl delete {target.kind.lower()}{group}/{target.name}", target.namespace)
+def cleanup_failure(error: Exception, leftovers: Iterable[Leftover]) -> str:
+    """Say why a run fails whose files are in place, and how to keep what they lack."""
+    targets = [leftover.target for leftover in leftovers]
+    return (
+        f"The files are in place, but {', '.join(target.described for target in targets)} may "
+        f"still exist. {error} The next run proposes the deletion again. To keep an object, give "
+        f"it the annotation {KEEP}=keep, or release it with that annotation before you remove it."
+    )
