@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from functools import lru_cache
 
 from countersign.operations.model.change import HIDDEN
 from countersign.operations.objects.secrets import contains_secret
@@ -53,9 +54,14 @@ def harmless_words(words: Sequence[str]) -> list[str]:
 
     The name of a flag stays. A word is the value of the word before it.
     """
-    if contains_secret(list(words)):  # Its place is known only to the program, as in mysql -pX.
+    if _has_password(tuple(words)):  # Its place is known only to the program, as in mysql -pX.
         return [HIDDEN] * len(words)
     return list(_harmless_words(words))
+
+
+@lru_cache(4)  # A plan asks several times about the old and the new version of a command.
+def _has_password(words: tuple[str, ...]) -> bool:
+    return contains_secret(list(words))
 
 
 def _harmless_words(words: Sequence[str]) -> Iterator[str]:

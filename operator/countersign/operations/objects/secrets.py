@@ -263,7 +263,8 @@ def _texts(value: Any, path: str, levels: int) -> Iterator[str]:
             yield from _texts(item, _joined(path, _keys_of(key, value)), levels)
     elif isinstance(value, (list, tuple)):
         words = [str(item) for item in value if _is_word(item)]
-        yield from (" ".join(words), shlex.join(words))  # In quotes, any word can be a value.
+        # In quotes, any word can be a value.
+        yield from dict.fromkeys((" ".join(words), shlex.join(words)))
         for item in (item for item in value if not _is_word(item)):
             yield from _texts(item, path, levels)
     elif not _is_reference(path.replace("\0", "/"), str(value)):
