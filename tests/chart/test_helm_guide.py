@@ -12,14 +12,14 @@ import yaml
 from countersign.operations.bases.manifest import WITHOUT_SECRETS
 from devcluster.programs.builder import build
 from devcluster.programs.pins import HELM_BUNDLE, YQ_BUNDLE
+from tests.support.cluster.pipeline import answer_until_end
 from tests.support.cluster.plugin import People
 from tests.support.cluster.recommended_team import GUIDES
 from tests.support.cluster.team import temporary_team
-from tests.support.eventually import eventually
 from tests.support.objects.workloads import config_map, workload
 
 GUIDE = (GUIDES / "helm.md").read_text("utf-8")
-VALUES = "{image: {tag: '1'}, debug: true, ingress: true}"
+VALUES = "{image: {tag: '1'}, host: db, debug: true, ingress: true}"
 TEMPLATE = """
 apiVersion: apps/v1
 kind: Deployment
@@ -40,7 +40,7 @@ spec:
         - {name: DEBUG, value: "on"}
         {{- end }}
 ---
-{apiVersion: v1, kind: Secret, metadata: {name: web}, stringData: {url: "postgres://db"}}
+{apiVersion: v1, kind: Secret, metadata: {name: web}, stringData: {url: "postgres://{{ .Values.host }}"}}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -111,8 +111,13 @@ def output_of(process):
     return " ".join(output.split())
 
 
+def approved_run(team, process):
+    answer_until_end(team, process, team.approve)
+    return output_of(process)
+
+
 def test_a_release_moves_to_a_pipeline_and_ends_as_after_helm_upgrade(team, shell, tmp_path):
-    hand_over, save_values, render, list_kinds, dry_run, release, delete = re.findall(
+    grant, checksum, save_values, render, list_kinds, dry_run, release = re.findall(
         r"(?ms)^```sh\n(.*?)^```", GUIDE
     )
     (tmp_path / "chart/templates").mkdir(parents=True)
@@ -120,6 +125,7 @@ def test_a_release_moves_to_a_pipeline_and_ends_as_after_helm_upgrade(team, shel
     (tmp_path / "chart/templates/all.yaml").write_text(TEMPLATE)
     (tmp_path / "first.yaml").write_text(VALUES)
     (tmp_path / "render.sh").write_text(render.replace("shop", team.namespace))
+    (tmp_path / "checksum.sh").write_text(checksum)
     helm = "helm upgrade --install web ./chart -n shop -f first.yaml"
     account = [
         "kubectl create serviceaccount pipeline -n shop",
@@ -129,9 +135,8 @@ def test_a_release_moves_to_a_pipeline_and_ends_as_after_helm_upgrade(team, shel
             for role in ("view", "countersign-proposer")
         ),
     ]
-    output_of(shell("\n".join((helm, helm, *account, hand_over, save_values))))
+    output_of(shell("\n".join((helm, helm, *account, grant, save_values))))
     team.settled()
-    assert "last-applied" not in str(team.get("Secret", "web"))
     pipeline = {
         "KUBECONFIG": str(team.cluster.service_account_kubeconfig(team.namespace, "pipeline"))
     }
@@ -143,15 +148,11 @@ def test_a_release_moves_to_a_pipeline_and_ends_as_after_helm_upgrade(team, shel
     [request] = team.requests().values()
     assert not any(step.get("changes") for step in request["status"]["plan"]["steps"])
 
+    assert "first release after Helm's" in approved_run(team, shell(release, TAG="1", **pipeline))
+
     (tmp_path / "values.yaml").write_text(VALUES.replace("true", "false"))
-    run = shell(release, TAG="2", **pipeline)
-    [name] = eventually(
-        lambda: [name for name, own in team.requests().items() if not own["spec"].get("dryRun")],
-        what="the request of the release",
-    )
-    team.planned(name)
-    team.approve(name)
-    assert "kubectl delete ingress/web" in output_of(run)
+    assert "no longer have Ingress" in approved_run(team, shell(release, TAG="2", **pipeline))
+    assert team.find("Ingress", "web") is None
 
     by_helm = f"{helm} -f values.yaml --set-string image.tag=2 --dry-run=server -o json"
     manifest = output_of(
@@ -161,7 +162,10 @@ def test_a_release_moves_to_a_pipeline_and_ends_as_after_helm_upgrade(team, shel
     [container] = team.get("Deployment", "web")["spec"]["template"]["spec"]["containers"]
     assert {key: container[key] for key in expected} == expected
     assert team.find("Job", "create-database") is None
-    assert "proposed" in output_of(shell(delete, **pipeline))
+
+    other_secret = shell("bash render.sh --set host=db2", **pipeline)
+    assert "Secrets have changed" in other_secret.communicate()[0]
+    assert other_secret.returncode == 1
 
 
 def test_the_error_for_a_secret_has_the_filter_of_the_guide(team, tmp_path):

@@ -70,16 +70,15 @@ def test_a_sidecar_is_one_change_without_defaults(propose):
     assert not any(default in plan for default in ("terminationMessage", "TCP", "IfNotPresent"))
 
 
-def test_a_hook_runs_with_the_rollout_and_needs_a_new_name(team, propose):
-    plan = words(propose("first", "--wait", "--for=planned", tag="1.1", migration="migrate").out)
-    assert ", then " not in plan
-    assert "runs at the same time as the rollout of Deployment" in plan, plan
-    assert plan.count("is a hook of Helm or Argo CD") == 1
-    assert released(team, "first")["phase"] == "Succeeded"
-
-    again = propose("second", tag="1.2", migration="migrate")
-    assert again.status == 1
-    assert "before the file: kubectl delete job/migrate --ignore-not-found" in words(again.err)
+def test_a_hook_runs_before_the_rollout_in_each_release(team, propose):
+    jobs = set()
+    for name, tag in (("first", "1.1"), ("second", "1.2")):
+        said = propose(name, "--wait", "--for=planned", tag=tag, migration="migrate")
+        assert (said.status, "same time" in words(said.out)) == (0, False), said
+        status = released(team, name)
+        assert (status["phase"], status["riskLevel"]) == ("Succeeded", "medium")
+        jobs.add(team.get("Job", "migrate")["metadata"]["uid"])
+    assert len(jobs) == 2
 
 
 def test_one_error_names_all_secrets(team, propose):

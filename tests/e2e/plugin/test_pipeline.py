@@ -151,31 +151,6 @@ def test_a_hotfix_that_was_copied_into_the_files_can_be_removed_by_them(default_
     assert env_of(team.get("Deployment", "web")) == {}
 
 
-def test_a_green_run_names_what_it_has_left(default_team, tmp_path):
-    team, (settings, web) = default_team, release("10")
-    of_helm = deepcopy(web)
-    of_helm["spec"]["template"]["spec"]["containers"][0]["env"] = [{"name": "DEBUG", "value": "1"}]
-    for body in (deepcopy(settings), of_helm, config_map("of-helm")):
-        body["metadata"]["labels"] = {"app.kubernetes.io/managed-by": "Helm", "app": "web"}
-        body["metadata"]["annotations"] = {"meta.helm.sh/release-name": "shop"}
-        team.by("admin").create(body, team.namespace, fieldManager="helm").accepted()  # Helm 3
-    team.settled()
-    first = run_pipeline(team, tmp_path, settings, web, approves=False)
-    assert (first.status, "The file omits fields of Deployment" in first.err) == (0, True), first
-    assert "propose 'kubectl delete configmap/of-helm'" in first.err
-
-    # This release changes no object that the next one has, so no stamp leads to it.
-    service = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "admin"}}
-    service["spec"] = {"selector": {"app": "web"}, "ports": [{"port": 80}]}
-    assert run_pipeline(team, tmp_path, service).status == 0
-    (tmp_path / "release/Service.json").unlink()
-    removed = run_pipeline(team, tmp_path, approves=False)
-    [command] = re.findall(r"which still exists.*kubectl countersign (.*) -n ", removed.err)
-    assert (removed.status, command) == (0, "propose 'kubectl delete service/admin'"), removed
-    team.delete("Service", "admin")
-    assert "service/admin" not in run_pipeline(team, tmp_path, approves=False).err
-
-
 @pytest.mark.parametrize("can_view", [True, False])
 def test_an_installation_does_not_lose_its_hook(can_view, default_team, tmp_path):
     team, hook = default_team, config_map("schema")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 import subprocess
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -28,10 +28,24 @@ def run_pipeline(
 ) -> Said:
     """Release the objects as the user `agent`. Approvers approve what the run proposes."""
     with started_pipeline(team, folder, *objects, expires=expires) as run:
-        eventually(lambda: run.poll() is not None or approvable(team), what="a proposal")
-        for name in approvable(team) if approves else ():
-            team.approve(name)
+        if approves:
+            answer_until_end(team, run, team.approve)
         return ended(run)
+
+
+def answer_until_end(
+    team: Team, run: subprocess.Popen[str], answer: Callable[[str], object]
+) -> None:
+    """Answer each request of a run once."""
+    answered = set[str]()
+    while run.poll() is None:
+        eventually(
+            lambda: run.poll() is not None or {*approvable(team)} - answered,
+            what="a proposal",
+        )
+        for name in {*approvable(team)} - answered:
+            answered.add(name)
+            answer(name)
 
 
 @contextmanager

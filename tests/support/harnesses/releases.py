@@ -67,11 +67,11 @@ class Releases:
     def requests(self):
         return [harness.request for harness in self.harnesses]
 
-    async def start_run(self, files: Files, *, created=None, **spec):
+    async def start_run(self, files: Files, *, created=None, arguments=("-f release",), **spec):
         """Make the first dry run. Returns the run, its body, and the plan."""
         await asyncio.sleep(1.01)
         body = {"metadata": {}, "spec": {"operation": apply(*files.objects, forceConflicts=True)}}
-        body["spec"] |= spec
+        body = bodies.of_run(body | {"spec": body["spec"] | spec}, arguments)
         dry_run = (await self.create(bodies.as_dry_run(bodies.marked(body, None)), created)).request
         run = Run.starting_with(dry_run, dry_run.status.plan)
         return run, bodies.marked(body, run), dry_run.status.plan

@@ -31,6 +31,7 @@ from countersign.client.releases.answer import (
 )
 from countersign.client.releases.restarts import Restarts
 from countersign.client.releases.runs import Run
+from countersign.timing.stopping import Stop
 from tests.support.cases.objects import apply
 from tests.support.harnesses.reconciler import without_safeguards
 from tests.support.harnesses.releases import Files, Releases
@@ -115,6 +116,11 @@ CASES = {
     "another pipeline changes it in another way": (
         [pending(replace(ONLY_WEB, setting="2"))],
         ONLY_WORKER,
+        Blocked,
+    ),
+    "another pipeline would set it back": (
+        [pending(replace(ONLY_WEB, web="2"))],
+        replace(ONLY_WORKER, setting="2"),
         Blocked,
     ),
     "neither run has a workload": ([pending(Files(None, None, "2"))], Files(None, None), Cancel),
@@ -343,8 +349,9 @@ async def test_pods_that_have_outlasted_a_bad_rollout_get_a_restart_of_their_own
     [
         (lambda shop: None, Pass),
         (lambda shop: shop.worker.patch_container(image="localhost/web:9"), ChangedSince),
+        (lambda shop: shop.web.patch_container(image="localhost/web:1"), ChangedSince),
     ],
-    ids=["nothing", "a hotfix"],
+    ids=["nothing", "a hotfix", "a revert"],
 )
 @in_virtual_time
 async def test_a_run_checks_all_objects_after_its_request(meanwhile, expected, has_rollback):
@@ -354,6 +361,42 @@ async def test_a_run_checks_all_objects_after_its_request(meanwhile, expected, h
     meanwhile(shop)
     plan = await shop.plan_again(bodies.only_files(body))
     assert type(answer_for(shop.situation(run, plan, own))) is expected
+
+
+@in_virtual_time
+async def test_a_later_command_may_set_a_field_of_the_files_again():
+    shop, command = Releases(FIRST), "kubectl set image deployment/web main=localhost/web:3"
+    steps = [
+        {"operation": apply(*Files(web="2").objects, forceConflicts=True)},
+        {"action": command},
+    ]
+    run, body, _ = await shop.start_run(FIRST, operation=None, steps=steps)
+    await (await shop.approve(own := await shop.create(body)))
+    plan = await shop.plan_again(bodies.only_files(body))
+    assert type(answer_for(shop.situation(run, plan, own))) is Pass
+
+
+@pytest.mark.parametrize("installed", [FIRST, MOUNTED], ids=["variables", "folder"])
+@in_virtual_time
+async def test_a_rollout_before_the_config_map_does_not_count_as_its_restart(installed):
+    shop = Releases(installed)
+    settings, *workloads = replace(installed, web="2", setting="2").objects
+    steps = [{"operation": apply(*own, forceConflicts=True)} for own in (workloads, [settings])]
+    _, _, plan = await shop.start_run(FIRST, operation=None, steps=steps)
+    assert Restarts.of(plan) == Restarts(for_changes=WEB)
+
+
+@in_virtual_time
+async def test_a_new_plan_leaves_out_a_restart_that_another_request_has_made():
+    shop = Releases(FIRST)
+    second = await shop.propose(Files(setting="2"), requestedBy="dana")
+    await shop.release(Files(setting="2"))
+    await second.approve()
+    await second.reconciler.execute(second.request, Stop())
+    await second.reconcile()
+    plan = second.request.status.plan
+    assert (plan.revision, plan.changes_anything) == (2, False)
+    assert plan.notes == ("Deployment shop/web has its settings, so its restart is left out.",)
 
 
 def test_the_dry_run_after_a_request_has_only_its_files():
