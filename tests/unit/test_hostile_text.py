@@ -15,8 +15,6 @@ import pytest
 
 from countersign.cli.plugin.output.screen import Screen
 from countersign.cluster.interface import OUTPUT_LIMIT
-from countersign.operations.model.parameters import MANIFEST_LIMIT
-from countersign.operations.objects.documents import DocumentError, documents
 from countersign.operations.objects.hiding import differences
 from countersign.operations.objects.output import labelled
 from countersign.operations.objects.secrets import without_secrets
@@ -24,6 +22,8 @@ from countersign.parsing import parse
 from countersign.parsing.characters import MAX_TEXT, look_alike
 from countersign.parsing.render import action_text
 from countersign.parsing.request_secrets import exposed_secret
+from countersign.text.documents import DocumentError, documents
+from countersign.text.files import MANIFEST_LIMIT
 from countersign.text.untrusted import clip, visible
 from tests.support.objects.builders import request
 

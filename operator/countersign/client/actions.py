@@ -6,7 +6,6 @@ import json
 import re
 import shlex
 from collections.abc import Iterator, Sequence
-from contextlib import suppress
 from typing import Any
 
 from pydantic import ValidationError
@@ -18,15 +17,13 @@ from countersign.client.proposals import request_body, without_empty
 from countersign.client.proposing.manifests import ManifestFile, combined, remove_live_metadata
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part
-from countersign.errors import ConfigError, RejectedError
+from countersign.errors import RejectedError
 from countersign.operations.model.operation import OPERATIONS, Operation
-from countersign.operations.objects.documents import DocumentError
-from countersign.operations.objects.documents import documents as strict_documents
 from countersign.parsing import parse
 from countersign.parsing.kinds import find_kind
 from countersign.schema.models import Model, first_problem
 from countersign.schema.resources import API_VERSION, KIND
-from countersign.text.files import FILE_LIMIT, read_yaml
+from countersign.text.documents import read_file
 
 _QUOTES = ('"', "'")
 _COMMAND = re.compile(r"^(?:\$ )?kubectl +[-a-z]", re.MULTILINE)
@@ -141,7 +138,7 @@ def from_files(
             f"{name} has an ApprovalRequest or a document without a kind. Several files can only "
             "contain objects to apply."
         )
-    if all(document is None for document in documents):
+    if not documents:
         raise ClientError(
             "There is nothing to propose: the input is empty, or has only comments. Check the "
             "file, or the command that wrote it."
@@ -195,12 +192,9 @@ def _is_request(document: Any) -> bool:
 
 def _documents(file: ManifestFile) -> list[Any]:
     try:
-        if file.text.lstrip().startswith("{"):
-            with suppress(DocumentError):  # JSON may have tabs and several objects, unlike YAML.
-                return list(strict_documents(file.text, FILE_LIMIT))
-        documents = read_yaml(file.text)
-    except ConfigError as error:
-        raise ClientError(f"Cannot read {file.name}: {error}.{_runbook_hint(file)}") from error
+        documents = file.documents()
+    except ClientError as error:
+        raise ClientError(f"{error}{_runbook_hint(file)}") from error
     has_kind = any(isinstance(document, dict) and "kind" in document for document in documents)
     if not has_kind and (hint := _runbook_hint(file)):
         raise ClientError(f"There are no Kubernetes objects in {file.name}.{hint}")
@@ -283,6 +277,6 @@ def _set_parameter(type_: type[Operation], parameters: JsonObject, text: str) ->
     is_text = bool(dot) or fields[name].annotation is str
     try:
         is_yaml = value.startswith(_QUOTES if is_text else (*_QUOTES, "[", "{"))
-        [where[entry or name]] = read_yaml(value) if is_yaml else [value]
-    except ConfigError as error:
+        [where[entry or name]] = read_file(value).documents if is_yaml else [value]
+    except ValueError as error:  # It cannot be read, or has several documents.
         raise ClientError(f"--with {text!r}: the value is not valid YAML; quote it.") from error

@@ -18,7 +18,6 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.operations.model.change import HIDDEN
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.wait import Wait
-from countersign.operations.objects.documents import DocumentError, documents
 from countersign.operations.objects.harmless import harmless_words, is_harmless
 from countersign.operations.objects.hiding import COMMAND_FIELD, VARIABLES_FIELD
 from countersign.parsing import parse, shell
@@ -26,6 +25,7 @@ from countersign.parsing.kinds import is_built_in
 from countersign.parsing.rejection import Foreign, ParseError
 from countersign.parsing.render import action_text, render
 from countersign.parsing.request_secrets import public_action
+from countersign.text.documents import DocumentError, documents
 
 _HAS_VALUES = re.compile(
     rf"(?:\$\w+/)?(?:{COMMAND_FIELD.pattern}|{VARIABLES_FIELD.pattern})"  # Or a patch's directive.

@@ -21,7 +21,8 @@ from countersign.notifications.protection import Message, ProtectionNotification
 from countersign.notifications.request_updates import DEFAULT_LEAD
 from countersign.operations.model.risk import Risk
 from countersign.schema.resources import DEFAULT_NAMESPACE
-from countersign.text.files import read_text, read_yaml
+from countersign.text.documents import DocumentError, read_file
+from countersign.text.files import read_text
 
 ChannelName = Annotated[str, Field(pattern=r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$", max_length=63)]
 Glob = Annotated[str, Field(min_length=1, max_length=253)]
@@ -237,7 +238,10 @@ def parse_config(text: str) -> NotificationConfig:
 
     The error never quotes a value: it may be a secret that was written into the file by mistake.
     """
-    documents = read_yaml(text)
+    try:
+        documents = read_file(text).documents
+    except DocumentError as error:
+        raise ConfigError(str(error)) from None
     if len(documents) > 1:
         raise ConfigError("it must contain a single YAML document")
     try:

@@ -35,7 +35,7 @@ from countersign.operations.model.change import Change, compact
 from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.operations.model.operation import OPERATIONS, Draft, Operation, register
 from countersign.operations.model.outcome import StepContext
-from countersign.operations.model.parameters import MANIFEST_LIMIT, Parameters
+from countersign.operations.model.parameters import Parameters
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.roles import OBJECTS
@@ -56,6 +56,7 @@ from countersign.operations.objects.respelled_fields import in_present_spelling,
 from countersign.operations.objects.three_way_merge import apply_patch, records_other_fields
 from countersign.operations.reverse.secret_owners import is_known_to_delete_secret
 from countersign.schema.models import SEVERAL_LINES
+from countersign.text.files import MANIFEST_LIMIT
 from countersign.text.untrusted import clip
 
 _CONFLICT = "Apply failed with "

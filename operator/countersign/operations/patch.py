@@ -21,10 +21,9 @@ from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.change import HIDDEN, Change, keys_of
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Operation, register
-from countersign.operations.model.parameters import MANIFEST_LIMIT, CopyReference, Flag, Parameters
+from countersign.operations.model.parameters import CopyReference, Flag, Parameters
 from countersign.operations.model.roles import OBJECTS
 from countersign.operations.objects.differences import is_data
-from countersign.operations.objects.documents import DocumentError, document
 from countersign.operations.objects.hiding import differences
 from countersign.operations.objects.patch_rules import checked_merge, checked_step, is_step
 from countersign.operations.reverse.edits import Edit
@@ -34,6 +33,8 @@ from countersign.operations.reverse.restoring import is_edit
 from countersign.operations.reverse.revision_values import RevisionValues
 from countersign.operations.reverse.saved_values import SavedValues
 from countersign.schema.models import SEVERAL_LINES
+from countersign.text.documents import DocumentError, document
+from countersign.text.files import MANIFEST_LIMIT
 
 _FORMS = {"strategic": PatchType.STRATEGIC, "merge": PatchType.MERGE, "json": PatchType.JSON}
 _INVALID_STRATEGIC = ("does not contain declared merge key", "unknown patch type")

@@ -8,8 +8,8 @@ import unicodedata
 from collections.abc import Iterator
 from contextlib import suppress
 
-from countersign.operations.objects.documents import DocumentError, document
 from countersign.parsing.rejection import ParseError
+from countersign.text.documents import DocumentError, document
 from countersign.text.untrusted import code_point, is_unseen
 
 MAX_TEXT = 4096

@@ -18,12 +18,12 @@ from countersign.operations.objects.accumulation import (
     merge_patched,
     strategic_patched,
 )
-from countersign.operations.objects.documents import DocumentError, document
 from countersign.operations.objects.interactive import is_interactive
 from countersign.parsing.arguments import Arguments, reject_other_flags, whole_number
 from countersign.parsing.flags import BY_NAME, KubectlFlag
 from countersign.parsing.names import valid_name, valid_namespace
 from countersign.parsing.rejection import TEST_FORM, ParseError, RejectionClass, quote
+from countersign.text.documents import DocumentError, document
 
 _OWN_FLAGS = (
     KubectlFlag("labels", "l"),

@@ -12,8 +12,8 @@ from collections.abc import Iterator
 from typing import Any
 
 from countersign.operations.objects.differences import LAST_APPLIED
-from countersign.operations.objects.documents import DocumentError, documents
 from countersign.parsing.kinds import find_kind
+from countersign.text.documents import DocumentError, documents
 
 NO_SECRETS = (
     "Secrets cannot be proposed, because anyone who can read requests would see their values. "

@@ -168,7 +168,10 @@ def test_a_policy_that_matches_nothing_is_reported_first(
         (POLICY.replace("{name: restarts}", "{}"), "number 1: metadata.name is missing."),
         (POLICY.replace("Policy", "Request"), "restarts: kind must be ApprovalPolicy."),
         (f"{POLICY}---\n{POLICY}", "there is another one of this name in the file."),
-        (POLICY.replace("  require", "\trequire"), "line 5 is not YAML: there is a tab"),
+        (
+            POLICY.replace("  require", "\trequire"),
+            "line 5, column 1 cannot be read; replace the tab",
+        ),
         ("", "there is no ApprovalPolicy in it."),
     ],
 )

@@ -186,7 +186,7 @@ def test_an_operation_with_an_unknown_field_is_rejected_unless_that_is_empty() -
 @for_each(
     ("text", "says"),
     [
-        ("a: [", r"line 1 is not YAML"),
+        ("a: [", "line 2, column 1 cannot be read"),
         ("kind: List\nitems: [{metadata: &m {uid: a}}, {metadata: *m}]", "A List must have"),
         ("", "nothing to propose"),
         ("a: 1\n---\nb: 2", "with the keys a has no kind"),
@@ -221,7 +221,7 @@ def test_a_runbook_in_a_file_gets_the_command_that_proposes_its_text(text: str) 
 
 
 def test_a_broken_manifest_that_contains_a_script_is_not_taken_for_a_runbook() -> None:
-    with pytest.raises(ClientError, match=r"is not YAML\.$"):
+    with pytest.raises(ClientError, match=r"write plain YAML or JSON\.$"):
         actions.from_file("kind: Job\nscript: |\n  kubectl get pods\nspec: [")
 
 

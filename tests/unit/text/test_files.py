@@ -7,7 +7,8 @@ from pathlib import Path
 import pytest
 
 from countersign.errors import ConfigError
-from countersign.text.files import read_text, read_yaml
+from countersign.text.documents import DocumentError, read_file
+from countersign.text.files import read_text
 from tests.support.for_each import for_each
 
 TEXT = """kind: ApprovalRequest
@@ -40,12 +41,12 @@ READ = {
 def test_a_file_is_the_same_however_it_is_saved(saved: bytes, tmp_path: Path) -> None:
     file = tmp_path / "request.yaml"
     file.write_bytes(saved)
-    assert read_yaml(read_text(file)) == [READ]
+    assert read_file(read_text(file)).documents == [READ]
 
 
 def test_a_file_can_have_anchors_merge_keys_and_the_tags_of_json_types() -> None:
     text = "a: &a {groups: &g [sre], count: !!int '1'}\nb: {<<: *a, count: !!str 2}\nc: *g"
-    assert read_yaml(text) == [
+    assert read_file(text).documents == [
         {"a": {"groups": ["sre"], "count": 1}, "b": {"groups": ["sre"], "count": "2"}, "c": ["sre"]}
     ]
 
@@ -57,7 +58,7 @@ def multiplied(first: str, form: str, lines: int) -> bytes:
 
 
 def nested(value: bytes) -> bytes:
-    return b"[" * 60 + value + b"]" * 60
+    return b"[" * 30 + value + b"]" * 30
 
 
 @pytest.mark.slow
@@ -67,29 +68,33 @@ def nested(value: bytes) -> bytes:
         (TEXT.encode("cp950", "ignore"), "line 3 is not in UTF-8: save the file again"),
         (TEXT.encode("utf-16-le"), "not in UTF-8"),
         ("kind: x\n".encode("utf-16-le"), "it is not in UTF-8"),
-        (TEXT.replace("  n", "\tn").encode(), "line 4 is not YAML: there is a tab"),
-        (TEXT.replace("kind: ", "kind:\xa0").encode(), "there is a non-breaking space"),
-        (f"```yaml\n{TEXT}```\n".encode(), "line 1 is not YAML: there is ```"),
-        ("a: \xa0\nb: 1\nc: [}\n".encode(), "^line 3 is not YAML$"),
-        (b"a: 1\nb: 2\na: 3\n", "line 3 has a key for the second time"),
-        (b"a: " + b"9" * 5000, "line 1 has a number that is too long"),
-        (b"a: 0x" + b"f" * 5000, "line 1 has a number that is too long"),
+        (TEXT.replace("  n", "\tn").encode(), "line 4, column 1 cannot be read; replace the tab"),
+        (TEXT.replace("kind: ", "kind:\xa0").encode(), "replace the non-breaking space"),
+        (f"```yaml\n{TEXT}```\n".encode(), "line 1, column 1 .* remove the backticks"),
+        ("a: \xa0\nb: 1\nc: [}\n".encode(), "^line 3, .* write plain YAML or JSON$"),
+        (b"a: 1\nb: 2\na: 3\n", "line 3 contains a key a second time"),
+        (b"a: " + b"9" * 5000, "line 1 contains too large a number"),
+        (b"a: 0x" + b"f" * 5000, "line 1 contains too large a number"),
         (b"#" * (1 << 20) + b"\n", "longer than 1 MiB"),
         (multiplied("[x]", "[{}]", 9), "aliases up to line 6 expand to too much data"),
-        (multiplied("{x: y}", "{{<<: [{}]}}", 6), "expand to too much data"),
+        (multiplied("{x: y}", "{{<<: {{k: [{}]}}}}", 6), "expand to too much data"),
         (multiplied("x" * 20_000, "[{}]", 3), "expand to too much data"),
         (b"---\n".join([multiplied("[x]", "[{}]", 5)] * 9), "expand to too much data"),
-        (b"a: 1\nb: &b [*b]", "line 2 has an alias inside the value that it refers to"),
-        (b"&a {<<: *a}", "an alias inside the value"),
-        (b"[" * 101 + b"]" * 101, "line 1 is nested more than 100 levels deep"),
-        (b"a: &a %s\nb: %s" % (nested(b"x"), nested(b"*a")), "line 2 is nested more than 100"),
-        (b"a: !!binary eA==", "line 1 has a YAML tag that is not supported"),
-        (b"a: !!set {b}", "tag that is not supported"),
-        (b"a: !!timestamp 2027-01-01", "tag that is not supported"),
-        (b"a: !Ref b", "tag that is not supported"),
-        (b"a: !!bool maybe", "not YAML that can be read"),
-        (b"a: !!int ''", "not YAML that can be read"),
-        (b'a: "\\UFFFFFFFF"', "not YAML that can be read"),
+        (b"a: 1\nb: &b [*b]", "line 2 has an alias without a complete anchor"),
+        (b"&a {<<: *a}", "an alias without a complete anchor"),
+        (b"[" * 101 + b"]" * 101, "nested deeper than 48 levels"),
+        (b"a: &a %s\nb: %s" % (nested(b"x"), nested(b"*a")), "nested deeper than 48"),
+        (b"a: !!binary eA==", "line 1 contains a tag"),
+        (b"a: !!set {b}", "contains a tag"),
+        (b"a: !!timestamp 2027-01-01", "contains a tag"),
+        (b"a: !Ref b", "contains a tag"),
+        (b"a: !!bool maybe", "contains a tag"),
+        (b"a: !!int ''", "contains a tag"),
+        (b'a: "\\UFFFFFFFF"', "cannot be read"),
+        (b"a: .inf", "line 1 contains too large a number"),
+        (b"{~: a}", "a key that is not a string"),
+        # The error at the end is not reached.
+        (b"- 1\n" * 50_000 + b"]", "it has more than 50000 values"),
     ],
 )
 def test_a_file_that_cannot_be_read_is_rejected_with_the_cause(
@@ -97,8 +102,8 @@ def test_a_file_that_cannot_be_read_is_rejected_with_the_cause(
 ) -> None:
     file = tmp_path / "request.yaml"
     file.write_bytes(saved)
-    with pytest.raises(ConfigError, match=says):
-        read_yaml(read_text(file))
+    with pytest.raises((ConfigError, DocumentError), match=says):
+        read_file(read_text(file))
 
 
 def test_a_file_can_have_up_to_1_mib(tmp_path: Path) -> None:

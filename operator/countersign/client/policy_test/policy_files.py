@@ -9,11 +9,10 @@ from typing import Any
 
 from countersign.client.errors import ClientError
 from countersign.client.policy_test.crd_check import Schema, problems_of
-from countersign.errors import ConfigError
 from countersign.manifests.crds import object_schema
 from countersign.policy.approval_policy import ApprovalPolicy, ParsedPolicy, parse_policy
 from countersign.schema.resources import API_VERSION
-from countersign.text.files import read_yaml
+from countersign.text.documents import DocumentError, read_file
 from countersign.text.untrusted import clip
 
 _KIND = ApprovalPolicy.__name__
@@ -28,8 +27,8 @@ def policies_of(text: str) -> tuple[ParsedPolicy, ...]:
     Raises ``ClientError`` with the first problems that are found.
     """
     try:
-        bodies = [each for document in read_yaml(text) for each in _items(document)]
-    except ConfigError as error:
+        bodies = [each for document in read_file(text).documents for each in _items(document)]
+    except DocumentError as error:
         raise ClientError(f"{error}.") from error
     if not bodies:
         raise ClientError(f"there is no {_KIND} in it.")

@@ -6,13 +6,25 @@ from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
 from countersign.client.errors import ClientError
-from countersign.client.proposing.manifests import ManifestFile, combined, short_name
+from countersign.client.proposing.manifests import (
+    ManifestFile,
+    check_size,
+    checked,
+    short_name,
+    size_error,
+)
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part
 from countersign.errors import RejectedError
-from countersign.operations.bases.manifest import read_manifest
+from countersign.operations.bases.manifest import objects_to_apply
+from countersign.operations.model.change import compact
+from countersign.operations.model.plan import MAX_STEPS
 from countersign.operations.objects.hooks import is_skipped_in_upgrades
 from countersign.parsing.request_secrets import secret_problem
+from countersign.text.files import MANIFEST_LIMIT
+
+_FAR_TOO_LARGE = 4
+"""Above this multiple of a limit, the size is the only error: finding passwords takes seconds."""
 
 
 class Release(NamedTuple):
@@ -56,15 +68,19 @@ def _is_left_out(manifest: Any) -> bool:
 
 def _obstacles(files: Sequence[ManifestFile], not_passwords: Sequence[str]) -> Iterator[str]:
     """Yield each invalid object, then the size, and then the values that look like passwords."""
+    objects = [own for file in files for own in file.objects()]
+    if max(len(objects) / MAX_STEPS, len(compact(objects)) / MANIFEST_LIMIT) > _FAR_TOO_LARGE:
+        raise size_error(objects)
     valid: list[JsonObject] = []
-    for manifest in (own for file in files for own in file.objects()):
+    for manifest in objects:
         try:
-            valid += read_manifest(combined([ManifestFile.of("", [manifest])]))
+            check_size([checked(manifest, "")])
+            valid += objects_to_apply([manifest])
         except (ClientError, RejectedError) as error:
             yield str(error)
     try:
         if valid:
-            combined([ManifestFile.of("", valid)])
+            check_size(valid)
     except ClientError as error:
         yield str(error)
     operation = {"apply": {"manifest": valid}}

@@ -7,6 +7,7 @@ Fields that would change the meaning of the request are rejected.
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from typing import Any
 
 from pydantic import ValidationError
@@ -19,10 +20,10 @@ from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.plan import MAX_STEPS
 from countersign.operations.model.target import KIND_PATTERN, Target
 from countersign.operations.objects.differences import LAST_APPLIED
-from countersign.operations.objects.documents import DocumentError, documents
 from countersign.operations.objects.fields import SET_BY_SERVER
 from countersign.schema.models import is_our_group, is_our_key
 from countersign.schema.resources import GROUP
+from countersign.text.documents import DocumentError, documents
 from countersign.text.untrusted import clip
 
 TEST = f"{GROUP}/test"
@@ -36,9 +37,14 @@ _LONGEST = 64
 def read_manifest(text: str) -> tuple[JsonObject, ...]:
     """Read the objects of a manifest. Raises ``RejectedError`` if one cannot be applied."""
     try:
-        found = [each for document in documents(text) for each in _expanded(document)]
+        return objects_to_apply(documents(text))
     except DocumentError as error:
         raise _rejected(f"The manifest cannot be read: {error}.") from error
+
+
+def objects_to_apply(written: Sequence[Any]) -> tuple[JsonObject, ...]:
+    """Return the objects of a manifest's documents. Raises ``RejectedError``."""
+    found = [each for document in written for each in _expanded(document)]
     if not found:
         raise _rejected("The manifest has no object. Write at least one.")
     if len(found) > MAX_STEPS:

@@ -16,8 +16,6 @@ from countersign.text.untrusted import clip
 
 MAX_ITEMS = 32
 LONGEST_TEXT = 4096
-MANIFEST_LIMIT = 65_536
-"""The most characters of a manifest or a patch."""
 NAME_PATTERN = r"^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
 CONTAINER_PATTERN = r"^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$"
 KEY = r"^([a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?/)?[a-z0-9A-Z]([-._a-z0-9A-Z]*[a-z0-9A-Z])?$"

@@ -18,7 +18,7 @@ from itertools import takewhile
 from typing import Any, NamedTuple
 
 from countersign.operations.model.change import HIDDEN
-from countersign.operations.objects.documents import DocumentError, documents
+from countersign.text.documents import DocumentError, documents
 
 PRIVATE_KEY = "a private key"
 """The name of a ``Password`` that is recognized by its form, wherever it is."""

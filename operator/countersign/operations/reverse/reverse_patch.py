@@ -9,7 +9,7 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings
 from countersign.operations.model.change import compact, digest_of
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.parameters import MANIFEST_LIMIT, CopyReference
+from countersign.operations.model.parameters import CopyReference
 from countersign.operations.model.template_version import DEPLOYMENT_REVISION
 from countersign.operations.objects.differences import (
     ABSENT,
@@ -37,6 +37,7 @@ from countersign.operations.reverse.hidden_edits import (
     without_private_values,
 )
 from countersign.schema.models import is_our_key
+from countersign.text.files import MANIFEST_LIMIT
 
 _LONGEST_VALUE = 128
 """A longer text that the change wrote is identified by its digest."""

@@ -31,12 +31,12 @@ from countersign.client.steps import ProposedStep
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.operations.model.operation import OPERATIONS
-from countersign.operations.model.parameters import MANIFEST_LIMIT
 from countersign.operations.model.target import Target
 from countersign.parsing.arguments import Arguments, reject_other_flags
 from countersign.parsing.kinds import render_kind
 from countersign.parsing.secret_data import NO_SECRETS
 from countersign.parsing.targets import parse_targets
+from countersign.text.files import MANIFEST_LIMIT
 
 if TYPE_CHECKING:
     from countersign.cli.plugin.options import ClusterOptions

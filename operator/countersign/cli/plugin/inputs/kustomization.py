@@ -17,7 +17,8 @@ from countersign.cli.plugin.inputs import kubectl
 from countersign.client.errors import ClientError
 from countersign.client.proposing.manifests import ManifestFile
 from countersign.errors import ConfigError
-from countersign.text.files import read_text, read_yaml
+from countersign.text.documents import DocumentError, read_file
+from countersign.text.files import read_text
 
 NAMES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 _BASES = ("bases", "components", "resources")
@@ -69,8 +70,8 @@ def _checked_fields(file: Path, inline: str | None = None) -> list[tuple[str, st
     Raises ``ClientError`` if the YAML is invalid, or if a field that names files has a URL.
     """
     try:
-        fields = list(_strings(read_yaml(inline or read_text(file)), ""))
-    except ConfigError as error:
+        fields = list(_strings(read_file(inline or read_text(file)).documents, ""))
+    except (ConfigError, DocumentError) as error:
         raise ClientError(f"The file {file}: {error}.") from error
     for field, value in fields:
         if field in _BASES + _PLUGINS + _FILES and _URL.match(value):

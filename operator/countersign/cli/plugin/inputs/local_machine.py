@@ -19,10 +19,10 @@ from countersign.client.proposing.manifests import ManifestFile
 from countersign.client.proposing.release_files import release_of
 from countersign.client.steps import Machine, ProposedStep
 from countersign.cluster.interface import JsonObject
-from countersign.operations.objects.documents import DocumentError, document
 from countersign.parsing.characters import MAX_TEXT
 from countersign.parsing.pasted.outline import Command
 from countersign.parsing.runbook import kubectl_call
+from countersign.text.documents import DocumentError, document
 
 if TYPE_CHECKING:
     from countersign.cli.plugin.options import ClusterOptions

@@ -11,15 +11,15 @@ import yaml
 from hypothesis import given
 from hypothesis import strategies as st
 
-from countersign.operations.model.parameters import MANIFEST_LIMIT
-from countersign.operations.objects.documents import (
+from countersign.text.documents import (
     MAX_DEPTH,
     MAX_DOCUMENTS,
-    MAX_NODES,
+    MAX_VALUES,
     DocumentError,
     document,
     documents,
 )
+from countersign.text.files import MANIFEST_LIMIT
 from tests.support.for_each import for_each
 
 SCALARS = st.one_of(
@@ -143,7 +143,7 @@ def test_a_file_mode_is_octal_as_for_kubectl() -> None:
         ('{"a": NaN}', "NaN is not a number"),
         ('{"a": -Infinity}', "-Infinity is not a number"),
         ('{"a": 1e999}', "not finite"),
-        ("a: 1.0e+999", "not finite"),
+        ("a: 1.0e+999", "too large a number"),
         (f'{{"a": {2**63}}}', "too large a number"),
         (f"a: {-(2**63) - 1}", "too large a number"),
         ('{"a": ' + "9" * 5000 + "}", "too large a number"),
@@ -155,8 +155,8 @@ def test_a_file_mode_is_octal_as_for_kubectl() -> None:
         ("[" * (MAX_DEPTH + 2) + "]" * (MAX_DEPTH + 2), "deeper than"),
         ('{"a":' * 5000 + "1" + "}" * 5000, "deeper than"),
         ("a: " + "[" * (MAX_DEPTH + 2) + "]" * (MAX_DEPTH + 2), "deeper than"),
-        ("[" + "1," * (MAX_NODES - 1) + "1]", "over"),
-        ("- 1\n" * (MAX_NODES + 1), "over"),
+        ("[" + "1," * (MAX_VALUES - 1) + "1]", "more than 10000 values"),
+        ("- 1\n" * (MAX_VALUES + 1), "more than 10000 values"),
         ("--- {a: b}\n" * (MAX_DOCUMENTS + 1), "more than 32 documents"),
     ],
 )
@@ -195,7 +195,7 @@ def test_the_bounds_themselves_are_allowed() -> None:
     assert len(documents("--- {a: b}\n" * MAX_DOCUMENTS)) == MAX_DOCUMENTS
     deep = "[" * (MAX_DEPTH + 1) + "]" * (MAX_DEPTH + 1)
     assert document(deep) == document(f"---\n{deep}")
-    assert len(document("[" + "1," * (MAX_NODES - 2) + "1]")) == MAX_NODES - 1
+    assert len(document("[" + "1," * (MAX_VALUES - 2) + "1]")) == MAX_VALUES - 1
     assert document("x" * MANIFEST_LIMIT) == "x" * MANIFEST_LIMIT
     assert document(f"[{-(2**63)}, {2**63 - 1}]") == [-(2**63), 2**63 - 1]
 

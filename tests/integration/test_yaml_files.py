@@ -1,4 +1,4 @@
-"""The plugin expands YAML anchors, aliases and merge keys as kubectl does."""
+"""The plugin reads YAML as kubectl does, including anchors, aliases and merge keys."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ import pytest
 
 from countersign.client.actions import from_file
 from countersign.client.errors import ClientError
-from countersign.operations.objects.documents import documents
+from countersign.text.documents import documents, read_file
 
 HEAD = "apiVersion: example.com/v1\nkind: Thing\nmetadata: {name: it}\n"
 SPECS = [
@@ -23,11 +23,21 @@ SPECS = [
     "{a: &x {k: {m: 1}}, b: &y {<<: *x, l: 2}, c: {<<: *y, k: {o: 2}}}",
     "{a: {<<: {k: 1}, '<<': 2}}",
     "{a: &x 1, b: *x, c: &x 2, d: *x}",
+    "{a: &x [&x 1], b: *x}",
+    "\n  a: one\t\n  b: two\t# or three",
     "{&key a: 1, b: {*key : 2}}",
     """{a: &x ['12:30', "no", '1e3', 'y', '0644', 0644, 1.50, ~, "", "é\\u0085"], b: *x}""",
     "\n  a: &x |\n    line\n\n     indented\n  b: *x\n  c: &y >-\n    one\n    two\n  d: *y",
     "\n  a: &x\n  b: *x\n  c: &y {}\n  d: {<<: *y}",
 ]
+ONLY_IN_OTHER_FILES = [
+    "[y, Y, yes, yEs, NO, n, On, oN, off, <<, =, 22:00, 1:30:00, 2027-01-01, 2027-01-01T22:00:00Z]",
+    "[0648, 089, 09.5, 0x1F, -0X1f, 0x_1, 0b1, -0b11, 0b12, 0o17, 0O17, -017, 0_7, 1_000, 1__0, _1]",
+    "[1e3, 1E-3, 1., .5, -.5, 1_0.5, ._5, .5_0, 1e999, .iNf, +.nan]",
+    "[!!str 1, !!int '1', !!float 1, !!bool yes, !!null '', !!map {a: 1}, !!seq [1]]",
+    "{9000: a, no: b, 0x10: c, 010: d}",
+]
+"""What a request, a policy or a kustomization can have, but an object to apply cannot."""
 UNDER_A_CAP = """
 import resource, sys, time
 from countersign.client.actions import ClientError, from_file
@@ -61,6 +71,14 @@ def test_the_request_has_what_kubectl_reads(cluster):
     ]
 
 
+def test_other_files_have_the_values_that_kubectl_reads(cluster):
+    text = HEAD + "spec:\n" + "".join(f"- {each}\n" for each in ONLY_IN_OTHER_FILES)
+    local = ("patch", "--local", "--type=merge", "--patch={}", "--filename=-", "--output=json")
+    read = json.loads(cluster.kubectl(*local, input=text).stdout)
+    [ours] = read_file(text).documents
+    assert json.dumps(ours, sort_keys=True) == json.dumps(read, sort_keys=True)
+
+
 @pytest.mark.parametrize(
     ("spec", "error"),
     [
@@ -89,7 +107,7 @@ def test_an_expansion_past_the_limits_is_rejected_within_a_second(first, others)
         f"  a{n}: &a{n} {others.format(', '.join([f'*a{n - 1}'] * 9))}" for n in range(1, 30)
     ]
     if "<<" in others:  # Merged keys replace each other, so only many merges add up.
-        levels += [f"  b{n}: {{<<: [{', '.join(['*a29'] * 9)}]}}" for n in range(400)]
+        levels += [f"  b{n}: {{<<: [{', '.join(['*a29'] * 9)}]}}" for n in range(2000)]
     text = "\n".join((f"{HEAD}spec:", *levels))
     command = [sys.executable, "-c", UNDER_A_CAP]
     done = subprocess.run(command, input=text, capture_output=True, text=True, check=False)
