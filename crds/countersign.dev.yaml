@@ -106,7 +106,7 @@ spec:
                   optionalOldSelf: true
                 - message: 'A line cannot begin like the status in kubectl describe (Status:, Phase: or
                     Events:); put such a name in quotes. Control characters are not allowed either.'
-                  rule: oldSelf.hasValue() || (!self.matches('\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'))
+                  rule: oldSelf.hasValue() || (!self.matches('\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'))
                   optionalOldSelf: true
                 - message: spec.action cannot be changed after creation; create a new request.
                   rule: self == oldSelf
@@ -481,7 +481,7 @@ spec:
                         - message: 'A line cannot begin like the status in kubectl describe (Status:,
                             Phase: or Events:); put such a name in quotes. Control characters are not
                             allowed either.'
-                          rule: oldSelf.hasValue() || (!self.matches('\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'))
+                          rule: oldSelf.hasValue() || (!self.matches('\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'))
                           optionalOldSelf: true
                       forceConflicts:
                         type: boolean
@@ -655,7 +655,7 @@ spec:
                         - message: 'A line cannot begin like the status in kubectl describe (Status:,
                             Phase: or Events:); put such a name in quotes. Control characters are not
                             allowed either.'
-                          rule: oldSelf.hasValue() || (!self.matches('\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'))
+                          rule: oldSelf.hasValue() || (!self.matches('\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'))
                           optionalOldSelf: true
                       valuesFrom:
                         type: object
@@ -971,7 +971,7 @@ spec:
                         rule: '!self.matches(''[^\\n\\t\\P{Cc}]|\\n\\W*(?:Status|Phase|Events)[^\\n!-~]*[:：∶꞉]'')'
                       - message: 'A line cannot begin like the status in kubectl describe (Status:, Phase:
                           or Events:); put such a name in quotes. Control characters are not allowed either.'
-                        rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                        rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
                     operation:
                       type: object
                       description: The step in structured form, like spec.operation.
@@ -1312,7 +1312,7 @@ spec:
                               - message: 'A line cannot begin like the status in kubectl describe (Status:,
                                   Phase: or Events:); put such a name in quotes. Control characters are
                                   not allowed either.'
-                                rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                                rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
                             forceConflicts:
                               type: boolean
                               description: Take ownership of fields that are owned by other field managers.
@@ -1484,7 +1484,7 @@ spec:
                               - message: 'A line cannot begin like the status in kubectl describe (Status:,
                                   Phase: or Events:); put such a name in quotes. Control characters are
                                   not allowed either.'
-                                rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                                rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
                             valuesFrom:
                               type: object
                               description: 'Only for an undo: where the old values are that the patch
@@ -1865,7 +1865,7 @@ spec:
                   optionalOldSelf: true
                 - message: 'A line cannot begin like the status in kubectl describe (Status:, Phase: or
                     Events:); put such a name in quotes. Control characters are not allowed either.'
-                  rule: oldSelf.hasValue() || (!self.matches('\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'))
+                  rule: oldSelf.hasValue() || (!self.matches('\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'))
                   optionalOldSelf: true
                 - message: Remove the invisible characters.
                   rule: oldSelf.hasValue() || (!self.matches('[\\p{Zl}\\p{Zp}\\x{200b}\\x{200e}\\x{200f}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]'))
@@ -8375,7 +8375,7 @@ spec:
                   rule: '!self.matches(''[^\\n\\t\\P{Cc}]|\\n\\W*(?:Status|Phase|Events)[^\\n!-~]*[:：∶꞉]'')'
                 - message: 'A line cannot begin like the status in kubectl describe (Status:, Phase: or
                     Events:); put such a name in quotes. Control characters are not allowed either.'
-                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
               signals:
                 type: array
                 description: The alerts that reported the problem, oldest first.
@@ -8408,7 +8408,7 @@ spec:
                         rule: '!self.matches(''[^\\n\\t\\P{Cc}]|\\n\\W*(?:Status|Phase|Events)[^\\n!-~]*[:：∶꞉]'')'
                       - message: 'A line cannot begin like the status in kubectl describe (Status:, Phase:
                           or Events:); put such a name in quotes. Control characters are not allowed either.'
-                        rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                        rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
                     startsAt:
                       type: string
                       description: When the alert started firing.
@@ -8427,7 +8427,7 @@ spec:
                   rule: '!self.matches(''[^\\n\\t\\P{Cc}]|\\n\\W*(?:Status|Phase|Events)[^\\n!-~]*[:：∶꞉]'')'
                 - message: 'A line cannot begin like the status in kubectl describe (Status:, Phase: or
                     Events:); put such a name in quotes. Control characters are not allowed either.'
-                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
               affectedServices:
                 type: array
                 description: Names of the affected services.
@@ -8460,7 +8460,7 @@ spec:
                   rule: '!self.matches(''[^\\n\\t\\P{Cc}]|\\n\\W*(?:Status|Phase|Events)[^\\n!-~]*[:：∶꞉]'')'
                 - message: 'A line cannot begin like the status in kubectl describe (Status:, Phase: or
                     Events:); put such a name in quotes. Control characters are not allowed either.'
-                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
               closed:
                 type: boolean
                 description: Set to true to close the incident without a repair. Requires the judge verb
@@ -8702,7 +8702,7 @@ spec:
                   rule: '!self.matches(''[^\\n\\t\\P{Cc}]|\\n\\W*(?:Status|Phase|Events)[^\\n!-~]*[:：∶꞉]'')'
                 - message: 'A line cannot begin like the status in kubectl describe (Status:, Phase: or
                     Events:); put such a name in quotes. Control characters are not allowed either.'
-                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
               description:
                 type: string
                 description: Notes for users, such as when to use the playbook and why it works.
@@ -8713,7 +8713,7 @@ spec:
                   rule: '!self.matches(''[^\\n\\t\\P{Cc}]|\\n\\W*(?:Status|Phase|Events)[^\\n!-~]*[:：∶꞉]'')'
                 - message: 'A line cannot begin like the status in kubectl describe (Status:, Phase: or
                     Events:); put such a name in quotes. Control characters are not allowed either.'
-                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
               state:
                 type: string
                 description: Review state of the playbook. Policies trust only Approved playbooks. Approving
@@ -8734,7 +8734,7 @@ spec:
                   rule: '!self.matches(''[^\\n\\t\\P{Cc}]|\\n\\W*(?:Status|Phase|Events)[^\\n!-~]*[:：∶꞉]'')'
                 - message: 'A line cannot begin like the status in kubectl describe (Status:, Phase: or
                     Events:); put such a name in quotes. Control characters are not allowed either.'
-                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
               symptoms:
                 type: object
                 description: The labels that identify the alert that the playbook applies to, such as
@@ -9103,7 +9103,7 @@ spec:
                               - message: 'A line cannot begin like the status in kubectl describe (Status:,
                                   Phase: or Events:); put such a name in quotes. Control characters are
                                   not allowed either.'
-                                rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                                rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
                             forceConflicts:
                               type: boolean
                               description: Take ownership of fields that are owned by other field managers.
@@ -9275,7 +9275,7 @@ spec:
                               - message: 'A line cannot begin like the status in kubectl describe (Status:,
                                   Phase: or Events:); put such a name in quotes. Control characters are
                                   not allowed either.'
-                                rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                                rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
                             valuesFrom:
                               type: object
                               description: 'Only for an undo: where the old values are that the patch
@@ -9575,7 +9575,7 @@ spec:
                         rule: '!self.matches(''[^\\n\\t\\P{Cc}]|\\n\\W*(?:Status|Phase|Events)[^\\n!-~]*[:：∶꞉]'')'
                       - message: 'A line cannot begin like the status in kubectl describe (Status:, Phase:
                           or Events:); put such a name in quotes. Control characters are not allowed either.'
-                        rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                        rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
               sourceIncidents:
                 type: array
                 description: 'The Incidents that the playbook was learned from, oldest first: NAME, or

@@ -1212,7 +1212,7 @@ spec:
                     (Status:, Phase: or Events:); put such a name in quotes. Control
                     characters are not allowed either.'
                   optionalOldSelf: true
-                  rule: oldSelf.hasValue() || (!self.matches('\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'))
+                  rule: oldSelf.hasValue() || (!self.matches('\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'))
                 - message: spec.action cannot be changed after creation; create a
                     new request.
                   rule: self == oldSelf
@@ -1328,7 +1328,7 @@ spec:
                     (Status:, Phase: or Events:); put such a name in quotes. Control
                     characters are not allowed either.'
                   optionalOldSelf: true
-                  rule: oldSelf.hasValue() || (!self.matches('\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'))
+                  rule: oldSelf.hasValue() || (!self.matches('\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'))
                 - message: Remove the invisible characters.
                   optionalOldSelf: true
                   rule: oldSelf.hasValue() || (!self.matches('[\\p{Zl}\\p{Zp}\\x{200b}\\x{200e}\\x{200f}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]'))
@@ -1582,7 +1582,7 @@ spec:
                             describe (Status:, Phase: or Events:); put such a name
                             in quotes. Control characters are not allowed either.'
                           optionalOldSelf: true
-                          rule: oldSelf.hasValue() || (!self.matches('\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'))
+                          rule: oldSelf.hasValue() || (!self.matches('\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'))
                       replacesHelm:
                         description: With clientSide, also remove the fields of spec
                           and data that only Helm owns.
@@ -1741,7 +1741,7 @@ spec:
                             describe (Status:, Phase: or Events:); put such a name
                             in quotes. Control characters are not allowed either.'
                           optionalOldSelf: true
-                          rule: oldSelf.hasValue() || (!self.matches('\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'))
+                          rule: oldSelf.hasValue() || (!self.matches('\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'))
                       type:
                         default: strategic
                         description: 'The patch type: strategic (built-in kinds only),
@@ -2674,7 +2674,7 @@ spec:
                       - message: 'A line cannot begin like the status in kubectl describe
                           (Status:, Phase: or Events:); put such a name in quotes.
                           Control characters are not allowed either.'
-                        rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                        rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
                     operation:
                       description: The step in structured form, like spec.operation.
                       properties:
@@ -2745,7 +2745,7 @@ spec:
                                   describe (Status:, Phase: or Events:); put such
                                   a name in quotes. Control characters are not allowed
                                   either.'
-                                rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                                rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
                             replacesHelm:
                               description: With clientSide, also remove the fields
                                 of spec and data that only Helm owns.
@@ -2911,7 +2911,7 @@ spec:
                                   describe (Status:, Phase: or Events:); put such
                                   a name in quotes. Control characters are not allowed
                                   either.'
-                                rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                                rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
                             type:
                               default: strategic
                               description: 'The patch type: strategic (built-in kinds
@@ -9001,7 +9001,7 @@ spec:
                 - message: 'A line cannot begin like the status in kubectl describe
                     (Status:, Phase: or Events:); put such a name in quotes. Control
                     characters are not allowed either.'
-                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
               closed:
                 default: false
                 description: Set to true to close the incident without a repair. Requires
@@ -9029,7 +9029,7 @@ spec:
                 - message: 'A line cannot begin like the status in kubectl describe
                     (Status:, Phase: or Events:); put such a name in quotes. Control
                     characters are not allowed either.'
-                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
               signals:
                 description: The alerts that reported the problem, oldest first.
                 items:
@@ -9072,7 +9072,7 @@ spec:
                       - message: 'A line cannot begin like the status in kubectl describe
                           (Status:, Phase: or Events:); put such a name in quotes.
                           Control characters are not allowed either.'
-                        rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                        rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
                   type: object
                 maxItems: 32
                 type: array
@@ -9088,7 +9088,7 @@ spec:
                 - message: 'A line cannot begin like the status in kubectl describe
                     (Status:, Phase: or Events:); put such a name in quotes. Control
                     characters are not allowed either.'
-                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
             type: object
           status:
             description: The state of an incident, written by the operator.
@@ -9344,7 +9344,7 @@ spec:
                 - message: 'A line cannot begin like the status in kubectl describe
                     (Status:, Phase: or Events:); put such a name in quotes. Control
                     characters are not allowed either.'
-                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
               description:
                 description: Notes for users, such as when to use the playbook and
                   why it works.
@@ -9358,7 +9358,7 @@ spec:
                 - message: 'A line cannot begin like the status in kubectl describe
                     (Status:, Phase: or Events:); put such a name in quotes. Control
                     characters are not allowed either.'
-                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
               sourceIncidents:
                 description: 'The Incidents that the playbook was learned from, oldest
                   first: NAME, or NAMESPACE/NAME for another namespace.'
@@ -9456,7 +9456,7 @@ spec:
                                   describe (Status:, Phase: or Events:); put such
                                   a name in quotes. Control characters are not allowed
                                   either.'
-                                rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                                rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
                             replacesHelm:
                               description: With clientSide, also remove the fields
                                 of spec and data that only Helm owns.
@@ -9622,7 +9622,7 @@ spec:
                                   describe (Status:, Phase: or Events:); put such
                                   a name in quotes. Control characters are not allowed
                                   either.'
-                                rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                                rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
                             type:
                               default: strategic
                               description: 'The patch type: strategic (built-in kinds
@@ -10274,7 +10274,7 @@ spec:
                       - message: 'A line cannot begin like the status in kubectl describe
                           (Status:, Phase: or Events:); put such a name in quotes.
                           Control characters are not allowed either.'
-                        rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                        rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
                   type: object
                   x-kubernetes-validations:
                   - message: Set exactly one of operation and ssh.
@@ -10312,7 +10312,7 @@ spec:
                 - message: 'A line cannot begin like the status in kubectl describe
                     (Status:, Phase: or Events:); put such a name in quotes. Control
                     characters are not allowed either.'
-                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                  rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
             required:
             - steps
             type: object

@@ -10,7 +10,7 @@ from contextlib import suppress
 
 from countersign.parsing.rejection import ParseError
 from countersign.text.documents import DocumentError, document
-from countersign.text.untrusted import code_point, is_unseen
+from countersign.text.untrusted import NON_JOINER, SPELLING_NON_JOINER, code_point, is_unseen
 
 MAX_TEXT = 4096
 _ODD_SPACES = "\u00a0\u3000"
@@ -29,8 +29,8 @@ _CJK_PUNCTUATION = (
 )
 # Greek, Cyrillic, Armenian and Cherokee, without the μ of units such as μs.
 _LOOK_ALIKE = "[\u0370-\u03bb\u03bd-\u058f\u13a0-\u13ff]"
-_MIXED = re.compile(f"[A-Za-z]{_LOOK_ALIKE}|{_LOOK_ALIKE}[A-Za-z]")
-_WORD = re.compile(r"[\w.-]++")
+_MIXED = re.compile(f"[A-Za-z]{_LOOK_ALIKE}|{_LOOK_ALIKE}[A-Za-z]|{NON_JOINER}")
+_WORD = re.compile(rf"[\w.{NON_JOINER}-]++")
 _DOMAIN = re.compile(r"\w\.[A-Za-z]{2}|[A-Za-z]\.\w{2}")
 CJK = re.compile(f"[{_CJK}{_CJK_PUNCTUATION}]")
 
@@ -45,8 +45,11 @@ def checked(text: str) -> str:
             f"The action is longer than {MAX_TEXT} characters. Write one short command."
         )
     plain = text.strip(" \t\r\n").replace("\r\n", "\n")
-    hidden = {character for character in set(plain) if _is_hidden(character)}
-    for before, character in itertools.pairwise(f" {plain}" if hidden else ""):
+    # Persian words need a non-joiner, but two hosts must not differ only in one.
+    is_in_host = NON_JOINER in plain and any(NON_JOINER in host for host in hosts_in(plain))
+    judged = plain if is_in_host else SPELLING_NON_JOINER.sub("", plain)
+    hidden = {character for character in set(judged) if _is_hidden(character)}
+    for before, character in itertools.pairwise(f" {judged}" if hidden else ""):
         # After a symbol, this variation selector is allowed: it makes the symbol an emoji.
         if character in hidden and (character, unicodedata.category(before)) != ("\ufe0f", "So"):
             raise ParseError(
@@ -83,7 +86,10 @@ def reject_odd_spaces(text: str) -> None:
 
 
 def look_alike(text: str) -> str | None:
-    """The first Greek, Cyrillic, Armenian or Cherokee letter next to a Latin one."""
+    """The first Greek, Cyrillic, Armenian or Cherokee letter next to a Latin one.
+
+    A non-joiner counts too, because a name looks almost the same without it.
+    """
     found = _MIXED.search(text)
     return found and next(letter for letter in found.group() if not letter.isascii())
 

@@ -133,9 +133,18 @@ _COLONS = "[:\uff1a\u2236\ua789]"
 STATUS_FIELDS = "Status|Phase|Events"
 """The fields that show the state of a request in ``kubectl describe``."""
 _LABEL = r"[^\\n!-@_]*"
-# Greek, Cyrillic, Armenian, Cherokee and full-width letters, and invisible characters.
-_LOOK_ALIKE = r"[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]"
-_LIKE_S_P_E = "[\u0405\u054f\u13da\uff33\u0420\u03a1\u13e2\uff30\u0415\u0395\u13ac\uff25]"
+# The API server limits the length of a rule, so these have the characters instead of their numbers.
+_NOT_LATIN = "[\u0370-\u052f\\\\p{Cf}]"
+"""Greek and Cyrillic letters and invisible characters, which can disguise a Latin word."""
+_MIXED = f"[A-Za-z]{_NOT_LATIN}|{_NOT_LATIN}[A-Za-z]"
+_LOOK_ALIKE = "[\u0405\u0455\u0531-\u058f\u13a0-\u13ff\uff21-\uff5a]"
+"""Armenian, Cherokee and full-width letters, and the Cyrillic one that looks like an s.
+
+Each of the status fields has an s, so other Greek and Cyrillic letters alone cannot imitate one.
+"""
+_LIKE_S_P_E = (
+    "[\u0405\u054f\u13da\uff33\u13e2\uff30\u13ac\uff25]|[\u0420\u03a1\u0415\u0395][A-Za-z]"
+)
 _CONTROL = r"[^\\n\\t\\P{Cc}]"
 
 
@@ -148,7 +157,8 @@ _NO_FORGED_STATUS = _none_of(
     "A line cannot begin like the status in kubectl describe (Status:, Phase: or Events:); put "
     "such a name in quotes. Control characters are not allowed either.",
     rf"{_CONTROL}|\\n\\W*(?:{STATUS_FIELDS})[^\\n!-~]*{_COLONS}",
-    rf"\\n\\W*(?:\\p{{Lu}}{_LABEL}{_LOOK_ALIKE}|{_LIKE_S_P_E}){_LABEL}{_COLONS}",
+    rf"\\n\\W*(?:\\p{{Lu}}{_LABEL}(?:{_MIXED}|{_LOOK_ALIKE})|[A-Z]{_NOT_LATIN}|{_LIKE_S_P_E})"
+    rf"{_LABEL}{_COLONS}",
 )
 SEVERAL_LINES = schema(validations=_NO_FORGED_STATUS)
 """The schema of a text that can have several lines.

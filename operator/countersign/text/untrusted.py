@@ -19,6 +19,17 @@ _BLANK = re.compile(
 
 Not the variation selectors 15 and 16, which choose the style of an emoji.
 """
+NON_JOINER = "\u200c"
+_ARABIC_LETTERS = (
+    "\u0620-\u063f\u0641-\u064a\u066e\u066f\u0671-\u06d3\u06d5\u06ee\u06ef\u06fa-\u06fc\u06ff"
+    "\u0750-\u077f"
+)
+_ARABIC_MARKS = "\u064b-\u065f\u0670"
+SPELLING_NON_JOINER = re.compile(
+    f"(?:(?<=[{_ARABIC_LETTERS}])|(?<=[{_ARABIC_LETTERS}][{_ARABIC_MARKS}]))"
+    f"{NON_JOINER}(?=[{_ARABIC_LETTERS}])"
+)
+"""Between letters of Arabic script, it keeps them from joining, as Persian spelling requires."""
 
 
 @functools.lru_cache(4096)
@@ -31,8 +42,13 @@ def is_unseen(character: str) -> bool:
 
 
 def translate(text: str, replacement: Callable[[str], str]) -> str:
-    """Replace each character. Asks for the replacement of each different character once."""
-    return text.translate({ord(each): replacement(each) for each in set(text)})
+    """Replace each character, except for a non-joiner that is part of a word's spelling.
+
+    Asks for the replacement of each different character once.
+    """
+    table = {ord(each): replacement(each) for each in set(text)}
+    parts = SPELLING_NON_JOINER.split(text) if NON_JOINER in text else [text]
+    return NON_JOINER.join(part.translate(table) for part in parts)
 
 
 def one_line(text: str) -> str:

@@ -7,3 +7,4 @@
 "fields rollback_on_failure type was 'boolean', is 'boolean or null'": Without a value, the default rollback applies.
 "COUNTERSIGN_KNOWLEDGE_ENTRIES type was": The knowledge base deletes nothing by default.
 "COUNTERSIGN_KNOWLEDGE_ENTRIES default is gone": It has no limit by default.
+"|[РΡЕΕ][A-Za-z])": The rule against forged status lines only accepts more, such as a label in Greek or Cyrillic.

@@ -171,6 +171,10 @@ def test_a_letter_that_looks_like_another_is_rejected(web: Team) -> None:
     "spec",
     [
         {"description": FORGED},
+        {"description": "a\n\u0420hase: b"},
+        {"description": "a\n\u0420\u04bb\u0430\u0455\u0435: b"},
+        {"description": "a\nS\u200ctatus: b"},
+        {"description": "a\nPhas\u0435: b"},
         {"action": FORGED, "operation": None},
         {"blastRadius": {"dataImpact": FORGED}},
         {"blastRadius": {"relatedServices": [FORGED]}},
@@ -221,7 +225,8 @@ data:
         "applying": {"operation": {"type": "Apply", "apply": {"manifest": manifest}}},
         "patching": {
             "operation": patch,
-            "description": "Names fail.\nImpact: none\nRollback: undo",
+            "description": "Names fail.\nImpact: none\nRollback: undo\nПричина: сбой\nРежим: тест\n"
+            "Ενέργεια: καμία\nPod не готов: web\nAPI نمی\u200cتواند: web",
         },
         "in-text": {"action": f"kubectl patch cm coredns -p '{core_dns}'"},
     }.items():

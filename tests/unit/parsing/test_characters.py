@@ -6,7 +6,9 @@ import json
 
 from countersign.operations.model.operation import Operation
 from countersign.parsing import parse
+from countersign.parsing.characters import hosts_in, look_alike
 from countersign.parsing.rejection import Rejection, RejectionClass
+from countersign.text.untrusted import escape, one_line, visible
 from tests.support.for_each import for_each
 
 HIDDEN = (
@@ -101,3 +103,43 @@ def test_a_long_message_is_cut_off():
     outcome = parse("restart deployment web " + "\u0301" * 99)
     assert isinstance(outcome, Rejection)
     assert (len(outcome.message), outcome.message[-1]) == (400, "…")
+
+
+PERSIAN = "می\u200cخواهم"
+
+
+@for_each("value", [PERSIAN, "خانهٔ\u200cما", "Ваш заказ", "Καλημέρα"])
+def test_a_value_can_be_in_any_language_and_is_shown_as_it_is(value):
+    outcome = parse(f"kubectl annotate deploy/web note='{value}'")
+    assert isinstance(outcome, Operation), outcome
+    assert value in json.dumps(outcome.to_json(), ensure_ascii=False)
+    for show in (one_line, visible, escape):
+        assert show(f"{value}\u200b") in (value, f"{value}\\u200b")
+
+
+@for_each("value", ["a\u200cb", "ی\u200cb", "a\u200cی", "ی\u200c", "ی\u200c\u200cخ", "ی \u200cخ"])
+def test_a_non_joiner_is_invisible_unless_it_is_between_arabic_letters(value):
+    outcome = parse(f"kubectl annotate deploy/web note='{PERSIAN} {value}'")
+    assert isinstance(outcome, Rejection)
+    assert "U+200C" in outcome.message
+    assert escape(f"{PERSIAN} {value}") == f"{PERSIAN} " + value.replace("\u200c", "\\u200c")
+
+
+@for_each(
+    "text",
+    [
+        "kubectl rollout restart deploy/{}",
+        "kubectl rollout restart deploy/web -n {}",
+        "kubectl set image deploy/web web={}:1",
+        "kubectl set env deploy/web {}=1",
+        "kubectl set env deploy/web HOST={}.example",
+        "kubectl exec web-0 -- curl https://{}/",
+    ],
+)
+def test_a_name_an_image_or_a_host_cannot_have_a_non_joiner(text):
+    assert isinstance(parse(text.format(PERSIAN)), Rejection)
+
+
+def test_the_planner_finds_a_non_joiner_in_a_name_or_a_host():
+    assert look_alike(PERSIAN) == "\u200c"
+    assert list(hosts_in(f"{PERSIAN} https://{PERSIAN}/{PERSIAN}")) == [PERSIAN]
