@@ -114,7 +114,9 @@ def _texts(values: Sequence[str | None]) -> list[str]:
     if any(has_several_lines(text, None) for text in texts):
         return texts
     is_too_wide = any(len(text or "") > _WIDTH for text in _differing(texts))
-    return [_LIST_SEPARATOR.sub("\n", text) for text in texts] if is_too_wide else texts
+    if not is_too_wide:
+        return texts
+    return [_LIST_SEPARATOR.sub("\n", "\n".join(words_of(text)) or text) for text in texts]
 
 
 def _share_repository(images: Sequence[str]) -> bool:
@@ -229,6 +231,8 @@ def _differing(values: Sequence[str | None]) -> Sequence[str | None]:
     texts = [value for value in values if value is not None and "\n" not in value.strip()]
     if len(texts) < len(values) or max(map(len, texts)) <= _WIDTH:
         return values
+    if all(commands := [*map(words_of, texts)]):  # A part of their JSON would be no list anymore.
+        texts = [*map(command_on_one_line, commands)]
     for _ in ("beginning", "end"):
         same = takewhile(lambda column: len({*column}) == 1, zip(*texts, strict=False))
         common = "".join(column[0] for column in same)
