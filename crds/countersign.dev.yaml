@@ -3763,9 +3763,8 @@ spec:
                           properties:
                             changes:
                               type: array
-                              description: 'With lists: their changes. With replaces or like: the fields
-                                that differ from that object. A new value is left out if the step''s own
-                                changes have it.'
+                              description: 'With lists: their changes. Otherwise: what differs from the
+                                other object, without the new values that the step has.'
                               maxItems: 64
                               items:
                                 type: object
@@ -3799,14 +3798,20 @@ spec:
                               description: 'For a generated ConfigMap: the name of the one that workloads
                                 used before.'
                               maxLength: 253
+                            again:
+                              type: string
+                              description: 'Created: it is compared with its deleted namesake. Run: it
+                                is a hook Job, compared with its last run.'
+                              enum:
+                              - Created
+                              - Run
                             replacesUid:
                               type: string
-                              description: The UID of that ConfigMap.
+                              description: The UID of the replaced object.
                               maxLength: 64
                             like:
                               type: string
-                              description: 'For a new Job: the name of the plan''s existing workload that
-                                it is compared with, which has a container from the same image repository.'
+                              description: 'For a new Job: the plan''s workload that it is compared with.'
                               maxLength: 253
                             differsIn:
                               type: array

@@ -5668,11 +5668,18 @@ spec:
                             those would mislead or bury the difference. Not part of
                             the digest.
                           properties:
+                            again:
+                              description: 'Created: it is compared with its deleted
+                                namesake. Run: it is a hook Job, compared with its
+                                last run.'
+                              enum:
+                              - Created
+                              - Run
+                              type: string
                             changes:
-                              description: 'With lists: their changes. With replaces
-                                or like: the fields that differ from that object.
-                                A new value is left out if the step''s own changes
-                                have it.'
+                              description: 'With lists: their changes. Otherwise:
+                                what differs from the other object, without the new
+                                values that the step has.'
                               items:
                                 description: One field that the action changes.
                                 properties:
@@ -5705,9 +5712,8 @@ spec:
                               maxItems: 8
                               type: array
                             like:
-                              description: 'For a new Job: the name of the plan''s
-                                existing workload that it is compared with, which
-                                has a container from the same image repository.'
+                              description: 'For a new Job: the plan''s workload that
+                                it is compared with.'
                               maxLength: 253
                               type: string
                             lists:
@@ -5724,7 +5730,7 @@ spec:
                               maxLength: 253
                               type: string
                             replacesUid:
-                              description: The UID of that ConfigMap.
+                              description: The UID of the replaced object.
                               maxLength: 64
                               type: string
                             sharesPrivileges:

@@ -17,7 +17,7 @@ from countersign.view.affected import emptied_services
 from countersign.view.changes.fields import LONGEST_COMMAND
 from countersign.view.changes.net import TASKS
 from countersign.view.changes.rows import COMMAND
-from countersign.view.changes.shown import shown_plan
+from countersign.view.changes.shown import again, shown_plan
 from countersign.view.title import MOST_NAMES, joined, some, step_title, titled_steps
 
 _MOST_SENTENCES = 3
@@ -89,7 +89,7 @@ def _commands(step: PlanStep) -> Iterator[Phrase]:
     for values in containers.values():
         parts = (values[part] for part in ("command", "args") if part in values)
         # The rest of a command can be in an unchanged field, or in the image.
-        is_whole = step.target.uid is None and "command" in values
+        is_whole = step.target.uid is None and not again(step) and "command" in values
         yield _command(
             [word for part in parts for word in words_of(part) or [part]], name, is_whole=is_whole
         )

@@ -13,7 +13,7 @@ from countersign.evidence.outcome import change_details_of
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.view.changes.rows import is_routine, step_view
-from countersign.view.changes.shown import shown_step
+from countersign.view.changes.shown import makes_way, shown_step
 from countersign.view.model import StepStatus, StepView
 from countersign.view.rollback import rollback_limits
 from countersign.view.title import step_title
@@ -47,6 +47,7 @@ def step_views(
     has_failed = progress is not None and progress.failure is not None
     rollbacks = rollback_limits(request)
     own_verdicts = len(steps) == 1 or not request.is_single_action
+    planned = [step.planned for step in steps]
     for step in steps:
         values = known.get(step.planned.target.uid or "", {})
         view = step_view(step.planned, language, values)
@@ -55,6 +56,9 @@ def step_views(
             view = replace(
                 view, shorter=step_view(short, language, known.get(short.target.uid or "", {}))
             )
+        way = makes_way(planned, step.index)
+        if way is not None:  # The later step shows what differs from the deleted content.
+            view = replace(view, shorter=step_view(step.planned, language, {}))
         # A command that has failed may have done only a part of its work.
         is_unknown = (
             step.state == "Failed"
@@ -72,9 +76,10 @@ def step_views(
             )
         has_notes = step.errors or step.planned.waits or step.planned.waits_before
         is_left_over = has_failed and step.applied is not False  # The result names its number.
+        is_minor = is_routine(step.planned) or way == "Run"
         yield replace(
             view,
-            is_routine=is_routine(step.planned) and not (has_notes or is_left_over),
+            is_routine=is_minor and not (has_notes or is_left_over),
             state=None if view.target in described else view.state,
             number=step.number,
             label=language.word(_LABEL.of(number=step.number)) if len(steps) > 1 else "",

@@ -14,12 +14,15 @@ from countersign.operations.impact.dangerous_changes import dangers_of_step, sev
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import Plan, PlanStep, are_written_together
 from countersign.parsing.render import action_title
+from countersign.view.changes.causes import Role, changes_setting, role_of
 from countersign.view.changes.fields import short_value, tag_of
 from countersign.view.changes.net import net_change, object_lines
 from countersign.view.changes.rows import is_routine, version_marks_of
 from countersign.view.changes.shown import (
+    again,
     name_in_title,
     only_follows_config_maps,
+    repeated_with,
     shown_plan,
     shown_step,
 )
@@ -104,6 +107,8 @@ def step_title(step: PlanStep, language: Language) -> str:
     """What one step does: ``Restart web``."""
     step = shown_step(step)
     own = _own_title(step)
+    if again(step):
+        return language.word(own)
     if new_version(step):
         return language.word(_with_more_changes(own, _unstated_lines(step)))
     # A title that only counts fields is less useful than their names, and a new container is
@@ -123,9 +128,22 @@ def operation_title(operation: Operation, language: Language) -> str:
 
 
 def _own_title(step: PlanStep) -> Phrase:
+    if again(step) == "Created":
+        return Phrase("Create {kind} {name}").of(kind=step.target.kind, name=step.target.name)
+    if again(step) == "Run":
+        return _hook_title(step).of(name=step.target.name)
     if version := new_version(step):
         return Phrase("Update {name} to {version}").of(name=step.target.name, version=version)
     return step.operation.title(step.planned).of(name=name_in_title(step))
+
+
+def _hook_title(step: PlanStep) -> Phrase:
+    if (tags := repeated_with(step)) is None:
+        return Phrase("Run the hook Job {name} again, with changes")
+    if not tags:
+        return Phrase("Run the hook Job {name} again")
+    text = Phrase("Run the hook Job {name} again, with the image {version}")
+    return text.of(version=", ".join(tags))
 
 
 def _unstated_lines(step: PlanStep) -> int:
@@ -167,20 +185,41 @@ def titled_steps(plan: Plan) -> Sequence[PlanStep]:
     """The steps that the title names: all if they fit, and otherwise the most significant one."""
     steps = _changing(plan)
     if updates := _main_updates(steps):
-        other = _beside(steps, updates)
+        other = _beside(plan, updates)
         return [step for step in steps if step in updates or step is other]
     if len(steps) == 1 or _are_alike(plan, steps) or _has_two_in_order(plan, steps):
         return steps
-    return [max(steps, key=lambda step: _significance(step, steps))]
+    return [max(_leading(plan), key=lambda step: _significance(step, steps))]
 
 
 def _changing(plan: Plan) -> list[PlanStep]:
     changing = [s for s in plan.steps if s.changes and not only_follows_config_maps(s, plan)]
-    return [step for step in changing if not is_routine(step)] or changing or list(plan.steps)
+    news = [step for step in changing if not is_routine(step)]
+    unrepeated = [step for step in news if repeated_with(step) is None]
+    return unrepeated or news or changing or list(plan.steps)
+
+
+def _leading(plan: Plan) -> list[PlanStep]:
+    """Return the steps with which a title may begin: no Job or restart that accompanies a cause."""
+    steps = _changing(plan)
+    roles = [(step, role_of(step, plan)) for step in steps]
+    causes = [
+        step
+        for step, role in roles
+        if role is Role.CAUSE and not (step.operation.is_supporting or step.is_test)
+    ]
+    # Without a new setting, a Job that is no hook can be what the request is for.
+    last = Role.CAUSE if any(map(changes_setting, causes)) else Role.JOB
+    return [step for step, role in roles if role <= last or not causes]
 
 
 def _has_two_in_order(plan: Plan, steps: Sequence[PlanStep]) -> bool:
-    return plan.is_ordered and len(steps) == _BOTH and not _are_one_file(plan, steps)
+    if not plan.is_ordered or len(steps) != _BOTH or _are_one_file(plan, steps):
+        return False
+    first, second = (role_of(step, plan) for step in steps)
+    # A restart before its cause stays in the title, because that order is probably a mistake.
+    hides_cause = first is Role.JOB or Role.HOOK in (first, second)
+    return not hides_cause or len(_leading(plan)) == _BOTH
 
 
 def _are_one_file(plan: Plan, steps: Sequence[PlanStep]) -> bool:
@@ -198,9 +237,13 @@ def _main_updates(steps: Sequence[PlanStep]) -> list[PlanStep]:
     return sorted(updates, key=lambda step: step.target.kind == "CronJob")
 
 
-def _beside(steps: Sequence[PlanStep], updates: Sequence[PlanStep]) -> PlanStep | None:
+def _beside(plan: Plan, updates: Sequence[PlanStep]) -> PlanStep | None:
     """Return the step that a title names besides the new version, such as a migration."""
-    notable = [step for step in steps if step not in updates and _is_notable(step)]
+    steps = _changing(plan)
+    others = [step for step in _leading(plan) if step not in updates]
+    notable = list(filter(_is_notable, others))
+    if not notable and (jobs := [step for step in steps if role_of(step, plan) is Role.JOB]):
+        notable = list(filter(changes_setting, others)) or jobs
     return max(notable, key=lambda step: _significance(step, steps), default=None)
 
 
@@ -213,7 +256,7 @@ def _release_title(plan: Plan, updates: Sequence[PlanStep], language: Language) 
     """Return a title such as ``Update web and worker to 1.5, and 2 more changes``."""
     steps = _changing(plan)
     names = some([step.target.name for step in updates], language, MOST_NAMES)
-    text, other = _own_title(updates[0]).of(name=names), _beside(steps, updates)
+    text, other = _own_title(updates[0]).of(name=names), _beside(plan, updates)
     unnamed = (step for step in steps if step not in updates and step is not other)
     count = sum(1 if s.creates_job else len(object_lines([s], ENGLISH, {})) for s in unnamed)
     if stopped := [step.target.name for step in updates if step.scales_to_zero]:
@@ -258,7 +301,7 @@ def _plan_title(plan: Plan, language: Language) -> str:
     count = len(steps) - len(titled)
     is_file = _are_one_file(plan, steps)
     text = step_title(first, language)
-    if count and not is_file:
+    if count and not (is_file or changes_setting(first)):
         text = language.word(_own_title(first))
     if len(titled) > 1:
         second = _lowered(step_title(titled[1], language))

@@ -1,4 +1,4 @@
-"""Compares steps with what people have in mind: an entry, a ConfigMap or a workload that exists.
+"""Compares steps with what people have in mind: an entry, a namesake, a ConfigMap or a workload.
 
 The results are only for display. docs/contributing/rules/risk.md says who gains what.
 """
@@ -6,16 +6,18 @@ The results are only for display. docs/contributing/rules/risk.md says who gains
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.objects import listed, part, strings
+from countersign.cluster.objects import has_condition, listed, part, strings
 from countersign.errors import ApiError, is_transient
 from countersign.lifecycle.planning.dependencies import Drafted
+from countersign.lifecycle.planning.earlier_steps import changing
+from countersign.lifecycle.planning.predecessors import changes_since
 from countersign.operations.impact.dangerous_changes import dangers_of_step
-from countersign.operations.model.change import Change, compact, keys_of
+from countersign.operations.model.change import Change, compact, is_hidden, keys_of
 from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.operations.model.operation import Draft
 from countersign.operations.model.plan import VALUE_LIMIT, PlanStep
@@ -26,10 +28,12 @@ from countersign.operations.model.shown_changes import (
     is_in_lists,
     names_config_map,
 )
+from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.model.workloads import WORKLOADS
 from countersign.operations.objects.differences import ABSENT, EMPTIED, LAST_APPLIED, is_same
 from countersign.operations.objects.fields import value_at
 from countersign.operations.objects.hiding import differences
+from countersign.operations.objects.hooks import is_hook
 from countersign.operations.objects.images import repository_of
 from countersign.schema.models import is_our_key
 
@@ -52,28 +56,82 @@ _ONLY_NAMED = {
 
 
 async def with_shown_changes(
-    api: Api, steps: Sequence[PlanStep], drafted: Sequence[Drafted]
+    api: Api,
+    steps: Sequence[PlanStep],
+    drafted: Sequence[Drafted],
+    last_release: Mapping[tuple[str, str], JsonObject] | None = None,
 ) -> tuple[PlanStep, ...]:
-    """Return the steps with ``shown`` wherever that helps. Raises a transient ``ApiError``."""
+    """Return the steps with ``shown`` wherever that helps. Raises a transient ``ApiError``.
+
+    ``last_release`` has the manifests of that release by ``target.key``, for hooks whose Jobs have
+    expired. Summaries fold what a hook repeats, so these must not come from the requester.
+    """
     drafts, result = [draft for _, draft in drafted], []
-    for step, draft in zip(steps, drafts, strict=True):
-        shown = None
-        is_config_map = step.operation.one.group_kind == "ConfigMap"
-        # After a revert, the earlier ConfigMap still exists.
-        if draft.after is not None and is_config_map and not (draft.live and draft.changes):
-            shown = await _in_place_of_another(api, draft, drafts)
-        elif draft.after is not None and draft.live is not None:
-            shown = _by_content(draft, step.operation.written())
-        elif draft.after is not None and step.creates_job:
-            shown = _like_a_workload(step, draft.after, drafts)
+    for index, (step, draft) in enumerate(zip(steps, drafts, strict=True)):
+        released = (last_release or {}).get(step.target.key)
+        shown = _like_its_namesake(step, draft, changing(drafted[:index], draft), released)
+        shown = shown or await _like_something_else(api, step, draft, drafts)
         result.append(step.model_copy(update={"shown": shown}) if shown else step)
     return tuple(result)
+
+
+async def _like_something_else(
+    api: Api, step: PlanStep, draft: Draft, drafts: Sequence[Draft]
+) -> ShownChanges | None:
+    if draft.after is None:
+        return None
+    # After a revert, the earlier ConfigMap still exists.
+    if step.operation.one.group_kind == "ConfigMap" and not (draft.live and draft.changes):
+        return await _in_place_of_another(api, draft, drafts)
+    if draft.live is not None:
+        return _by_content(draft, step.operation.written())
+    return _like_a_workload(step, draft.after, drafts) if step.creates_job else None
 
 
 def _if_small(changes: Sequence[Change], **facts: Any) -> ShownChanges | None:
     texts = (text for change in changes for text in (change.field, change.before, change.after))
     is_small = len(changes) <= MAX_SHOWN and all(len(text or "") <= VALUE_LIMIT for text in texts)
     return ShownChanges(changes=tuple(changes), **facts) if is_small else None
+
+
+# --- Objects that are created again ---------------------------------------------------------------
+
+
+def _like_its_namesake(
+    step: PlanStep, draft: Draft, earlier: Sequence[Draft], released: JsonObject | None
+) -> ShownChanges | None:
+    """Compare a new object with the one that the last of the ``earlier`` steps on it deletes.
+
+    Without such a step, a hook is compared with the manifest that was ``released`` last.
+    """
+    written = step.operation.written()
+    is_new = draft.live is None and not step.is_test
+    if not (is_new and isinstance(written, dict) and draft.after) or step.target.kind == "Secret":
+        return None
+    is_hook_job = step.operation.one.group_kind == "Job" and is_hook(written)
+    if not earlier:
+        if released is None or not is_hook_job:
+            return None
+        return _if_small(_unless_in(step, changes_since(released, written)), again="Run")
+    old, uid = earlier[-1].live, earlier[-1].target.uid
+    # After a step has renamed a variable, its hidden value could pass as harmless.
+    may_reveal = any(is_hidden(change.after) for other in earlier for change in other.changes)
+    if old is None or uid == FUTURE_UID or may_reveal:
+        return None
+    changes = _unless_in(step, changes_since(old, draft.after, written))
+    # Deleting a Job that is still running stops it, which approvers have to see.
+    if is_hook_job and (has_condition(old, "Complete") or has_condition(old, "Failed")):
+        return _if_small(changes, again="Run")
+    return _if_small(changes, again="Created", replaces_uid=uid)
+
+
+def _unless_in(step: PlanStep, changes: Sequence[Change]) -> list[Change]:
+    """Leave out the new values that a step has anyway, which can be too long to store twice."""
+    own = {change.field for change in step.in_full}
+    return [
+        Change(field=c.field, before=c.before, after=None if c.field in own else c.after)
+        for c in changes
+    ]
 
 
 # --- Lists without names --------------------------------------------------------------------------

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from typing import Literal
 
 from pydantic import Field
 
@@ -10,6 +11,7 @@ from countersign.operations.model.change import MAX_PLAN_BYTES, Change
 from countersign.schema.models import Model
 
 MAX_SHOWN = 64
+Again = Literal["Created", "Run"]
 
 
 class ShownChanges(Model):
@@ -17,8 +19,8 @@ class ShownChanges(Model):
 
     changes: tuple[Change, ...] = Field(
         default=(),
-        description="With lists: their changes. With replaces or like: the fields that differ from "
-        "that object. A new value is left out if the step's own changes have it.",
+        description="With lists: their changes. Otherwise: what differs from the other object, "
+        "without the new values that the step has.",
         max_length=MAX_SHOWN,
     )
     lists: tuple[str, ...] = Field(
@@ -32,13 +34,17 @@ class ShownChanges(Model):
         description="For a generated ConfigMap: the name of the one that workloads used before.",
         max_length=253,
     )
+    again: Again | None = Field(
+        default=None,
+        description="Created: it is compared with its deleted namesake. Run: it is a hook Job, "
+        "compared with its last run.",
+    )
     replaces_uid: str | None = Field(
-        default=None, description="The UID of that ConfigMap.", max_length=64
+        default=None, description="The UID of the replaced object.", max_length=64
     )
     like: str | None = Field(
         default=None,
-        description="For a new Job: the name of the plan's existing workload that it is compared "
-        "with, which has a container from the same image repository.",
+        description="For a new Job: the plan's workload that it is compared with.",
         max_length=253,
     )
     differs_in: tuple[str, ...] = Field(

@@ -30,7 +30,7 @@ _KEY = re.compile(r"[^\s:=]++(?:\s*+[:=]\s*+|\s++)(?=\S++$)")
 _LIST_SEPARATOR = re.compile(r"[,;&] ?| (?=-)")
 _DIGEST = re.compile(r"(sha256:[0-9a-f]{12})[0-9a-f]{52}")
 _METADATA = re.compile(r"(?:spec\.[\w.]*)?metadata\.(?:labels|annotations)")
-_SETTING = re.compile(r"^(?:data|binaryData|stringData)\b|\.env\[")
+SETTING = re.compile(r"^(?:data|binaryData|stringData)\b|\.env\[")
 _AMOUNT = re.compile(r"(?:[rR]eplicas|Seconds|Limit|Threshold)$|\.resources\.")
 _CONNECTION = re.compile(r"(?i)host|url|addr|endpoint|dsn|(?<![a-z])port|auth|tls|ssl|://")
 _DEFAULTED = re.compile(
@@ -266,7 +266,7 @@ def field_rank(path: str, name: str, before: str | None, after: str | None) -> R
         return Rank.CHANGE if ".rollingUpdate." in path else Rank.REMOVAL  # With a new type.
     if path.endswith(".image"):
         return _image_rank(before or "", after)
-    if is_metadata or _SETTING.search(path):
+    if is_metadata or SETTING.search(path):
         return setting_rank(name, before, after)
     if before is None:
         return Rank.ADDITION if _DEFAULTED.search(path) else Rank.BEHAVIOR

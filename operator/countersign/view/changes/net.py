@@ -1,4 +1,4 @@
-"""The net change of a plan: a few short lines for each object, the most dangerous first.
+"""The net change of a plan: a few short lines for each object, the causes first.
 
 Unlike ``evidence.net_change``, it keeps what a later step replaces or deletes, because approvers
 also approve the states between the steps.
@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from math import ceil
+from typing import NamedTuple
 
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
@@ -26,6 +27,7 @@ from countersign.operations.objects.revisions import TEMPLATE_RECORDS
 from countersign.operations.objects.secrets import contains_secret
 from countersign.text.quoting import command_on_one_line
 from countersign.text.untrusted import clip
+from countersign.view.changes.causes import Role, changes_setting, role_of
 from countersign.view.changes.fields import (
     ADDED,
     LONGEST_COMMAND,
@@ -46,7 +48,7 @@ from countersign.view.changes.rows import (
     version_marks_of,
     without_quotes,
 )
-from countersign.view.changes.shown import only_follows_config_maps, shown_plan
+from countersign.view.changes.shown import again, makes_way, repeated_with, shown_plan, shown_step
 from countersign.view.changes.versions import new_version
 from countersign.view.model import NetChange, NetLine, NetObject, Rank
 
@@ -55,8 +57,7 @@ TASKS = ("Pod", "Job", "CronJob")
 _ROWS, _COLUMNS = 16, 37
 """What fits below the title on a phone. That also fits into a terminal of 24 lines."""
 _MOST_VALUES = 3
-type _Changed = tuple[PlanStep, NetObject]
-"""All lines of an object, with its first step."""
+_LOST, _AS_BEFORE = Phrase("The data can be lost."), Phrase("hook runs again, as before")
 _WORST = len(RULES) + 1
 _TEXT = re.compile(r"\.env\[|\.resources\.|metadata\.(?:labels|annotations)")
 _HOST = re.compile(r"spec\.rules\[([^\]]*\D)\]\.")
@@ -74,6 +75,14 @@ _BOOKKEEPING = (
 )
 
 
+class _Changed(NamedTuple):
+    """All lines of an object, with its steps and the foremost of their roles."""
+
+    steps: Sequence[PlanStep]
+    role: Role
+    net: NetObject
+
+
 def net_change(
     plan: Plan,
     language: Language,
@@ -83,8 +92,8 @@ def net_change(
 ) -> NetChange:
     """Return the lines that fit on one screen, and count the others.
 
-    Each workload gets a line before any object gets its second. Otherwise, dangers come first. If
-    room is short and it ``may_join`` them, workloads with the same release share their lines.
+    Causes stand before Jobs and restarts, and ``_turn`` decides which lines get room. If that is
+    short and it ``may_join`` them, workloads with the same release or restart share their lines.
     """
     plan = shown_plan(plan)
     by_target: dict[object, list[PlanStep]] = {}
@@ -93,14 +102,14 @@ def net_change(
         if step.changes and not (has_news and is_routine(step)):
             # Each test has a pod of its own, even with the same name.
             by_target.setdefault(index if step.is_test else step.target.key, []).append(step)
-    objects = [
-        (steps[0], NetObject(steps[0].described, tuple(lines), _heading(steps, language)))
-        for steps in by_target.values()
-        for lines in [object_lines(steps, language, old_values.get(steps[0].target.uid or "", {}))]
-    ]
-    net = _fitted(plan, objects, language)
+    objects = []
+    for steps in by_target.values():
+        lines = object_lines(steps, language, old_values.get(steps[0].target.uid or "", {}))
+        own = NetObject(steps[0].described, tuple(lines), _heading(steps, language))
+        objects.append(_Changed(steps, min(role_of(step, plan) for step in steps), own))
+    net = _fitted(objects, language)
     if net.omitted and may_join:
-        net = _fitted(plan, _joined(objects, language), language)
+        net = _fitted(_joined(objects, language), language)
     notes = [*_routine(plan)] if has_news else []
     if any(_sets_hidden_value(step, old_values) for step in plan.steps):
         notes.append(Phrase("Hidden values are from the object. Only its readers can see them."))
@@ -116,28 +125,36 @@ def _sets_hidden_value(step: PlanStep, old_values: Mapping[str, Mapping[str, str
 
 
 def _joined(objects: Sequence[_Changed], language: Language) -> list[_Changed]:
-    """Give one heading to the workloads of a kind that get the same version, and nothing else."""
+    """Give one heading to the workloads of a kind that only get the same version or restart."""
     groups: dict[object, list[_Changed]] = {}
-    for index, (step, own) in enumerate(objects):
-        is_plain = new_version(step) and all(o.is_exact and not o.is_dangerous for o in own.lines)
-        key = (step.target.kind, step.target.namespace, own.lines) if is_plain else index
-        groups.setdefault(key, []).append((step, own))
+    for index, changed in enumerate(objects):
+        target, lines = changed.steps[0].target, changed.net.lines
+        is_common = new_version(changed.steps[0]) or changed.role is Role.RESTART
+        is_plain = is_common and all(line.is_exact and not line.is_dangerous for line in lines)
+        key = (target.kind, target.namespace, lines) if is_plain else index
+        groups.setdefault(key, []).append(changed)
     joined = []
-    for (step, first), *others in groups.values():
-        heading = language.listed([first.target, *(other.target.name for other, _ in others)])
-        also = tuple(own.target for _, own in others)
-        joined.append((step, replace(first, heading=heading, also=also) if others else first))
+    for first, *others in groups.values():
+        heading = language.listed([first.net.target, *(o.steps[0].target.name for o in others)])
+        net = replace(first.net, heading=heading, also=tuple(o.net.target for o in others))
+        joined.append(first._replace(net=net) if others else first)
     return joined
 
 
-def _fitted(plan: Plan, objects: Sequence[_Changed], language: Language) -> NetChange:
-    ranked = [
-        (_turn(plan, step, line, is_first=not index), own, line)
-        for step, own in objects
-        for index, line in enumerate(own.lines)
-    ]
-    lines = [(own, line) for _, own, line in sorted(ranked, key=lambda entry: entry[0])]
-    by_target = {own.target: own for _, own in reversed(objects)}
+def _in_turn(objects: Sequence[_Changed]) -> list[tuple[NetObject, NetLine]]:
+    """Return the lines of all objects in the order in which they get room."""
+    places = [(changed, index) for changed in objects for index in range(len(changed.net.lines))]
+    places.sort(key=lambda place: _turn(*place))
+    # However many Jobs have dangers, the foremost cause gets a line.
+    lead = next((at for at, (changed, _) in enumerate(places) if changed.role is Role.CAUSE), 0)
+    places[: lead + 1] = [*places[lead : lead + 1], *places[:lead]]
+    return [(changed.net, changed.net.lines[index]) for changed, index in places]
+
+
+def _fitted(objects: Sequence[_Changed], language: Language) -> NetChange:
+    lines = _in_turn(objects)
+    by_target = {changed.net.target: changed.net for changed in reversed(objects)}
+    roles = {changed.net.target: changed.role for changed in objects}
     shown: dict[str, list[NetLine]] = {}
     room = _ROWS
     for own, line in lines:
@@ -152,21 +169,29 @@ def _fitted(plan: Plan, objects: Sequence[_Changed], language: Language) -> NetC
     for own, line in (omitted := lines[sum(map(len, shown.values())) :]):
         rest.setdefault(own.target, []).append(line)
     more = Phrase("… and {count} more change in the plan", "… and {count} more changes in the plan")
+    names = sorted(shown, key=roles.__getitem__)
     return NetChange(
-        objects=tuple(replace(by_target[name], lines=tuple(own)) for name, own in shown.items()),
+        objects=tuple(replace(by_target[name], lines=tuple(shown[name])) for name in names),
         rest=tuple(replace(by_target[name], lines=tuple(own)) for name, own in rest.items()),
         more=language.word(more.of(count=len(omitted))) if omitted else "",
         has_all_dangers=not any(line.is_dangerous for _, line in omitted),
     )
 
 
-def _turn(plan: Plan, step: PlanStep, line: NetLine, *, is_first: bool) -> tuple[int, ...]:
-    """Return a key that sorts the lines of all objects in the order in which they get room."""
-    kind, is_generated = step.target.kind, bool(step.shown and step.shown.replaces)
-    if not (is_first and (line.is_dangerous or is_generated or kind in (*WORKLOADS, *TASKS))):
-        return 2, *line.order
-    is_minor = kind == "CronJob" or only_follows_config_maps(step, plan)
-    return is_minor and not line.is_dangerous, *line.order
+def _turn(changed: _Changed, index: int) -> tuple[int, ...]:
+    """Return a key that sorts a line of an object among those of all objects.
+
+    Each danger, setting, workload and Job gets a line before any object gets its second. A restart
+    only follows from a cause, so it waits for the other lines of the causes.
+    """
+    line, step, role = changed.net.lines[index], changed.steps[0], changed.role
+    is_generated = bool(step.shown and step.shown.replaces)
+    has_pods = step.target.kind in (*WORKLOADS, *TASKS) and role is not Role.RESTART
+    if line.is_dangerous:
+        return 2 if index else 0, 0, *line.order
+    if not index and (is_generated or has_pods or any(map(changes_setting, changed.steps))):
+        return step.target.kind == "CronJob", role, *line.order
+    return 2, role, *line.order
 
 
 def _routine(plan: Plan) -> Iterator[Phrase]:
@@ -186,7 +211,17 @@ def object_lines(
     steps: Sequence[PlanStep], language: Language, old_values: Mapping[str, str]
 ) -> list[NetLine]:
     """Return all lines for the steps that change one object, the most dangerous first."""
-    lines = [line for step in steps for line in _actions(step, language)]
+    # The audit passes the steps as they are stored.
+    steps = [shown_step(step) if again(step) else step for step in steps]
+    lines = [
+        line
+        for index, step in enumerate(steps)
+        for line in _actions(step, language, is_replaced=bool(makes_way(steps, index)))
+    ]
+    lines += _again_lines(steps, language)
+    steps = [step for step in steps if repeated_with(step) is None]  # Its line has all of it.
+    if not steps:
+        return lines
     fields = _histories(steps, old_values)
     several = _spans_containers(fields)
     if (shown := steps[0].shown) and shown.like:
@@ -208,6 +243,22 @@ def object_lines(
     if any(step.operation.takes_ownership or has_hidden_result(step) for step in steps):
         lines = [replace(line, is_exact=False) for line in lines]
     return sorted(lines or [NetLine(_title(steps[0], language))], key=lambda line: line.order)
+
+
+def _again_lines(steps: Sequence[PlanStep], language: Language) -> Iterator[NetLine]:
+    """Yield one line for a deletion and the creation that is compared with it, or for a hook."""
+    for step in filter(again, steps):
+        if again(step) == "Created":
+            is_lost = any(step.described in other.deletes for other in steps)
+            mark = language.word(_LOST) if is_lost else ""
+            text = language.word(Phrase("deleted and created again"))
+            yield NetLine(text, Rank.DANGER, mark, _WORST + is_lost, is_exact=True)
+            continue
+        run = Phrase("hook runs again, with changes")
+        if (tags := repeated_with(step)) is not None:
+            with_tags = Phrase("hook runs again, with the image {version}")
+            run = with_tags.of(version=language.listed(tags)) if tags else _AS_BEFORE
+        yield NetLine(language.word(run), Rank.REMOVAL, is_exact=True)
 
 
 def _like_a_workload(
@@ -252,7 +303,7 @@ def _without_version_marks(
 
 def _restart_for_marks(steps: Sequence[PlanStep], language: Language) -> Iterator[NetLine]:
     """Yield a line if only version marks change a pod template, which replaces the pods too."""
-    for step in filter(lambda step: step.changes_template, steps):
+    for step in filter(lambda step: step.changes_template and not again(step), steps):
         marks = version_marks_of(step)
         if marks and not changes_template([c for c in step.in_full if c.field not in marks]):
             text = language.word(Phrase("restart for a new version label or checksum"))
@@ -296,23 +347,25 @@ def _heading(steps: Sequence[PlanStep], language: Language) -> str:
 
 
 def _creates(step: PlanStep) -> bool:
-    return step.target.uid is None and step.operation.writes_fields
+    return step.target.uid is None and step.operation.writes_fields and not again(step)
 
 
 def _title(step: PlanStep, language: Language) -> str:
     return language.word(step.operation.title(step.planned).of(name=step.target.name))
 
 
-def _actions(step: PlanStep, language: Language) -> Iterator[NetLine]:
-    """Yield what a step does other than setting fields."""
+def _actions(step: PlanStep, language: Language, *, is_replaced: bool) -> Iterator[NetLine]:
+    """Yield what a step does other than setting fields, or deleting what ``is_replaced``."""
     operation, word = step.operation, language.word
-    lost = word(Phrase("The data can be lost."))
+    lost = word(_LOST)
     if others := [language.translate(name) for name in step.deletes if name != step.described]:
         text = word(Phrase("deletes {names}").of(names=language.listed(others)))
         yield NetLine(text, Rank.DANGER, lost, _WORST)
     if stuck := step.replaces_stuck_pods:
         text = word(Phrase("deletes {names} if stuck").of(names=language.listed(stuck)))
         yield NetLine(text, Rank.REMOVAL)
+    if is_replaced:
+        return
     in_words = list(filter(operation.in_words, step.in_full))
     if operation.removes_pod:
         yield NetLine(_title(step, language), Rank.REMOVAL)

@@ -20,11 +20,13 @@ from countersign.operations.model.change import (
     keys_of,
     words_of,
 )
+from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.version_marks import is_version_mark
 from countersign.operations.objects.differences import is_data, unquoted
 from countersign.text.quoting import command_text
 from countersign.view.changes.parts import parts_of
+from countersign.view.changes.shown import again
 from countersign.view.manifest import yaml_of
 from countersign.view.model import DiffLine, Piece, Row, StepView
 
@@ -99,6 +101,7 @@ def _folded(step: PlanStep, rows: Sequence[Row], path: str) -> Iterator[Row]:
     is_edit = step.operation.writes_fields and step.target.uid is not None
     parts = list(parts_of(step.in_full)) if is_edit else []
     covered = {change.field for part in parts for change in part.changes} | version_marks_of(step)
+    covered |= {NEW_OBJECT} if again(step) else set()  # Its summary states the creation.
     yield from (row for row in rows if row.mark or row.field not in covered)
     for part in parts:
         kind: Literal["before", "after"] = "before" if part.is_removed else "after"

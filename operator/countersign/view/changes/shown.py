@@ -5,17 +5,43 @@ The steps that this returns are only for display. See ``ShownChanges``.
 
 from __future__ import annotations
 
-from countersign.operations.model.change import Change, keys_of
+from collections.abc import Sequence
+
+from countersign.operations.impact.dangerous_changes import dangers_of_step
+from countersign.operations.model.change import Change, keys_of, touches
+from countersign.operations.model.field_labels import CONTAINER
+from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.operations.model.plan import Danger, Plan, PlanStep
-from countersign.operations.model.shown_changes import ShownChanges, is_in_lists, names_config_map
+from countersign.operations.model.risk import Risk
+from countersign.operations.model.shown_changes import (
+    Again,
+    ShownChanges,
+    is_in_lists,
+    names_config_map,
+)
 from countersign.operations.model.version_marks import without_version_marks
+from countersign.operations.objects.images import repository_of, split_image
 
 
 def shown_plan(plan: Plan) -> Plan:
     if not any(step.shown for step in plan.steps):
         return plan
-    steps = (_with_each_reference_once(shown_step(step), plan) for step in plan.steps)
+    steps = [_with_each_reference_once(shown_step(step), plan) for step in plan.steps]
+    for index, step in enumerate(steps):
+        if makes_way(plan.steps, index) == "Run":  # It is a part of running the hook again.
+            steps[index] = step.model_copy(update={"changes": (), "all_changes": ()})
     return plan.model_copy(update={"steps": tuple(steps)})
+
+
+def again(step: PlanStep) -> Again | None:
+    """Return how a step repeats an object that it is compared with; None if it does not."""
+    return step.shown.again if step.shown else None
+
+
+def makes_way(steps: Sequence[PlanStep], index: int) -> Again | None:
+    """For the deletion of an object that a later step is compared with, return its ``again``."""
+    later = (step for step in steps[index + 1 :] if step.target.key == steps[index].target.key)
+    return next(map(again, later), None) if steps[index].is_deletion else None
 
 
 def _with_each_reference_once(step: PlanStep, plan: Plan) -> PlanStep:
@@ -34,7 +60,7 @@ def _follows(change: Change, plan: Plan) -> bool:
 
 
 def shown_step(step: PlanStep) -> PlanStep:
-    """Return the step with its ``shown`` changes. A generated ConfigMap becomes an edit."""
+    """Return the step with its ``shown`` changes. What replaces an object becomes an edit."""
     if (shown := step.shown) is None:
         return step
     update: dict[str, object] = {}
@@ -45,13 +71,49 @@ def shown_step(step: PlanStep) -> PlanStep:
     else:
         values = {change.field: change.after for change in step.in_full}
         named = (c.with_after(c.after or values.get(c.field)) for c in shown.changes)
-        changes = [change for change in named if change.before or change.after is not None]
+        changes = [c for c in named if (c.before, c.after) != (None, None)]
         fields = {change.field for change in shown.changes}
         if shown.like:
             update["dangers"] = tuple(each for each in step.dangers or () if each.field in fields)
         else:
             update["target"] = step.target.model_copy(update={"uid": shown.replaces_uid})
+        if shown.again:
+            update["dangers"] = dangers = _unfolded_dangers(step, changes)
+            # The creation stays a change even if nothing differs.
+            kept = {NEW_OBJECT, *(danger.field for danger in dangers)} - fields
+            changes += (change for change in step.in_full if change.field in kept)
     return step.model_copy(update=update | {"changes": tuple(changes), "all_changes": ()})
+
+
+def _unfolded_dangers(step: PlanStep, changes: Sequence[Change]) -> tuple[Danger, ...]:
+    """Return the dangers that the predecessor lacks, and the critical ones.
+
+    All of them are new to a program from another repository.
+    """
+    images = (change for change in changes if change.field.endswith(".image"))
+    is_other = any(repository_of(c.before or "") != repository_of(c.after or "") for c in images)
+    return tuple(
+        danger.stored
+        for danger in dangers_of_step(step)
+        if is_other or danger.rule.at_least is Risk.CRITICAL or touches(changes, danger.field)
+    )
+
+
+def repeated_with(step: PlanStep) -> Sequence[str] | None:
+    """For a hook that only repeats its last run, return its new image tags; None for any other."""
+    if again(step) != "Run" or step.dangers:
+        return None
+    changes = [c for c in without_version_marks(step.in_full) if c.field != NEW_OBJECT]
+    tags = [_new_tag(change) for change in changes]
+    return list(dict.fromkeys(tags)) if all(tags) else None
+
+
+def _new_tag(change: Change) -> str:
+    """Return the new version of a container's image, if its repository stays; otherwise empty."""
+    (old, _), (new, version) = split_image(change.before or ""), split_image(change.after or "")
+    container = CONTAINER.match(change.field)
+    is_image = container is not None and change.field == f"{container[0]}.image"
+    return version if is_image and old == new else ""
 
 
 def _on_a_real_change(danger: Danger, shown: ShownChanges) -> Danger:

@@ -13,6 +13,7 @@ from countersign.operations.model.field_labels import CONTAINER
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.risk import POD_SPECS
 from countersign.operations.objects.images import split_image
+from countersign.view.changes.shown import again
 
 
 def new_version(step: PlanStep) -> str:
@@ -21,7 +22,7 @@ def new_version(step: PlanStep) -> str:
     It is empty otherwise. The tag of a sidecar is not the version of the application.
     """
     images = [c for c in step.in_full if c.field.endswith("].image") and c.before and c.after]
-    if not (images and step.operation.manifest) or severity(dangers_of_step(step)):
+    if not (images and step.operation.manifest) or again(step) or severity(dangers_of_step(step)):
         return ""
     main = ("container", _first_container(step.operation.manifest))
     for change in images:

@@ -1,0 +1,67 @@
+"""Tells the causes of a release from what only accompanies them: its Jobs and its restarts.
+
+The steps are those of ``shown_plan``.
+"""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from enum import IntEnum, auto
+from functools import lru_cache
+
+from countersign.errors import RejectedError
+from countersign.operations.bases.manifest import read_manifest
+from countersign.operations.impact.dangerous_changes import dangers_of_step
+from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.risk import Risk
+from countersign.operations.objects.hooks import is_hook
+from countersign.view.changes.fields import SETTING
+from countersign.view.changes.rows import version_marks_of
+from countersign.view.changes.shown import again, only_follows_config_maps
+
+
+class Role(IntEnum):
+    """What a step is for, in the order of a summary."""
+
+    CAUSE = auto()
+    JOB = auto()
+    HOOK = auto()
+    RESTART = auto()
+
+
+def role_of(step: PlanStep, plan: Plan) -> Role:
+    """Return the role of a step. The deletion that makes way for a Job has the role of that Job."""
+    if step.target.kind != "Job":
+        return Role.RESTART if _only_restarts(step, plan) else Role.CAUSE
+    same = (other for other in plan.steps if other.target.key == step.target.key)
+    created = [other for other in same if other.creates_job or again(other)]
+    # Otherwise, an annotation would be enough to keep control of a node out of the title.
+    if not created or any(map(_is_critical, created)):
+        return Role.CAUSE
+    return Role.HOOK if all(_is_hook(own.operation.manifest) for own in created) else Role.JOB
+
+
+def changes_setting(step: PlanStep) -> bool:
+    """Whether a step changes the data or the variables of an object that exists."""
+    is_edit = step.target.uid is not None and step.target.kind != "Job"
+    return is_edit and any(SETTING.search(change.field) for change in step.in_full)
+
+
+def _only_restarts(step: PlanStep, plan: Plan) -> bool:
+    if only_follows_config_maps(step, plan):
+        return True
+    if not step.changes_template or step.replaces_stuck_pods:
+        return False
+    marks = version_marks_of(step)
+    return not step.operation.leaves_a_change or all(c.field in marks for c in step.in_full)
+
+
+def _is_critical(step: PlanStep) -> bool:
+    return any(danger.rule.at_least is Risk.CRITICAL for danger in dangers_of_step(step))
+
+
+@lru_cache(64)
+def _is_hook(manifest: str) -> bool:
+    with suppress(RejectedError):  # An earlier release has accepted it.
+        return bool(manifest) and is_hook(read_manifest(manifest)[0])
+    return False
