@@ -494,8 +494,7 @@ spec:
                           applied manifest had and this one lacks. Has no effect on Secrets.'
                       replacesHelm:
                         type: boolean
-                        description: With clientSide, also remove the fields of spec and data that only
-                          Helm owns.
+                        description: With clientSide, also remove what only Helm owns.
                       createOnly:
                         type: boolean
                         description: 'Like kubectl create: reject the request if an object exists.'
@@ -1324,8 +1323,7 @@ spec:
                                 applied manifest had and this one lacks. Has no effect on Secrets.'
                             replacesHelm:
                               type: boolean
-                              description: With clientSide, also remove the fields of spec and data that
-                                only Helm owns.
+                              description: With clientSide, also remove what only Helm owns.
                             createOnly:
                               type: boolean
                               description: 'Like kubectl create: reject the request if an object exists.'
@@ -3758,8 +3756,8 @@ spec:
                               maxLength: 253
                         shown:
                           type: object
-                          description: What summaries show instead of changes, if those would mislead
-                            or bury the difference. Not part of the digest.
+                          description: What summaries show instead of misleading changes. Not part of
+                            the digest.
                           properties:
                             changes:
                               type: array
@@ -3829,8 +3827,7 @@ spec:
                               description: True if that Job has other dangers of that workload.
                         dangers:
                           type: array
-                          description: The dangerous changes of this step. Absent in older plans. Not
-                            part of the digest.
+                          description: The dangerous changes of this step. Not part of the digest.
                           maxItems: 16384
                           items:
                             type: object
@@ -3857,8 +3854,7 @@ spec:
                             their node. Absent if that is unknown. Not part of the digest.'
                         risk:
                           type: string
-                          description: The risk of this step, in a plan with steps or safeguards. Not
-                            part of the digest.
+                          description: 'In a sequence: the risk of this step. Not part of the digest.'
                           enum:
                           - low
                           - medium
@@ -3866,13 +3862,13 @@ spec:
                           - critical
                         pods:
                           type: integer
-                          description: How many pods of its target the step replaces or removes, in a
-                            plan with steps or safeguards. Not part of the digest.
+                          description: 'In a sequence: how many pods of its target the step replaces or
+                            removes. Not part of the digest.'
                           minimum: 0
                         rollingUpdate:
                           type: boolean
-                          description: True if the step rolls out a Deployment with the strategy RollingUpdate,
-                            in a plan with steps or safeguards. Not part of the digest.
+                          description: 'In a sequence: true for a Deployment''s rolling update. Not part
+                            of the digest.'
                         rollback:
                           type: boolean
                           description: True if a failure of the request runs the undo of this step.
@@ -4216,9 +4212,7 @@ spec:
                           minimum: 1
                         hook:
                           type: string
-                          description: 'For a hook of Helm or Argo CD, and for the deletion of its finished
-                            Job: when it runs, relative to the other objects of its manifest. Not part
-                            of the digest.'
+                          description: 'For a hook and the deletion of its old Job: its place in its manifest.'
                           enum:
                           - Before
                           - Together
@@ -4336,8 +4330,8 @@ spec:
                       - desired
                   presentHealth:
                     type: object
-                    description: 'For a dry run: whether its existing objects and its URLs worked when
-                      it was planned, without its changes. Not part of the digest.'
+                    description: 'For a dry run: whether its existing objects and its URLs work, without
+                      its changes.'
                     properties:
                       health:
                         type: string
@@ -4352,8 +4346,7 @@ spec:
                     - message
                   configMapUsers:
                     type: array
-                    description: 'For a dry run: the workloads whose pods use its ConfigMaps. Not part
-                      of the digest.'
+                    description: 'For a dry run: the workloads whose pods use its ConfigMaps.'
                     maxItems: 32
                     items:
                       type: object
@@ -4369,20 +4362,19 @@ spec:
                           format: date-time
                         mounts:
                           type: array
-                          description: The names of those ConfigMaps that it mounts as folders.
+                          description: Those ConfigMaps that it mounts as folders.
                           maxItems: 32
                           items:
                             type: string
                             maxLength: 253
                         restartable:
                           type: boolean
-                          description: True if it is one of the plan's Deployments, has an unpaused rolling
-                            update, and the executor service account may restart it.
+                          description: True if it is a rolling Deployment of the plan that the executor
+                            may restart.
                         restart:
                           type: string
-                          description: 'Why it needs a restart after the steps. Changed: they change keys
-                            that it reads. Overdue: an earlier request has. Unasked: it mounts changed
-                            keys, but is not restartable.'
+                          description: 'Why it needs a restart: keys that it reads are Changed, or an
+                            earlier change is Overdue. Unasked: it only mounts them, and is not restartable.'
                           enum:
                           - Changed
                           - Overdue
@@ -9120,8 +9112,7 @@ spec:
                                 applied manifest had and this one lacks. Has no effect on Secrets.'
                             replacesHelm:
                               type: boolean
-                              description: With clientSide, also remove the fields of spec and data that
-                                only Helm owns.
+                              description: With clientSide, also remove what only Helm owns.
                             createOnly:
                               type: boolean
                               description: 'Like kubectl create: reject the request if an object exists.'

@@ -1584,8 +1584,7 @@ spec:
                           optionalOldSelf: true
                           rule: oldSelf.hasValue() || (!self.matches('\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'))
                       replacesHelm:
-                        description: With clientSide, also remove the fields of spec
-                          and data that only Helm owns.
+                        description: With clientSide, also remove what only Helm owns.
                         type: boolean
                     required:
                     - manifest
@@ -2747,8 +2746,8 @@ spec:
                                   either.'
                                 rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
                             replacesHelm:
-                              description: With clientSide, also remove the fields
-                                of spec and data that only Helm owns.
+                              description: With clientSide, also remove what only
+                                Helm owns.
                               type: boolean
                           required:
                           - manifest
@@ -4482,14 +4481,13 @@ spec:
                     type: object
                   configMapUsers:
                     description: 'For a dry run: the workloads whose pods use its
-                      ConfigMaps. Not part of the digest.'
+                      ConfigMaps.'
                     items:
                       description: A workload whose pods use a ConfigMap of a dry
                         run.
                       properties:
                         mounts:
-                          description: The names of those ConfigMaps that it mounts
-                            as folders.
+                          description: Those ConfigMaps that it mounts as folders.
                           items:
                             maxLength: 253
                             type: string
@@ -4504,18 +4502,17 @@ spec:
                           format: date-time
                           type: string
                         restart:
-                          description: 'Why it needs a restart after the steps. Changed:
-                            they change keys that it reads. Overdue: an earlier request
-                            has. Unasked: it mounts changed keys, but is not restartable.'
+                          description: 'Why it needs a restart: keys that it reads
+                            are Changed, or an earlier change is Overdue. Unasked:
+                            it only mounts them, and is not restartable.'
                           enum:
                           - Changed
                           - Overdue
                           - Unasked
                           type: string
                         restartable:
-                          description: True if it is one of the plan's Deployments,
-                            has an unpaused rolling update, and the executor service
-                            account may restart it.
+                          description: True if it is a rolling Deployment of the plan
+                            that the executor may restart.
                           type: boolean
                       required:
                       - name
@@ -4630,8 +4627,7 @@ spec:
                     type: string
                   presentHealth:
                     description: 'For a dry run: whether its existing objects and
-                      its URLs worked when it was planned, without its changes. Not
-                      part of the digest.'
+                      its URLs work, without its changes.'
                     properties:
                       health:
                         description: Healthy, Progressing, Failing or Unknown. Accept
@@ -5063,8 +5059,8 @@ spec:
                           maxItems: 64
                           type: array
                         dangers:
-                          description: The dangerous changes of this step. Absent
-                            in older plans. Not part of the digest.
+                          description: The dangerous changes of this step. Not part
+                            of the digest.
                           items:
                             description: A change that raises the risk or needs the
                               attention of approvers.
@@ -5117,9 +5113,8 @@ spec:
                             target. Absent in older plans. Not part of the digest.
                           type: boolean
                         hook:
-                          description: 'For a hook of Helm or Argo CD, and for the
-                            deletion of its finished Job: when it runs, relative to
-                            the other objects of its manifest. Not part of the digest.'
+                          description: 'For a hook and the deletion of its old Job:
+                            its place in its manifest.'
                           enum:
                           - Before
                           - Together
@@ -5600,9 +5595,8 @@ spec:
                           minimum: 1
                           type: integer
                         pods:
-                          description: How many pods of its target the step replaces
-                            or removes, in a plan with steps or safeguards. Not part
-                            of the digest.
+                          description: 'In a sequence: how many pods of its target
+                            the step replaces or removes. Not part of the digest.'
                           minimum: 0
                           type: integer
                         reachesNode:
@@ -5638,8 +5632,8 @@ spec:
                           minimum: 1
                           type: integer
                         risk:
-                          description: The risk of this step, in a plan with steps
-                            or safeguards. Not part of the digest.
+                          description: 'In a sequence: the risk of this step. Not
+                            part of the digest.'
                           enum:
                           - low
                           - medium
@@ -5651,9 +5645,8 @@ spec:
                             of this step.
                           type: boolean
                         rollingUpdate:
-                          description: True if the step rolls out a Deployment with
-                            the strategy RollingUpdate, in a plan with steps or safeguards.
-                            Not part of the digest.
+                          description: 'In a sequence: true for a Deployment''s rolling
+                            update. Not part of the digest.'
                           type: boolean
                         serverWarnings:
                           description: Warnings that the API server returned for the
@@ -5664,9 +5657,8 @@ spec:
                           maxItems: 128
                           type: array
                         shown:
-                          description: What summaries show instead of changes, if
-                            those would mislead or bury the difference. Not part of
-                            the digest.
+                          description: What summaries show instead of misleading changes.
+                            Not part of the digest.
                           properties:
                             again:
                               description: 'Created: it is compared with its deleted
@@ -9464,8 +9456,8 @@ spec:
                                   either.'
                                 rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
                             replacesHelm:
-                              description: With clientSide, also remove the fields
-                                of spec and data that only Helm owns.
+                              description: With clientSide, also remove what only
+                                Helm owns.
                               type: boolean
                           required:
                           - manifest

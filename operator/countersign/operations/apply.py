@@ -89,7 +89,7 @@ class ApplyParameters(Parameters):
     )
     replaces_helm: bool | None = Field(
         default=None,
-        description="With clientSide, also remove the fields of spec and data that only Helm owns.",
+        description="With clientSide, also remove what only Helm owns.",
     )
     create_only: bool | None = Field(
         default=None, description="Like kubectl create: reject the request if an object exists."

@@ -80,10 +80,11 @@ def _lack_of_reverse(plan: Plan) -> Iterator[NoRollback]:
 
 def _against_step(step: PlanStep, draft: Draft, later: Sequence[PlanStep]) -> Obstacle | None:
     """Return why it is not known to be safe to roll back a plan with this step, if so."""
+    is_deletion = step.is_deletion and not step.is_hook_job  # Its next step has the reason.
     applies = {
         Obstacle.PROGRAM: step.runs_program,
         Obstacle.NODE: step.target.kind == "Node",
-        Obstacle.DELETION: step.is_deletion or step.operation.removes_pod,
+        Obstacle.DELETION: is_deletion or step.operation.removes_pod,
         Obstacle.CUSTOM_KIND: is_custom(step),
         Obstacle.STORED_DATA: _changes_image_with_data(draft),
         Obstacle.STOP: _leaves_stopped(step, later),

@@ -11,9 +11,11 @@ from countersign.cluster.interface import Api, JsonObject
 from countersign.cluster.objects import has_condition
 from countersign.errors import ApiError, RejectedError
 from countersign.lifecycle.planning.dry_runs import explained
+from countersign.lifecycle.planning.stamped_requests import StampedRequests
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.hook_phase import HookPhase
 from countersign.operations.model.operation import OPERATIONS, Operation
+from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.workloads import OF_RELEASES
 from countersign.operations.objects.hooks import is_for_installations, phases_of, weight_of
 
@@ -67,6 +69,26 @@ async def deletion_before(request: ApprovalRequest, placed: Placed, api: Api) ->
     return OPERATIONS["DeleteResource"](target=job)
 
 
+async def last_runs(
+    steps: Sequence[PlanStep], earlier: StampedRequests
+) -> dict[tuple[str, str], JsonObject]:
+    """Return the manifests with which hooks have last succeeded, for those whose Jobs are gone.
+
+    They come from the latest request that has written each other object. Raises ``ApiError``.
+    """
+    deleted = {step.target.key for step in steps if step.is_deletion}
+    gone = {step.target.key for step in steps if step.is_hook_job} - deleted
+    latest = [await anext(earlier.on(step.target), None) for step in steps] if gone else []
+    ended = [(request.ended_at, request) for request in latest if request and request.ended_at]
+    return {
+        step.planned.target.key: cast("JsonObject", step.planned.operation.written())
+        for _, request in sorted(ended, key=lambda pair: pair[0])
+        for step in request.steps
+        if step.planned.target.key in gone and step.planned.creates_job
+        if step.state == "Succeeded"
+    }
+
+
 @contextmanager
 def with_advice(placed: Placed) -> Iterator[None]:
     """Say how a hook gets its account and its roles, which an executor usually may not write."""
@@ -77,12 +99,13 @@ def with_advice(placed: Placed) -> Iterator[None]:
         if not (placed.hook and target.kind in _OF_ACCESS and error.reason == "Forbidden"):
             raise
         selected = f'select(.kind == "{target.kind}" and .metadata.name == "{target.name}")'
+        place = f" -n {target.namespace}" if target.namespace else ""
+        command = f"kubectl apply{place} -f <(yq '{selected}' FILE)"
         raise RejectedError(
             error.reason,
             f"The executor may not apply the hook {target.described}. The plugin leaves it out if "
             "the requester can read it and it is unchanged, but Helm may have deleted it. Ask an "
-            f"administrator to run: yq '{selected}' FILE | kubectl apply "
-            f"-n {target.namespace or 'NAMESPACE'} -f -",
+            f"administrator to run: {command}",
         ) from error
 
 

@@ -24,6 +24,7 @@ from countersign.lifecycle.planning.default_rollback import (
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.lifecycle.planning.file_warnings import file_warnings
 from countersign.lifecycle.planning.holds import changed_objects, with_held_fields, with_hold
+from countersign.lifecycle.planning.hooks import last_runs
 from countersign.lifecycle.planning.look_alikes import reject_look_alikes
 from countersign.lifecycle.planning.missing_config_maps import missing_config_maps
 from countersign.lifecycle.planning.missing_services import missing_services
@@ -140,7 +141,7 @@ class Planner:
         risk, reasons = _effective_risk(request, *assessor.assess(builder.assessed))
         steps = _with_owner_steps(waits.added_to(builder.plan_steps(assessor)), cautions)
         steps = _with_limits_of_tests(request, with_held_fields(request, steps, objects))
-        steps = await with_shown_changes(api, steps, drafts)
+        steps = await with_shown_changes(api, steps, drafts, await last_runs(steps, earlier))
         certain_failures = self._why_it_would_fail(
             request, zip(steps, drafts, strict=True), safeguards
         )

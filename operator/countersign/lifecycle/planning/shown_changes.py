@@ -33,7 +33,6 @@ from countersign.operations.model.workloads import WORKLOADS
 from countersign.operations.objects.differences import ABSENT, EMPTIED, LAST_APPLIED, is_same
 from countersign.operations.objects.fields import value_at
 from countersign.operations.objects.hiding import differences
-from countersign.operations.objects.hooks import is_hook
 from countersign.operations.objects.images import repository_of
 from countersign.schema.models import is_our_key
 
@@ -108,9 +107,8 @@ def _like_its_namesake(
     is_new = draft.live is None and not step.is_test
     if not (is_new and isinstance(written, dict) and draft.after) or step.target.kind == "Secret":
         return None
-    is_hook_job = step.operation.one.group_kind == "Job" and is_hook(written)
     if not earlier:
-        if released is None or not is_hook_job:
+        if released is None or not step.is_hook_job:
             return None
         return _if_small(_unless_in(step, changes_since(released, written)), again="Run")
     old, uid = earlier[-1].live, earlier[-1].target.uid
@@ -120,7 +118,7 @@ def _like_its_namesake(
         return None
     changes = _unless_in(step, changes_since(old, draft.after, written))
     # Deleting a Job that is still running stops it, which approvers have to see.
-    if is_hook_job and (has_condition(old, "Complete") or has_condition(old, "Failed")):
+    if step.is_hook_job and (has_condition(old, "Complete") or has_condition(old, "Failed")):
         return _if_small(changes, again="Run")
     return _if_small(changes, again="Created", replaces_uid=uid)
 

@@ -18,18 +18,16 @@ class ConfigMapUser(Model):
     name: str = Field(description="For example, Deployment shop/web.", max_length=400)
     oldest_pod_at: Time = Field(description="When the oldest of those pods was created.")
     mounts: Names | None = Field(
-        default=None, description="The names of those ConfigMaps that it mounts as folders."
+        default=None, description="Those ConfigMaps that it mounts as folders."
     )
     restartable: bool | None = Field(
         default=None,
-        description="True if it is one of the plan's Deployments, has an unpaused rolling update, "
-        "and the executor service account may restart it.",
+        description="True if it is a rolling Deployment of the plan that the executor may restart.",
     )
     restart: RestartReason | None = Field(
         default=None,
-        description="Why it needs a restart after the steps. Changed: they change keys that it "
-        "reads. Overdue: an earlier request has. Unasked: it mounts changed keys, but is not "
-        "restartable.",
+        description="Why it needs a restart: keys that it reads are Changed, or an earlier change "
+        "is Overdue. Unasked: it only mounts them, and is not restartable.",
     )
 
     @property

@@ -136,13 +136,11 @@ class PlanStep(Model):
     )
     shown: ShownChanges | None = Field(
         default=None,
-        description="What summaries show instead of changes, if those would mislead or bury the "
-        "difference. Not part of the digest.",
+        description="What summaries show instead of misleading changes. Not part of the digest.",
     )
     dangers: tuple[Danger, ...] | None = Field(
         default=None,
-        description="The dangerous changes of this step. Absent in older plans. "
-        "Not part of the digest.",
+        description="The dangerous changes of this step. Not part of the digest.",
         json_schema_extra={"maxItems": 16_384},
     )
     reaches_node: bool | None = Field(
@@ -152,19 +150,17 @@ class PlanStep(Model):
     )
     risk: Risk | None = Field(
         default=None,
-        description="The risk of this step, in a plan with steps or safeguards. Not part of the "
-        "digest.",
+        description="In a sequence: the risk of this step. Not part of the digest.",
     )
     pods: int | None = Field(
         default=None,
-        description="How many pods of its target the step replaces or removes, in a plan with "
-        "steps or safeguards. Not part of the digest.",
+        description="In a sequence: how many pods of its target the step replaces or removes. "
+        "Not part of the digest.",
         ge=0,
     )
     rolling_update: bool | None = Field(
         default=None,
-        description="True if the step rolls out a Deployment with the strategy RollingUpdate, in a "
-        "plan with steps or safeguards. Not part of the digest.",
+        description="In a sequence: true for a Deployment's rolling update. Not part of the digest.",
     )
     rollback: bool | None = Field(
         default=None,
@@ -251,8 +247,7 @@ class PlanStep(Model):
     )
     hook: HookPhase | None = Field(
         default=None,
-        description="For a hook of Helm or Argo CD, and for the deletion of its finished Job: when "
-        "it runs, relative to the other objects of its manifest. Not part of the digest.",
+        description="For a hook and the deletion of its old Job: its place in its manifest.",
     )
     removes_password: bool | None = Field(
         default=None,
@@ -481,13 +476,12 @@ class Plan(Model):
     )
     present_health: PresentHealth | None = Field(
         default=None,
-        description="For a dry run: whether its existing objects and its URLs worked when it was "
-        "planned, without its changes. Not part of the digest.",
+        description="For a dry run: whether its existing objects and its URLs work, without its "
+        "changes.",
     )
     config_map_users: tuple[ConfigMapUser, ...] | None = Field(
         default=None,
-        description="For a dry run: the workloads whose pods use its ConfigMaps. Not part of the "
-        "digest.",
+        description="For a dry run: the workloads whose pods use its ConfigMaps.",
         max_length=MAX_NAMES,
     )
     flapping: str | None = Field(

@@ -5,16 +5,11 @@ The steps are those of ``shown_plan``.
 
 from __future__ import annotations
 
-from contextlib import suppress
 from enum import IntEnum, auto
-from functools import lru_cache
 
-from countersign.errors import RejectedError
-from countersign.operations.bases.manifest import read_manifest
 from countersign.operations.impact.dangerous_changes import dangers_of_step
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.risk import Risk
-from countersign.operations.objects.hooks import is_hook
 from countersign.view.changes.fields import SETTING
 from countersign.view.changes.rows import version_marks_of
 from countersign.view.changes.shown import again, only_follows_config_maps
@@ -38,7 +33,7 @@ def role_of(step: PlanStep, plan: Plan) -> Role:
     # Otherwise, an annotation would be enough to keep control of a node out of the title.
     if not created or any(map(_is_critical, created)):
         return Role.CAUSE
-    return Role.HOOK if all(_is_hook(own.operation.manifest) for own in created) else Role.JOB
+    return Role.HOOK if all(own.hook for own in created) else Role.JOB
 
 
 def changes_setting(step: PlanStep) -> bool:
@@ -58,10 +53,3 @@ def _only_restarts(step: PlanStep, plan: Plan) -> bool:
 
 def _is_critical(step: PlanStep) -> bool:
     return any(danger.rule.at_least is Risk.CRITICAL for danger in dangers_of_step(step))
-
-
-@lru_cache(64)
-def _is_hook(manifest: str) -> bool:
-    with suppress(RejectedError):  # An earlier release has accepted it.
-        return bool(manifest) and is_hook(read_manifest(manifest)[0])
-    return False
