@@ -100,7 +100,7 @@ def with_advice(placed: Placed) -> Iterator[None]:
             raise
         selected = f'select(.kind == "{target.kind}" and .metadata.name == "{target.name}")'
         place = f" -n {target.namespace}" if target.namespace else ""
-        command = f"kubectl apply{place} -f <(yq '{selected}' FILE)"
+        command = f"kubectl apply -f <(yq '{selected}' FILE)" + place
         raise RejectedError(
             error.reason,
             f"The executor may not apply the hook {target.described}. The plugin leaves it out if "
