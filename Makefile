@@ -67,6 +67,7 @@ test-chaos: $(SYNCED) ## Test failures of the operator, API server, network and 
 
 test-twin: $(SYNCED) ## Test random repairs, rollbacks, holds and weeks against twins (SEED=1 COUNT=40)
 	@$(RUN)/python -m devcluster build
+	@$(RUN)/python -m devcluster build helm
 	@$(RUN)/pytest tests/twin
 
 test-oldest: export COUNTERSIGN_KUBERNETES := 1.31

@@ -1,0 +1,263 @@
+"""Compares the pipeline's namespace with Helm's after each commit, without any of the product's code.
+
+The pipeline differs from Helm on purpose in these ways:
+
+- A run in which nothing has changed runs no hooks, unless the last one did not complete them.
+- It deletes only after a release has succeeded, only what a file of the same name was the last to
+  have, and no ConfigMap or Job.
+- It restarts the pods that have read a key which has changed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from itertools import pairwise
+
+from tests.support.cluster.team import STAMP, JsonObject, condition
+from tests.support.eventually import is_rolled_out
+from tests.twin.chart_weeks.journal import ORDINARY, WORKLOADS, Entry, History, name_of
+from tests.twin.comparisons import ROLLOUT_COUNTERS, difference_of, without
+from tests.twin.twins import LAST_APPLIED
+
+_BOOKKEEPING = (
+    *(STAMP, LAST_APPLIED, *ROLLOUT_COUNTERS, "kubectl.kubernetes.io/restartedAt"),
+    *("meta.helm.sh/release-name", "meta.helm.sh/release-namespace", "clusterIP", "clusterIPs"),
+)
+_SETTINGS = "ConfigMap/settings"
+_WRITES = "objects are written"
+
+
+@dataclass(frozen=True)
+class Release:
+    """An upgrade by Helm, or a run of the pipeline."""
+
+    objects: list[JsonObject]
+    """As they were rendered, with the hooks."""
+    status: int
+    start: int
+    """The last resource version before it."""
+    history: History
+    file: str = ""
+    log: str = ""
+
+    @property
+    def hooks(self) -> dict[str, JsonObject]:
+        return {name_of(body): body for body in self.objects if body["kind"] == "Job"}
+
+    @property
+    def ordinary(self) -> set[str]:
+        return {name_of(body) for body in self.objects if body["kind"] != "Job"}
+
+    def changes(self, *kinds: str) -> Iterator[tuple[JsonObject | None, Entry]]:
+        return self.history.changes(*kinds, after=self.start)
+
+
+@dataclass
+class Oracle:
+    _last_runs: dict[str, Release] = field(default_factory=dict)
+    """The last run whose file had an object, by the object's name."""
+    _due: set[str] = field(default_factory=set)
+    """The objects that a successful run had to delete."""
+
+    def faults(self, helm: Release, runs: list[Release]) -> list[str]:
+        """Judge the runs of one commit. Call it for each commit in order."""
+        faults = []
+        if (runs[-1].status == 0) != (helm.status == 0):
+            faults.append(f"It exits with {runs[-1].status}, and Helm with {helm.status}.")
+        for run in runs:
+            faults += self._faults_of_hooks(helm, run)
+            faults += _early_or_late_changes(run)
+            self._note(run)
+        faults += self._faults_of_objects(helm, runs)
+        faults += _needless_pods(helm, runs)
+        if runs[-1].status == 0:
+            faults += _outdated_pods(helm, runs[-1].history)
+        return faults
+
+    def _faults_of_hooks(self, helm: Release, run: Release) -> Iterator[str]:
+        both = _written(helm) & _written(run)
+        jobs = {entry.name for _, entry in run.changes("Job")}
+        expected, actual = _course(helm, {*run.hooks, *both}), _course(run, jobs | both)
+        has_run_hooks = set(actual) - {_WRITES}
+        if not self._is_anything_new(helm, run):
+            is_repeated = self._last_run_of(run).file == run.file
+            if has_run_hooks and is_repeated:
+                yield f"{run.file} runs hooks, although nothing has changed: {actual}"
+            # The design does not state whether a part of a file has the same hooks as the whole.
+            if is_repeated or not has_run_hooks:
+                return
+        if actual != expected:
+            yield f"{run.file} has another order than Helm:\n{difference_of(expected, actual)}"
+
+    def _is_anything_new(self, helm: Release, run: Release) -> bool:
+        last = self._last_run_of(run)
+        if last is None or last.status != 0:
+            return True
+        last_hooks = {name: body for name, body in last.hooks.items() if name in run.hooks}
+        has_lost_hook = last.file == run.file and not last.hooks.keys() <= helm.hooks.keys()
+        before = _contents(run.history.objects(*ORDINARY, at=run.start))
+        wanted = _contents(helm.history.objects(*ORDINARY))
+        has_changed = any(before.get(name) != wanted.get(name) for name in run.ordinary)
+        return has_changed or has_lost_hook or last_hooks != run.hooks
+
+    def _last_run_of(self, run: Release) -> Release | None:
+        """Return the last run of the same pipeline, which is one that shares a workload."""
+        workloads = (name for name in run.ordinary if name.startswith(WORKLOADS))
+        earlier = (self._last_runs[name] for name in workloads if name in self._last_runs)
+        return max(earlier, key=lambda each: each.start, default=None)
+
+    def _note(self, run: Release) -> None:
+        self._last_runs |= dict.fromkeys(run.ordinary, run)
+        self._due -= run.ordinary
+        if run.status == 0:
+            had = {name for name, last in self._last_runs.items() if last.file == run.file}
+            self._due |= {name for name in had - run.ordinary if not name.startswith("ConfigMap/")}
+
+    def _faults_of_objects(self, helm: Release, runs: list[Release]) -> Iterator[str]:
+        history = runs[-1].history
+        before = _contents(history.objects(*ORDINARY, at=runs[0].start))
+        staying = {name: body for name, body in before.items() if name not in self._due}
+        expected = staying | _contents(helm.history.objects(*ORDINARY))
+        if difference := difference_of(expected, _contents(history.objects(*ORDINARY))):
+            yield f"The objects are not as Helm leaves them:\n{difference}"
+
+
+# --- The order of hooks and writes ----------------------------------------------------------------
+
+
+def _course(release: Release, names: set[str]) -> list[str]:
+    """Return the starts and ends of these hooks, and where these objects are written among them."""
+    course: list[str] = []
+    for before, entry in release.changes("Job", *ORDINARY):
+        step = _step(release, before, entry) if entry.name in names else None
+        if step and course[-1:] != [step]:
+            course.append(step)
+    return course
+
+
+def _step(release: Release, before: JsonObject | None, entry: Entry) -> str | None:
+    if entry.body["kind"] != "Job":
+        return _WRITES if _is_write(before, entry) else None
+    if before is None:
+        [container] = entry.body["spec"]["template"]["spec"]["containers"]
+        return " ".join((entry.name, "starts", container["image"], *container.get("args", ())))
+    result = _result(entry.body)
+    return f"{entry.name} is {result}" if result != _result(before) else None
+
+
+def _result(job: JsonObject) -> str | None:
+    results = ("Complete", "Failed")
+    return next((r for r in results if condition(job["status"], r).get("status") == "True"), None)
+
+
+def _is_write(before: JsonObject | None, entry: Entry) -> bool:
+    return before is None or _content(before) != _content(entry.body)
+
+
+def _written(release: Release) -> set[str]:
+    changes = release.changes(*ORDINARY)
+    return {entry.name for before, entry in changes if _is_write(before, entry)}
+
+
+def _early_or_late_changes(run: Release) -> Iterator[str]:
+    """Check what a comparison with Helm leaves out: restarts, deletions, and the end of rollouts."""
+    jobs = [entry for before, entry in run.changes("Job") if before is None]
+    failed = (entry for _, entry in run.changes("Job") if _has_failed_in(run, entry))
+    if any("pre-upgrade" in _phases(entry.body) for entry in failed):
+        for before, entry in run.changes(*ORDINARY):
+            if before is None or entry.type == "DELETED" or _stored(before) != _stored(entry.body):
+                yield f"{entry.name} is written, although a pre-upgrade hook has failed."
+    for _, entry in run.changes(*ORDINARY):
+        if entry.type == "DELETED" and any(job.at > entry.at for job in jobs):
+            yield f"{entry.name} is deleted before the last hook has started."
+    written = _written(run)
+    for job in (job for job in jobs if _phases(job.body) == "post-upgrade"):
+        for name, workload in run.history.objects(*WORKLOADS, at=job.at).items():
+            if name in written and not is_rolled_out(workload):
+                yield f"{job.name} starts before the rollout of {name} is complete."
+
+
+def _has_failed_in(run: Release, entry: Entry) -> bool:
+    earlier = run.history.objects("Job", at=run.start).values()
+    is_new = entry.body["metadata"]["uid"] not in {job["metadata"]["uid"] for job in earlier}
+    return is_new and _result(entry.body) == "Failed"
+
+
+def _phases(job: JsonObject) -> str:
+    return job["metadata"]["annotations"]["helm.sh/hook"]
+
+
+# --- Pods -----------------------------------------------------------------------------------------
+
+
+def _needless_pods(helm: Release, runs: list[Release]) -> Iterator[str]:
+    history, start = runs[-1].history, runs[0].start
+    wanted = helm.history.objects(*WORKLOADS)
+    for name, workload in history.objects(*WORKLOADS, at=start).items():
+        for old, new in pairwise(_pods_of(workload, history)):
+            old_template, new_template = (
+                _template(history.objects(*WORKLOADS, at=pod.at).get(name)) for pod in (old, new)
+            )
+            is_updated = old_template != new_template == _template(wanted.get(name))
+            versions = (e for _, e in history.changes("ConfigMap", after=old.at) if e.at < new.at)
+            read = _read_by(old, history, old.at)
+            has_changed_key = any(_read_by(old, history, each.at) != read for each in versions)
+            if new.at > start and not (is_updated or has_changed_key):
+                yield f"{name} gets a new pod without a change to its template or its keys."
+
+
+def _outdated_pods(helm: Release, history: History) -> Iterator[str]:
+    for name, workload in history.objects(*WORKLOADS).items():
+        if name not in helm.ordinary:
+            continue
+        pod = _pods_of(workload, history)[-1]
+        read, present = _read_by(pod, history, pod.at), _read_by(pod, history, history.end)
+        if read != present:
+            yield f"The pod of {name} has read {read}, but the ConfigMap has {present}."
+        if not is_rolled_out(workload):
+            yield f"The rollout of {name} is not complete."
+
+
+def _pods_of(workload: JsonObject, history: History) -> list[Entry]:
+    """Return the creation of each pod that a workload of this name has had."""
+    created = (entry for before, entry in history.changes("Pod") if before is None)
+    name = workload["metadata"]["name"]
+    return [pod for pod in created if pod.body["metadata"]["labels"].get("app") == name]
+
+
+def _read_by(pod: Entry, history: History, at: int) -> dict[str, str | None]:
+    """Return the keys that a pod reads, with their values at a resource version."""
+    spec = pod.body["spec"]
+    sources = (each["valueFrom"] for each in spec["containers"][0]["env"] if "valueFrom" in each)
+    mounts = (each["configMap"] for each in spec.get("volumes", ()) if "configMap" in each)
+    keys = [source["configMapKeyRef"]["key"] for source in sources]
+    keys += [item["key"] for mount in mounts for item in mount["items"]]
+    data = history.objects("ConfigMap", at=at)[_SETTINGS]["data"]
+    return {key: data.get(key) for key in keys}
+
+
+# --- Objects --------------------------------------------------------------------------------------
+
+
+def _stored(live: JsonObject) -> JsonObject:
+    """Return what clients write, as opposed to the API server and controllers."""
+    metadata = {key: live["metadata"].get(key, {}) for key in ("labels", "annotations")}
+    rest = {key: value for key, value in live.items() if key != "status"}
+    return rest | {"metadata": metadata}
+
+
+def _content(live: JsonObject) -> JsonObject:
+    """Return an object without what differs between two namespaces, or shows only a restart."""
+    content = without(_BOOKKEEPING, _stored(live))
+    if live["kind"] in WORKLOADS:
+        content["spec"]["template"]["metadata"].setdefault("annotations", {})
+    return content
+
+
+def _contents(objects: dict[str, JsonObject]) -> dict[str, JsonObject]:
+    return {name: _content(live) for name, live in objects.items()}
+
+
+def _template(workload: JsonObject | None) -> JsonObject | None:
+    return workload and _content(workload)["spec"]["template"]

@@ -1,0 +1,213 @@
+"""Releases each commit of a week twice: with the guide's command, and with `helm upgrade --wait`."""
+
+from __future__ import annotations
+
+import subprocess
+import textwrap
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from pathlib import Path
+
+import yaml
+
+from devcluster import Cluster
+from devcluster.errors import CommandError
+from tests.support.cluster.caller import RejectedError, place
+from tests.support.cluster.pipeline import guide_command
+from tests.support.cluster.plugin import People
+from tests.support.cluster.team import JsonObject, Team, condition
+from tests.support.eventually import eventually
+from tests.support.services.helm import Helm
+from tests.twin.chart_weeks.journal import ORDINARY, WORKLOADS, Journal, name_of
+from tests.twin.chart_weeks.oracle import Oracle, Release
+from tests.twin.chart_weeks.week import EXPIRY, POST, Commit, Week
+
+_CHART = str(Path(__file__).with_name("chart"))
+_SECOND_FILE = ("worker", "report", "ingress")
+"""With the post-upgrade hooks. The first file has the ConfigMap, and the workloads that mount it."""
+
+
+@dataclass
+class Played:
+    """What has happened in a week, and which rules that has broken."""
+
+    story: list[str] = field(default_factory=list)
+    outcomes: list[str] = field(default_factory=list)
+    faults: list[str] = field(default_factory=list)
+
+
+@dataclass
+class Player:
+    team: Team
+    twin: Team
+    journal: Journal
+    folder: Path
+    played: Played = field(default_factory=Played)
+    _oracle: Oracle = field(default_factory=Oracle)
+    _approved: set[tuple[str, str]] = field(default_factory=set)
+    """The name of each approved request, with the digest of its plan."""
+
+    def play(self, week: Week) -> None:
+        self._install(week)
+        for number, commit in enumerate(week.commits):
+            self.played.story.append(f"Commit {number}: {commit}")
+            helm, runs = self._release(commit)
+            faults = self._oracle.faults(helm, runs)
+            if not self._approved:
+                faults.append("The first run after Helm has proposed nothing.")
+            if faults:
+                logs = (f"{run.file}:\n{textwrap.indent(run.log, '  | ')}" for run in runs)
+                self.played.faults.append("\n".join((f"## Commit {number}", *faults, *logs)))
+
+    def _install(self, week: Week) -> None:
+        self._write_values(week.commits[0])
+        with ThreadPoolExecutor() as pool:
+            teams = (self.team, self.twin)
+            for done in pool.map(lambda team: self._helm(team, "install", "--wait"), teams):
+                assert done.returncode == 0, done.stderr
+        if week.has_records:
+            manifest = self._helm(self.team, "template", "--no-hooks").stdout
+            command = ("apply", "set-last-applied", "--create-annotation", "-f", "-")
+            self.team.kubectl(*command, input=manifest)
+
+    def _release(self, commit: Commit) -> tuple[Release, list[Release]]:
+        self._write_values(commit)
+        if EXPIRY in commit.changes:
+            self._delete(self.team, "Job")
+            eventually(lambda: not self.team.every("Job"), what="the Jobs to be gone")
+        rendered = self._helm(self.team, "template", "--is-upgrade")
+        assert rendered.returncode == 0, rendered.stderr
+        objects = [body for body in yaml.load_all(rendered.stdout, yaml.CSafeLoader) if body]
+        runs: list[Release] = []
+        with ThreadPoolExecutor() as pool:
+            upgrade = pool.submit(self._upgrade, commit, objects)
+            for file, text in _files(commit, rendered.stdout).items():
+                runs.append(self._run(file, text))
+                if runs[-1].status:
+                    break
+            return upgrade.result(), runs
+
+    # --- Helm -------------------------------------------------------------------------------------
+
+    def _upgrade(self, commit: Commit, objects: list[JsonObject]) -> Release:
+        start = self.journal.history(self.twin).end
+        done = self._helm(self.twin, "upgrade", "--wait")
+        # Any other result, such as a timeout, would make Helm no oracle.
+        assert bool(done.returncode) == bool(commit.broken_hooks), f"Helm: {done.stderr}"
+        if done.returncode == 0:
+            self._delete_orphans(set(map(name_of, objects)))
+        return Release(objects, done.returncode, start, self.journal.history(self.twin))
+
+    def _delete_orphans(self, rendered: set[str]) -> None:
+        """Helm forgets an object that only a failed upgrade had. The pipeline must not."""
+        history = self.journal.history(self.twin)
+        for name in history.objects(*ORDINARY).keys() - rendered - {"Service/kept"}:
+            self.twin.delete(*name.split("/"))
+            self.played.story.append(f"  Helm has forgotten {name}.")
+
+    def _helm(self, team: Team, verb: str, *options: str) -> subprocess.CompletedProcess[str]:
+        release = ("web", _CHART, "-n", team.namespace, "-f", str(self.folder / "values.yaml"))
+        return Helm(self.folder, team.cluster.env).run(verb, *release, *options, check=False)
+
+    def _write_values(self, commit: Commit) -> None:
+        (self.folder / "values.yaml").write_text(yaml.safe_dump(commit.values))
+
+    # --- The pipeline -----------------------------------------------------------------------------
+
+    def _run(self, file: str, text: str) -> Release:
+        (self.folder / file).write_text(text)
+        start, approved = self.journal.history(self.team).end, len(self._approved)
+        with self._started(file) as process:
+            while process.poll() is None:
+                eventually(
+                    lambda: self._approve() or process.poll() is not None,
+                    what=f"the run of {file} to propose or to end",
+                )
+        status, plans = process.returncode, len(self._approved) - approved
+        outcome = f"{'failed' if status else 'passed'} with {plans} approved plans"
+        self.played.outcomes.append(outcome)
+        self.played.story.append(f"  {file} has {outcome}.")
+        objects = [body for body in yaml.load_all(text, yaml.CSafeLoader) if body]
+        return Release(objects, status, start, self.journal.history(self.team), file, self.log)
+
+    @contextmanager
+    def _started(self, file: str) -> Iterator[subprocess.Popen[bytes]]:
+        command = [file if word == "release/" else word for word in guide_command()]
+        with (
+            (self.folder / "log").open("w") as log,
+            subprocess.Popen(
+                [*command, "--context=agent", "-n", self.team.namespace],
+                cwd=self.folder,
+                env=People(self.team).env,
+                stdin=subprocess.DEVNULL,
+                stdout=log,
+                stderr=log,
+            ) as process,
+        ):
+            try:
+                yield process
+            finally:
+                process.kill()
+
+    @property
+    def log(self) -> str:
+        """The output of the last run."""
+        file = self.folder / "log"
+        return file.read_text() if file.exists() else ""
+
+    def _approve(self) -> bool:
+        """Approve each new plan. Returns whether there was one."""
+        path, fields = place("ApprovalRequest", self.team.namespace), "status.completedOn="
+        items = self.team.by("admin").ask("GET", path, fieldSelector=fields).accepted()["items"]
+        waiting = filter(_awaits_approvers, items)
+        plans = {(item["metadata"]["name"], item["status"]["plan"]["digest"]) for item in waiting}
+        new = plans - self._approved
+        for name, _ in new:
+            self.team.approve(name)
+        self._approved |= new
+        return bool(new)
+
+    # --- The end ----------------------------------------------------------------------------------
+
+    def clean_up(self) -> None:
+        for team in (self.team, self.twin):
+            team.clean_up()
+            self._delete(team, *WORKLOADS, "Job", "CronJob")
+
+    def _delete(self, team: Team, *kinds: str) -> None:
+        for kind in kinds:
+            options = {"propagationPolicy": "Background"}
+            team.by("admin").ask("DELETE", place(kind, team.namespace), options).accepted()
+
+
+def _awaits_approvers(item: JsonObject) -> bool:
+    status = item.get("status", {})
+    is_planned = condition(status, "Planned").get("status") == "True"
+    lacks_approvals = condition(status, "Approved").get("reason") == "SignaturesMissing"
+    return status.get("phase") == "Pending" and is_planned and lacks_approvals
+
+
+def _files(commit: Commit, rendered: str) -> dict[str, str]:
+    """Return the text of each of a commit's files, by name."""
+    if len(commit.files) == 1:
+        return {commit.files[0]: rendered}
+    hooks = commit.values["hooks"]
+    later = {*_SECOND_FILE, *(name for name, hook in hooks.items() if hook["phases"] == POST)}
+    objects = [body for body in yaml.load_all(rendered, yaml.CSafeLoader) if body]
+    first = [body for body in objects if body["metadata"]["name"] not in later]
+    second = [body for body in objects if body["metadata"]["name"] in later]
+    return dict(zip(commit.files, map(yaml.safe_dump_all, (first, second)), strict=True))
+
+
+def play(cluster: Cluster, journal: Journal, parent: Path, week: Week) -> Played:
+    (folder := parent / str(week.seed)).mkdir()
+    player = Player(Team.new(cluster, "all"), Team.new(cluster, None), journal, folder)
+    try:
+        player.play(week)
+    except (AssertionError, CommandError, RejectedError) as error:
+        player.played.faults.append(f"The week did not finish: {error}\n{player.log}")
+    finally:
+        player.clean_up()
+    return player.played
