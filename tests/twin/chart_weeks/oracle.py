@@ -2,7 +2,8 @@
 
 The pipeline differs from Helm on purpose in these ways:
 
-- A run in which nothing has changed runs no hooks, unless the last one did not complete them.
+- A run whose objects and hooks are unchanged runs no hooks, unless the last one has failed. That
+  includes a commit that only turns off a part, because the deletion is a request of its own.
 - It deletes only after a release has succeeded, only what a file of the same name was the last to
   have, and no ConfigMap or Job.
 - It restarts the pods that have read a key which has changed.
@@ -79,27 +80,19 @@ class Oracle:
         both = _written(helm) & _written(run)
         jobs = {entry.name for _, entry in run.changes("Job")}
         expected, actual = _course(helm, {*run.hooks, *both}), _course(run, jobs | both)
-        has_run_hooks = set(actual) - {_WRITES}
-        if not self._is_anything_new(helm, run):
-            is_repeated = self._last_run_of(run).file == run.file
-            if has_run_hooks and is_repeated:
-                yield f"{run.file} runs hooks, although nothing has changed: {actual}"
-            # The design does not state whether a part of a file has the same hooks as the whole.
-            if is_repeated or not has_run_hooks:
-                return
-        if actual != expected:
-            yield f"{run.file} has another order than Helm:\n{difference_of(expected, actual)}"
+        if self._needs_hooks(helm, run):
+            if difference := difference_of(expected, actual):
+                yield f"{run.file} has another order than Helm:\n{difference}"
+        elif set(actual) - {_WRITES}:
+            yield f"{run.file} runs hooks, although nothing has changed: {actual}"
 
-    def _is_anything_new(self, helm: Release, run: Release) -> bool:
+    def _needs_hooks(self, helm: Release, run: Release) -> bool:
         last = self._last_run_of(run)
-        if last is None or last.status != 0:
+        if last is None or last.status != 0 or last.hooks != run.hooks:
             return True
-        last_hooks = {name: body for name, body in last.hooks.items() if name in run.hooks}
-        has_lost_hook = last.file == run.file and not last.hooks.keys() <= helm.hooks.keys()
         before = _contents(run.history.objects(*ORDINARY, at=run.start))
         wanted = _contents(helm.history.objects(*ORDINARY))
-        has_changed = any(before.get(name) != wanted.get(name) for name in run.ordinary)
-        return has_changed or has_lost_hook or last_hooks != run.hooks
+        return any(before.get(name) != wanted.get(name) for name in run.ordinary)
 
     def _last_run_of(self, run: Release) -> Release | None:
         """Return the last run of the same pipeline, which is one that shares a workload."""
