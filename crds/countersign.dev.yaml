@@ -3867,8 +3867,7 @@ spec:
                           minimum: 0
                         rollingUpdate:
                           type: boolean
-                          description: 'In a sequence: true for a Deployment''s rolling update. Not part
-                            of the digest.'
+                          description: 'In a sequence: true for a rolling update. Not part of the digest.'
                         rollback:
                           type: boolean
                           description: True if a failure of the request runs the undo of this step.

@@ -126,6 +126,34 @@ KEYS = (
     ),
     Key(
         Section.ANNOTATIONS,
+        "run-files",
+        used_on="ApprovalRequest",
+        set_by="`kubectl countersign propose --if-changed`",
+        example="sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08",
+        description="A digest of the `-f` and `-k` arguments of a run. Only a run with the same "
+        "ones [deletes](../guides/pipelines.md#what-a-run-deletes) what the request has had.",
+    ),
+    Key(
+        Section.ANNOTATIONS,
+        "run-restarts",
+        used_on="ApprovalRequest",
+        set_by="`kubectl countersign propose --if-changed`",
+        example="Deployment shop/web",
+        description="The workloads whose [restarts](../guides/pipelines.md#restarts) a run has "
+        "added. A new plan leaves out those that are no longer needed.",
+    ),
+    Key(
+        Section.ANNOTATIONS,
+        "run-leaves",
+        used_on="ApprovalRequest",
+        set_by="`kubectl countersign propose --if-changed`",
+        example="Deployment shop/worker",
+        description="The workloads that a run does not restart, because it then proposes their "
+        "deletion. They make the request's health unknown, so the run judges the health by its "
+        "last dry run alone.",
+    ),
+    Key(
+        Section.ANNOTATIONS,
         "granted-operations",
         used_on="the RoleBinding `countersign-can-objects`",
         set_by="`kubectl countersign setup` and `revoke`",

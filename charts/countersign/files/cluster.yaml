@@ -5645,8 +5645,8 @@ spec:
                             of this step.
                           type: boolean
                         rollingUpdate:
-                          description: 'In a sequence: true for a Deployment''s rolling
-                            update. Not part of the digest.'
+                          description: 'In a sequence: true for a rolling update.
+                            Not part of the digest.'
                           type: boolean
                         serverWarnings:
                           description: Warnings that the API server returned for the

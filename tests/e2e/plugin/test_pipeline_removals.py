@@ -76,6 +76,19 @@ def test_a_deletion_needs_an_approver_and_is_proposed_until_one_answers(team, tm
     ) == (True, True)
 
 
+def test_a_workload_that_goes_with_its_key_is_not_restarted_first(team, tmp_path):
+    web, worker = workload("Deployment"), workload("StatefulSet", "worker")
+    reference = {"configMapKeyRef": {"name": "settings", "key": "QUEUE"}}
+    [container] = worker["spec"]["template"]["spec"]["containers"]
+    container["env"] = [{"name": "QUEUE", "valueFrom": reference}]
+    assert run_pipeline(team, tmp_path, config_map(QUEUE="a", B="b"), web, worker).status == 0
+    (tmp_path / "release/StatefulSet.json").unlink()
+    said = run_pipeline(team, tmp_path, config_map(B="b"))
+    assert (said.status, "Added" in said.err) == (0, False), said
+    assert team.find("StatefulSet", "worker") is None
+    assert run_pipeline(team, tmp_path, approves=False).status == 0
+
+
 @pytest.mark.usefixtures("without_cron_job")
 def test_a_denied_deletion_is_green_and_remembered(team, tmp_path):
     def deny(name):
@@ -94,7 +107,7 @@ def test_a_denied_deletion_is_green_and_remembered(team, tmp_path):
 def test_a_run_that_has_the_object_again_cancels_its_deletion(team, tmp_path):
     with started_pipeline(team, tmp_path):
         [name] = eventually(lambda: approvable(team), what="the deletion")
-        team.when(name, lambda status: "approvers" in status, "to wait for approvers")
+        team.when(name, lambda status: "missingSignatures" in status, "to wait for approvers")
     said = run_pipeline(team, tmp_path, cron_job(), approves=False)
     assert (said.status, team.ended(name)["phase"]) == (0, "Cancelled"), said
 

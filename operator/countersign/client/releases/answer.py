@@ -6,7 +6,7 @@ first run and its retry are judged alike.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import dropwhile
 
@@ -17,12 +17,13 @@ from countersign.api.step_states import Step
 from countersign.client.goal import Goal
 from countersign.client.releases.restarts import Restarts, restarted_by
 from countersign.client.releases.runs import (
-    STARTED,
     Key,
     Run,
     changed_objects,
     content_of,
+    goal_for,
     is_cleanup,
+    is_first_dry_run,
     is_recent,
     objects_of,
     releases_of,
@@ -51,6 +52,8 @@ class Situation:
     others: Sequence[ApprovalRequest] = ()
     own: Sequence[ApprovalRequest] = ()
     follows_helm: bool = False
+    to_delete: Collection[str] = ()
+    """The workloads whose deletion the run will propose, as far as they need a restart."""
 
 
 @dataclass(frozen=True)
@@ -231,14 +234,14 @@ def _supersedes(run: Run, request: ApprovalRequest) -> bool:
 
 def _about_objects(situation: Situation) -> Answer | None:
     plan, own = situation.plan, situation.own
-    restarts = Restarts.of(plan)
+    restarts = Restarts.of(plan, situation.to_delete)
     if own:
         if changed := tuple(_changed_since(situation)):
             return ChangedSince(changed)
         restarted = {name for request in own for name in restarted_by(request)}
         if in_vain := tuple(name for name in restarts.overdue if name in restarted):
             return NotRestarted(in_vain)
-        restarts = Restarts(overdue=restarts.overdue)
+        restarts = Restarts(overdue=restarts.overdue, leaving=restarts.leaving)
     if not (restarts.added or (not own and has_news(situation))):
         return None
     return outdated(situation) or Propose(restarts)
@@ -277,9 +280,9 @@ def _is_of_newer_run(run: Run, request: ApprovalRequest) -> bool:
 
 
 def _has_whole_content(request: ApprovalRequest) -> bool:
-    """Whether it is the first dry run or the release of its run. Others can have only a part."""
+    """Whether it is the first dry run or the release of its run."""
     if request.spec.dry_run:
-        return not (request.metadata.annotations or {}).get(STARTED)
+        return is_first_dry_run(request)
     return bool(content_of(request)) and not is_cleanup(request)
 
 
@@ -318,7 +321,7 @@ def _about_health(situation: Situation) -> Answer:
         return Pass()
     results = (_bad_result_on(key, situation, goal) for key in situation.run.content)
     request = next(filter(None, results), None)
-    left = Restarts.of(situation.plan).left
+    left = Restarts.of(situation.plan, situation.to_delete).left
     if left and goal is Goal.HEALTHY and (request is None or request.phase is Phase.SUCCEEDED):
         return MaybeUnread(left)
     if request is not None:
@@ -337,7 +340,8 @@ def _bad_result_on(key: Key, situation: Situation, goal: Goal) -> ApprovalReques
         executed, key=lambda each: each.ended_at or plan.planned_at, reverse=True
     ):
         is_overwritten = change_state_of(request) not in (ChangeState.APPLIED, ChangeState.NONE)
-        if has_reached(request, goal) or (request.phase is Phase.SUCCEEDED and is_overwritten):
+        is_good = has_reached(request, goal_for(request, goal))
+        if is_good or (request.phase is Phase.SUCCEEDED and is_overwritten):
             return None
         if steps := [step for step in request.steps if _has_left(request, step, key)]:
             # No one follows up on a failure, so only the files show that others have replaced it.

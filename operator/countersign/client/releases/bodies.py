@@ -11,7 +11,7 @@ from countersign.api.approval_request_spec import DESCRIPTION_LIMIT, MAX_REQUEST
 from countersign.client.errors import ClientError
 from countersign.client.proposing.manifests import ManifestFile, combined
 from countersign.client.releases.restarts import Restarts
-from countersign.client.releases.runs import FILES, STARTED, Run
+from countersign.client.releases.runs import FILES, LEAVING, STARTED, Run
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import built_in
 from countersign.cluster.objects import part
@@ -77,6 +77,8 @@ def only_files(body: JsonObject, own: Iterable[ApprovalRequest] = ()) -> JsonObj
 def with_restarts(body: JsonObject, restarts: Restarts) -> JsonObject:
     """Return a copy that ends with the restarts. Raises ``ClientError`` if they do not fit."""
     copy = deepcopy(body)
+    if restarts.leaving:
+        _annotate(copy, {LEAVING: ",".join(restarts.leaving)})
     if not (commands := restart_commands(restarts.added)):
         return copy
     spec, steps = copy["spec"], _take_steps(copy)

@@ -16,7 +16,7 @@ from countersign.api.outcome import ChangeState
 from countersign.api.phase import Phase
 from countersign.client.api import Client
 from countersign.client.releases.other_requests import requests_on
-from countersign.client.releases.runs import Key, Run, is_cleanup, releases_of
+from countersign.client.releases.runs import Key, Run, is_cleanup, is_first_dry_run, releases_of
 from countersign.client.targets import live_objects
 from countersign.client.transport.gather import gather
 from countersign.cluster.interface import JsonObject
@@ -159,7 +159,7 @@ def _unless_taken(leftover: Leftover, run: Run, requests: Iterable[ApprovalReque
         if is_own or is_earlier or request.spec.undoes:
             continue
         is_alive = request.progress is not None or not request.phase.terminal
-        counts = other is not None if request.spec.dry_run else is_alive
+        counts = is_first_dry_run(request) if request.spec.dry_run else is_alive
         has_it = any(
             s.planned.target.key == key and s.planned.operation.manifest for s in request.steps
         )

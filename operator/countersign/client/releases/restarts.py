@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import dataclass
 
 from countersign.api.approval_request import ApprovalRequest
@@ -19,14 +20,18 @@ class Restarts:
     """To restart, because an earlier request has changed those and did not replace the pods."""
     left: tuple[str, ...] = ()
     """Not to restart unasked, like a database that mounts a changed ConfigMap as a folder."""
+    leaving: tuple[str, ...] = ()
+    """Not to restart, because the run will delete them. Their keys may be gone too."""
 
     @classmethod
-    def of(cls, plan: Plan) -> Restarts:
-        def named(reason: RestartReason) -> tuple[str, ...]:
-            users = plan.config_map_users or ()
-            return tuple(sorted(user.name for user in users if user.restart == reason))
+    def of(cls, plan: Plan, to_delete: Collection[str] = ()) -> Restarts:
+        needs = {user.name: user.restart for user in plan.config_map_users or () if user.restart}
+        leaving = {name for name in needs if name in to_delete}
 
-        return cls(named("Changed"), named("Overdue"), named("Unasked"))
+        def named(reason: RestartReason) -> tuple[str, ...]:
+            return tuple(sorted(name for name in needs.keys() - leaving if needs[name] == reason))
+
+        return cls(named("Changed"), named("Overdue"), named("Unasked"), tuple(sorted(leaving)))
 
     @property
     def added(self) -> tuple[str, ...]:

@@ -12,6 +12,7 @@ from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.client.goal import Goal
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.workloads import OF_RELEASES
 from countersign.schema.models import format_time
@@ -23,6 +24,8 @@ RELEASES = f"{GROUP}/run-releases"
 """The annotation that lists ``subjects_of`` the run, so that a list of only metadata has them."""
 FILES = f"{GROUP}/run-files"
 """The annotation with a digest of the run's ``-f`` and ``-k`` arguments, if it has any."""
+LEAVING = f"{GROUP}/run-leaves"
+"""The annotation with the workloads that keep old settings, because the run then deletes them."""
 RECENT = timedelta(hours=1)
 """For so long, what a request has left unproven counts. It has seen more than a dry run can."""
 
@@ -92,6 +95,21 @@ class Run:
 
 def files_of(request: ApprovalRequest) -> str | None:
     return (request.metadata.annotations or {}).get(FILES)
+
+
+def goal_for(request: ApprovalRequest, goal: Goal) -> Goal:
+    """Return what a run needs of a request.
+
+    A workload that it leaves with old settings makes its health unknown. So it only has to succeed,
+    and the next dry run judges the health of the files.
+    """
+    is_excused = goal is Goal.HEALTHY and LEAVING in (request.metadata.annotations or {})
+    return Goal.END if is_excused else goal
+
+
+def is_first_dry_run(request: ApprovalRequest) -> bool:
+    """Whether it begins a run. Later dry runs can have only a part of the files."""
+    return (request.metadata.annotations or {}).get(STARTED) == ""
 
 
 def is_cleanup(request: ApprovalRequest) -> bool:

@@ -16,6 +16,7 @@ from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.hook_phase import HookPhase
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.model.workloads import OF_RELEASES
 from countersign.operations.objects.hooks import is_for_installations, phases_of, weight_of
 
@@ -39,11 +40,14 @@ async def in_order(request: ApprovalRequest, apply: Operation, api: Api) -> list
     ranked = []
     for part, manifest in zip(parts, manifests, strict=True):
         phases = phases_of(manifest, is_installation=is_installation)
-        _check_supported(part, phases)
-        hook = next(iter(phases), None)
+        if phases and part.one.group_kind == "Pod":
+            message = f"The hook {part.one.described} cannot be awaited. Make it a Job."
+            raise RejectedError("Unsupported", message)
         # Helm orders by weight, then by name, and then by kind, with a Job after what it needs.
-        order = (weight_of(manifest), part.one.name, part.one.kind == "Job") if hook else ()
-        ranked.append(((_PLACES.index(hook), *order), Placed(part, hook)))
+        is_job = part.one.group_kind == "Job"
+        order = (weight_of(manifest), part.one.name, is_job) if phases else ()
+        places: Sequence[HookPhase | None] = phases if is_job else phases[:1]
+        ranked += [((_PLACES.index(at), *order), Placed(part, at)) for at in places or [None]]
     return [placed for _, placed in sorted(ranked, key=lambda pair: pair[0])]
 
 
@@ -58,9 +62,9 @@ async def deletion_before(request: ApprovalRequest, placed: Placed, api: Api) ->
         return None
     if (live := await _live(request, placed.operation, api)) is None:
         return None
-    if not (
-        request.spec.dry_run or has_condition(live, "Complete") or has_condition(live, "Failed")
-    ):
+    has_ended = has_condition(live, "Complete") or has_condition(live, "Failed")
+    is_awaited = live["metadata"]["uid"] == FUTURE_UID  # An earlier phase runs it.
+    if not (has_ended or is_awaited or request.spec.dry_run):
         raise RejectedError(
             "Conflict",
             f"The hook {job.described} is still running, so it is not replaced. Propose this again "
@@ -107,19 +111,6 @@ def with_advice(placed: Placed) -> Iterator[None]:
             "the requester can read it and it is unchanged, but Helm may have deleted it. Ask an "
             f"administrator to run: {command}",
         ) from error
-
-
-def _check_supported(part: Operation, phases: Sequence[HookPhase]) -> None:
-    target = part.one
-    if phases and target.group_kind == "Pod":
-        message = f"The hook {target.described} cannot be awaited. Make it a Job."
-        raise RejectedError("Unsupported", message)
-    if phases[1:] and target.group_kind == "Job":
-        raise RejectedError(
-            "Unsupported",
-            f"The hook {target.described} would run twice in one release. Give each of its phases "
-            "a Job with another name.",
-        )
 
 
 async def _are_workloads_new(

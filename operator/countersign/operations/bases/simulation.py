@@ -239,7 +239,8 @@ class Simulation:
         except ApiError as error:
             if not (error.conflict and own in self._earlier and own in self._read):
                 raise
-        if path.api_version == "apps/v1":  # The defaults of workloads do not depend on their names.
+        # The defaults of workloads do not depend on their names, apart from the labels of a Job.
+        if path.api_version == "apps/v1" or path.plural == "jobs":
             renamed = merge_patched(body, {"metadata": {"name": None, "generateName": "dry-run-"}})
             with suppress(ApiError):  # An admission policy can require certain names.
                 result = await self._api.create(path, renamed, dry_run=True)
@@ -266,7 +267,8 @@ class Simulation:
             if not error.not_found:
                 raise
         self._deleted.pop(path, None)
-        self._current[path] = _Simulated(None, None, "an earlier step deletes the object")
+        why = "an earlier step deletes the object" if created["metadata"].get("finalizers") else ""
+        self._current[path] = _Simulated(None, None, why)
         return created
 
     def _record_deletion(self, path: ObjectPath) -> None:

@@ -160,7 +160,7 @@ class PlanStep(Model):
     )
     rolling_update: bool | None = Field(
         default=None,
-        description="In a sequence: true for a Deployment's rolling update. Not part of the digest.",
+        description="In a sequence: true for a rolling update. Not part of the digest.",
     )
     rollback: bool | None = Field(
         default=None,

@@ -113,13 +113,19 @@ async def test_a_hook_that_reads_a_later_change_is_warned_of_and_still_runs_firs
     assert len(warnings(harness)) == count
 
 
-@pytest.mark.parametrize(
-    ("hook", "advice"),
-    [
-        (job("both", {HELM: "pre-upgrade,post-upgrade"}), "a Job with another name"),
-        (job("pod", {HELM: "pre-upgrade"}) | {"apiVersion": "v1", "kind": "Pod"}, "Make it a Job"),
-    ],
-)
-async def test_a_hook_that_cannot_run_as_with_helm_is_rejected(hook, advice):
+@pytest.mark.parametrize("has_run", [False, True])
+async def test_a_job_with_two_phases_runs_twice(has_run):
+    hook = job("both", {HELM: "post-upgrade,pre-upgrade"})
+    harness = await planned(web(), hook, existing=[ended(hook)] * has_run)
+    assert outline(harness)[has_run:] == [
+        ("Apply", "both", "Before", None),
+        ("Apply", "web", None, None),
+        ("DeleteResource", "both", "After", None),
+        ("Apply", "both", "After", None),
+    ]
+
+
+async def test_a_hook_that_is_a_pod_is_rejected():
+    hook = job("pod", {HELM: "pre-upgrade"}) | {"apiVersion": "v1", "kind": "Pod"}
     harness = await planned(web(), hook)
-    assert (harness.phase, advice in harness.message) == ("Failed", True), harness.message
+    assert (harness.phase, "Make it a Job" in harness.message) == ("Failed", True), harness.message

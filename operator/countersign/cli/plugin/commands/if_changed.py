@@ -40,7 +40,9 @@ from countersign.client.releases.answer import (
     outdated,
 )
 from countersign.client.releases.helm_release import objects_of_helm
-from countersign.client.releases.runs import Run, releases_of
+from countersign.client.releases.leftovers import Leftover
+from countersign.client.releases.runs import Run, goal_for, releases_of
+from countersign.client.transport.decoding import read
 from countersign.client.waiting import patiently
 from countersign.cluster.interface import JsonObject
 from countersign.operations.model.plan import Plan
@@ -98,6 +100,10 @@ class IfChanged:
             if self._reported is not None and self.output.for_programs:
                 await write_latest(self.client, self._reported, self.screen, self.output)
 
+    def goal_of(self, item: JsonObject) -> Goal:
+        """Return how far one of the run's requests has to come."""
+        return goal_for(read(item), self.until.goal)
+
     async def confirm(self, request: ApprovalRequest) -> None:
         """Check the release again, after the request for ``body`` has reached the goal."""
         if await self._goes_on_after(request):
@@ -106,11 +112,7 @@ class IfChanged:
 
     async def _settle_leftovers(self) -> None:
         """Delete or name what the files lack. Old pods need it until the release is in place."""
-        left_out = [*map(short_name, self.proposed.hooks), *self.unchanged]
-        namespace, others = self._dry_run.metadata.namespace, self._latest.others
-        lacking = leftovers.lacking(self._run, others, self._of_helm)
-        look = partial(leftovers.in_cluster, self.client, self._run, namespace, lacking, left_out)
-        found = await patiently(look)
+        found = await patiently(partial(self._leftovers, self._latest.others))
         doomed = [] if self._is_under_way else [own for own in found if own.is_to_delete]
         self._log.leftovers(own for own in found if own not in doomed)
         if not doomed:
@@ -121,6 +123,12 @@ class IfChanged:
         if item := await cleanup.propose(self._given, doomed):
             self._reported = self._reported if self._own else item
             await cleanup.follow(item, doomed)
+
+    async def _leftovers(self, others: Sequence[ApprovalRequest]) -> list[Leftover]:
+        left_out = [*map(short_name, self.proposed.hooks), *self.unchanged]
+        lacking = leftovers.lacking(self._run, others, self._of_helm)
+        namespace = self._dry_run.metadata.namespace
+        return await leftovers.in_cluster(self.client, self._run, namespace, lacking, left_out)
 
     async def _begin(self) -> None:
         body = bodies.as_dry_run(bodies.marked(self._given, None))
@@ -177,7 +185,11 @@ class IfChanged:
         if not self._own:
             is_first = not releases_of(run, others)
             self._of_helm = await objects_of_helm(client, run, self._plan) if is_first else ()
-        self._latest = Situation(run, self._plan, goal, others, self._own, bool(self._of_helm))
+        may_restart = any(user.restart for user in self._plan.config_map_users or ())
+        found = await self._leftovers(others) if may_restart else []
+        to_delete = {own.target.described for own in found if own.is_to_delete}
+        follows_helm = bool(self._of_helm)
+        self._latest = Situation(run, self._plan, goal, others, self._own, follows_helm, to_delete)
         return self._latest
 
     async def _cancel(self, requests: Sequence[ApprovalRequest]) -> None:
@@ -199,8 +211,9 @@ class IfChanged:
         if not until.wait:
             self._is_under_way = True
             return False
+        goal = self.goal_of(item)
         ended = await wait_for(
-            self.client, item, until.goal, until.seconds, self.screen, _QUIET, shown_plans=set()
+            self.client, item, goal, until.seconds, self.screen, _QUIET, shown_plans=set()
         )
         if not self.output.for_programs:
             print_result(self.screen, ended)

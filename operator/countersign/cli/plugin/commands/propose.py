@@ -126,7 +126,8 @@ async def propose(
         if not repair:
             await repairs.warn_of_missing_incident(client, screen, proposal.item)
         if will_wait:
-            ended = await _wait_and_show(client, proposal.item, until, screen, output)
+            needed = replace(until, goal=run.goal_of(proposal.item)) if run else until
+            ended = await _wait_and_show(client, proposal.item, needed, screen, output)
             if run is not None:
                 await run.confirm(ended)
         elif not output.for_programs:
