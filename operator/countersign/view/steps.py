@@ -170,7 +170,7 @@ def _note(step: Step, *, has_failed: bool, has_own_verdict: bool) -> Phrase | No
     """Return a note on a step's state, such as ``still applied``; None if that is implied."""
     entry = step.forward
     has_ended = step.state in ("Succeeded", "Failed", "RollbackFailed")
-    if entry is None or not has_ended or step.planned.is_test:
+    if entry is None or not has_ended or step.planned.is_test or step.planned.clears_hook:
         return None
     if step.applied is None:
         is_overwritten = entry.overwritten or step.overwritten

@@ -110,6 +110,16 @@ async def test_the_other_half_of_a_split_file_is_not_deleted(tag):
 
 
 @in_virtual_time
+async def test_only_the_latest_dry_run_of_other_files_keeps_an_object():
+    shop, files = Releases(FIRST), Files(web="2", worker=None, setting=None)
+    await shop.release(Files(web="2"))
+    await shop.start_run(Files(web=None), arguments=["-f part-2"])
+    await asyncio.sleep(5)
+    await shop.start_run(Files(web=None, worker=None), arguments=["-f part-2"])
+    assert await fates(shop, files) == {"worker": "deleted", "settings": "taken"}
+
+
+@in_virtual_time
 async def test_a_deletion_is_proposed_until_it_has_succeeded():
     shop = Releases(FIRST)
     await shop.release(Files(web="2"))

@@ -59,7 +59,7 @@ def undo_operations(request: ApprovalRequest) -> tuple[Operation, ...]:
 
 def caveats(request: ApprovalRequest) -> str:
     """Sentences about what the undo repeats or leaves out; empty if there is nothing to add."""
-    summaries = "; ".join(step.summary for step in _without_undo(request))
+    summaries = "; ".join(step.bare_summary for step in _without_undo(request))
     repeats = (
         "" if request.left_to_undo else f"It was already undone by {', '.join(request.undone_by)}."
     )
@@ -73,7 +73,7 @@ def _without_undo(request: ApprovalRequest) -> list[PlanStep]:
     if (plan := request.status.plan) is None:
         return []
     outlook = undo_outlook(plan, [step.index for step in request.changed_steps])
-    return [plan.steps[index] for index in outlook.lasting]
+    return [plan.steps[index] for index in outlook.lasting if not plan.steps[index].clears_hook]
 
 
 def _nothing_to_undo(request: ApprovalRequest) -> str:

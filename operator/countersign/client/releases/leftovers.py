@@ -16,7 +16,14 @@ from countersign.api.outcome import ChangeState
 from countersign.api.phase import Phase
 from countersign.client.api import Client
 from countersign.client.releases.other_requests import requests_on
-from countersign.client.releases.runs import Key, Run, is_cleanup, is_first_dry_run, releases_of
+from countersign.client.releases.runs import (
+    Key,
+    Run,
+    files_of,
+    is_cleanup,
+    is_first_dry_run,
+    releases_of,
+)
 from countersign.client.targets import live_objects
 from countersign.client.transport.gather import gather
 from countersign.cluster.interface import JsonObject
@@ -127,8 +134,18 @@ async def in_cluster(
     judged = [own for pair in zip(lacked, found, strict=True) if (own := _as_found(*pair))]
     if not judged:
         return []
-    later = await requests_on(client, namespace, (own.target for own in judged))
+    later = _without_old_dry_runs(
+        await requests_on(client, namespace, (own.target for own in judged))
+    )
     return [_unless_taken(own, run, later) for own in judged]
+
+
+def _without_old_dry_runs(requests: Sequence[ApprovalRequest]) -> list[ApprovalRequest]:
+    """Of the dry runs of some files, keep the one that shows what they have now."""
+    by_age = sorted(requests, key=lambda own: own.ended_at or own.metadata.creation_timestamp)
+    firsts = (own for own in by_age if own.spec.dry_run and is_first_dry_run(own))
+    latest = {(own.spec.requested_by, files_of(own) or own.key): own for own in firsts}
+    return [*(own for own in requests if not own.spec.dry_run), *latest.values()]
 
 
 def _as_found(leftover: Leftover, live: JsonObject | None) -> Leftover | None:
@@ -159,10 +176,9 @@ def _unless_taken(leftover: Leftover, run: Run, requests: Iterable[ApprovalReque
         if is_own or is_earlier or request.spec.undoes:
             continue
         is_alive = request.progress is not None or not request.phase.terminal
-        counts = is_first_dry_run(request) if request.spec.dry_run else is_alive
         has_it = any(
             s.planned.target.key == key and s.planned.operation.manifest for s in request.steps
         )
-        if counts and has_it:
+        if has_it and (request.spec.dry_run or is_alive):
             return replace(leftover, is_to_delete=False, taken_by=request.key)
     return leftover

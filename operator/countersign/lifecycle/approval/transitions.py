@@ -110,7 +110,8 @@ def planned(
     targets = zip(assessment.facts.targets, plan.steps, strict=True)
     warning = plan.setback and plan.setback.summary
     if warning is None:
-        warning = flapping([target for target, step in targets if step.changes], past, now)
+        changed = [target for target, step in targets if step.changes and not step.hook]
+        warning = flapping(changed, past, now)
         plan = plan.model_copy(update={"flapping": warning})
     summary = f"{plan.summary}. {warning}" if warning else plan.summary
     reason = "Planned" if plan.changes_anything else NO_CHANGE

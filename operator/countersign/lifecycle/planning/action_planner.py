@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Cluster
@@ -15,6 +15,7 @@ from countersign.lifecycle.planning.needed_restarts import NeededRestarts
 from countersign.lifecycle.planning.plan_builder import PlanBuilder
 from countersign.lifecycle.planning.target_lookup import look_up
 from countersign.lifecycle.planning.waits import WaitPlanner
+from countersign.operations.model.hook_phase import HookPhase
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.wait import Wait, awaited
 from countersign.parsing.runbook import ReadOnly
@@ -32,23 +33,31 @@ class ActionPlanner:
     builder: PlanBuilder
     waits: WaitPlanner
     restarts: NeededRestarts
+    _last_hooks: list[tuple[int, hooks.Placed]] = field(default_factory=list)
+    """The hooks that follow a manifest and are not added yet, with the number of its action."""
 
     async def add_all(self, wanted: Iterator[Wanted]) -> None:
         """Add each command of the request to the plan: as a step, a check, or a note."""
         request, builder, waits = self.request, self.builder, self.waits
         for action in parse_actions(request):
+            meaning = action.meaning
+            # A smoke test has to meet the pods that read the new settings.
+            if not (isinstance(meaning, Operation) and self.restarts.is_added(meaning)):
+                await self._add_last_hooks()
             first = len(builder.drafts)
             with in_action(request, action.entry + 1):
-                if isinstance(action.meaning, ReadOnly):
-                    waits.notes.append(action.meaning.note)
-                elif isinstance(action.meaning, Wait):
-                    await waits.add(action.meaning.in_namespace(request.metadata.namespace), action)
+                if isinstance(meaning, ReadOnly):
+                    waits.notes.append(meaning.note)
+                elif isinstance(meaning, Wait):
+                    await waits.add(meaning.in_namespace(request.metadata.namespace), action)
                 elif action.ignores_missing:
                     await self._add_if_found(*next(wanted))
                 else:
-                    await self._add(*next(wanted))
+                    later = await self._add(*next(wanted))
+                    self._last_hooks.extend((action.entry + 1, placed) for placed in later)
                 if seconds := action.own_timeout:
                     waits.own_timeouts |= dict.fromkeys(range(first, len(builder.drafts)), seconds)
+        await self._add_last_hooks()
         if not builder.drafts:
             message = "None of the objects to delete exists, so there is nothing to approve."
             raise RejectedError("TargetNotFound", message)
@@ -64,30 +73,40 @@ class ActionPlanner:
                 note = f"{awaited(target)} does not exist, so its deletion is left out."
                 self.waits.notes.append(note)
 
-    async def _add(self, operation: Operation, undone: str | None) -> None:
-        """Add the steps of one action."""
+    async def _add(self, operation: Operation, undone: str | None) -> list[hooks.Placed]:
+        """Add the steps of one action, except the hooks that come last. Returns those."""
         if operation.values_from and undone is None:
             message = "Only kubectl countersign undo can restore saved values."
             raise RejectedError("Invalid", message)
         await self._check_account(operation, undone)
         operation = await look_up(self.request, operation, self.builder.view)
         first = len(self.builder.drafts)
+        later = []
         if operation.has_hooks and undone is None:
-            await self._add_with_hooks(operation)
+            for placed in await hooks.in_order(self.request, operation, self.builder.view):
+                if placed.hook is HookPhase.AFTER:
+                    later.append(placed)
+                else:
+                    await self._add_placed(placed)
         else:
             await self._add_steps(operation, undone)
         if operation.manifest:
             self.builder.verify_together(first)
+        return later
 
-    async def _add_with_hooks(self, apply: Operation) -> None:
-        request, builder = self.request, self.builder
-        for placed in await hooks.in_order(request, apply, builder.view):
-            first = len(builder.drafts)
-            if deletion := await hooks.deletion_before(request, placed, builder.view):
-                await self._add(deletion, None)
-            with hooks.with_advice(placed):
-                await self._add_steps(placed.operation, None)
-            builder.mark_as_hook(first, placed.hook)
+    async def _add_last_hooks(self) -> None:
+        for number, placed in self._last_hooks:
+            with in_action(self.request, number):
+                await self._add_placed(placed)
+        self._last_hooks.clear()
+
+    async def _add_placed(self, placed: hooks.Placed) -> None:
+        first = len(self.builder.drafts)
+        if deletion := await hooks.deletion_before(self.request, placed, self.builder.view):
+            await self._add(deletion, None)
+        with hooks.with_advice(placed):
+            await self._add_steps(placed.operation, None)
+        self.builder.mark_as_hook(first, placed.hook)
 
     async def _add_steps(self, operation: Operation, undone: str | None) -> None:
         """Dry-run an operation on each of its targets, and add a step for each."""

@@ -80,14 +80,22 @@ class NeededRestarts:
             for name in sorted(oldest, key=lambda name: (name not in unread, name))[:MAX_NAMES]
         )
 
+    def is_added(self, operation: Operation) -> bool:
+        """Whether it is a restart that a run of ``propose --if-changed`` has added."""
+        if not operation.is_restart:
+            return False
+        added = (self.request.metadata.annotations or {}).get(ADDED_RESTARTS, "").split(",")
+        targets = operation.in_namespace(self.request.metadata.namespace).all_targets
+        return any(target.described in added for target in targets)
+
     async def is_needless(self, operation: Operation, drafts: Sequence[Drafted]) -> bool:
         """Whether it is a restart that a run has added, and whose reason has gone since.
 
         Another request may have made the same change, with the same restart.
         """
-        added = (self.request.metadata.annotations or {}).get(ADDED_RESTARTS, "").split(",")
-        if not (operation.is_restart and (name := operation.one.described) in added):
+        if not self.is_added(operation):
             return False
+        name = operation.one.described
         return any(user.name == name and not user.is_restarted for user in await self.after(drafts))
 
     async def _overdue(

@@ -338,6 +338,11 @@ class PlanStep(Model):
         return self.hook is not None and self.target.kind == "Job"
 
     @property
+    def clears_hook(self) -> bool:
+        """Whether it deletes the finished Job of a hook's last run, which nothing needs."""
+        return self.is_hook_job and self.is_deletion
+
+    @property
     def creates_job(self) -> bool:
         """Whether it creates a Job from a manifest. Its reverse can only stop that Job."""
         return self.target.kind == "Job" and self.target.uid in (None, FUTURE_UID)

@@ -314,6 +314,7 @@ def _stayed(facts: Facts) -> Iterator[Phrase]:
         return
     applied = facts.steps_that_are(ChangeState.APPLIED)
     stayed = [index for index in applied if index not in facts.finished_jobs]
+    stayed = [index for index in stayed if not facts.plan.steps[index].clears_hook]
     if deletions := lasting_deletions(facts):
         text = Phrase("{names} stays deleted.", "{names} stay deleted.")
         yield facts.about(text, map(facts.target_of, deletions))

@@ -247,7 +247,10 @@ class Facts:
     def is_rolled_back_but_for_jobs(self) -> bool:
         """Whether a rollback has reversed all that it could, and only finished Jobs are left."""
         left = self.steps_that_are(*set(ChangeState) - {ChangeState.NONE, ChangeState.ROLLED_BACK})
-        lasting = [index for index in left if self.plan.steps[index].operation.leaves_a_change]
+        steps = self.plan.steps
+        lasting = [
+            i for i in left if steps[i].operation.leaves_a_change and not steps[i].clears_hook
+        ]
         is_rolled_back = bool(self.steps_that_are(ChangeState.ROLLED_BACK))
         return is_rolled_back and bool(lasting) and lasting == self.finished_jobs
 

@@ -6,6 +6,7 @@ import pytest
 
 from countersign.lifecycle.planning.planner import Planner
 from countersign.operations.model.risk import Risk
+from countersign.schema.resources import ADDED_RESTARTS
 from tests.support.cases.objects import apply
 from tests.support.harnesses.reconciler import ReconcilerHarness
 from tests.support.objects.builders import START, request
@@ -123,6 +124,22 @@ async def test_a_job_with_two_phases_runs_twice(has_run):
         ("DeleteResource", "both", "After", None),
         ("Apply", "both", "After", None),
     ]
+
+
+@pytest.mark.parametrize("is_added", [True, False], ids=["by a run", "by the requester"])
+async def test_a_restart_that_a_run_adds_comes_before_the_last_hooks(is_added):
+    objects = config_map(), job("smoke", {HELM: "post-upgrade"})
+    steps = [
+        {"operation": apply(*objects, clientSide=True, forceConflicts=True)},
+        {"action": "kubectl rollout restart deployment/web"},
+    ]
+    body = request(action=None, steps=steps)
+    annotations = {ADDED_RESTARTS: "Deployment shop/web"} if is_added else {}
+    metadata = body.metadata.model_copy(update={"annotations": annotations})
+    harness = ReconcilerHarness(body.model_copy(update={"metadata": metadata}))
+    await harness.reconcile()
+    last = ["web", "smoke"] if is_added else ["smoke", "web"]
+    assert [name for _, name, *_ in outline(harness)] == ["settings", *last]
 
 
 async def test_a_hook_that_is_a_pod_is_rejected():
