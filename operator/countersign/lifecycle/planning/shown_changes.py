@@ -69,6 +69,8 @@ async def with_shown_changes(
     for index, (step, draft) in enumerate(zip(steps, drafts, strict=True)):
         released = (last_release or {}).get(step.target.key)
         shown = _like_its_namesake(step, draft, changing(drafted[:index], draft), released)
+        if step.creates_job and step.hook and any(step.operation == s.operation for s in result):
+            shown = _if_small((), again="Run")  # The second phase of a hook.
         shown = shown or await _like_something_else(api, step, draft, drafts)
         result.append(step.model_copy(update={"shown": shown}) if shown else step)
     return tuple(result)

@@ -33,6 +33,7 @@ from countersign.operations.objects.fields import SET_BY_SERVER
 
 _COUNTS = ("replicas", "readyReplicas", "availableReplicas", "updatedReplicas")
 _ADDRESS = ("clusterIP", "clusterIPs")
+_CREATED_AGAIN = "earlier steps delete the object and create it again"
 _CREATED = {"uid": FUTURE_UID, "resourceVersion": "1"}
 """No object has this version, so the execution reads the object before it writes."""
 
@@ -107,8 +108,9 @@ class Simulation:
         if earlier is not None and earlier.changed is None:
             raise ApiError("an earlier step deletes the object", code=404, reason="NotFound")
         if earlier is not None and earlier.base is None:
-            if path in self._without_defaults:
-                raise unplannable("earlier steps delete the object and create it again")
+            # A hook with two phases is deleted once more, which needs no defaults.
+            if path in self._without_defaults and path.plural != "jobs":
+                raise unplannable(_CREATED_AGAIN)
             if path.subresource:
                 raise unplannable("an earlier step creates the object")
             return earlier.changed or {}
@@ -192,6 +194,8 @@ class Simulation:
     ) -> JsonObject:
         if isinstance(body, list) or form is PatchType.APPLY:
             raise unplannable("an earlier step creates the object")
+        if path in self._without_defaults:
+            raise unplannable(_CREATED_AGAIN)
         await self._check_can_patch(path, form)
         wanted = patched(before, body, form)
         metadata = {k: v for k, v in wanted["metadata"].items() if k not in SET_BY_SERVER}
@@ -239,8 +243,7 @@ class Simulation:
         except ApiError as error:
             if not (error.conflict and own in self._earlier and own in self._read):
                 raise
-        # The defaults of workloads do not depend on their names, apart from the labels of a Job.
-        if path.api_version == "apps/v1" or path.plural == "jobs":
+        if path.api_version == "apps/v1":  # The defaults of workloads do not depend on their names.
             renamed = merge_patched(body, {"metadata": {"name": None, "generateName": "dry-run-"}})
             with suppress(ApiError):  # An admission policy can require certain names.
                 result = await self._api.create(path, renamed, dry_run=True)
@@ -254,15 +257,18 @@ class Simulation:
     ) -> JsonObject:
         _only_dry_runs(dry_run=dry_run)
         if (earlier := self._earlier.get(path)) is not None and earlier.base is None:
-            return await self._delete_created(path, earlier.changed or {})
+            return await self._delete_created(path, earlier.changed or {}, options)
         answer = await self._api.delete(path, options, dry_run=True)
         self._record_deletion(path)
         return answer
 
-    async def _delete_created(self, path: ObjectPath, created: JsonObject) -> JsonObject:
+    async def _delete_created(
+        self, path: ObjectPath, created: JsonObject, options: JsonObject
+    ) -> JsonObject:
         """Simulate deleting a step's new object. Permissions are checked although it is missing."""
         try:
-            await self._api.delete(path, {}, dry_run=True)
+            unconditional = {key: own for key, own in options.items() if key != "preconditions"}
+            await self._api.delete(path, unconditional, dry_run=True)
         except ApiError as error:
             if not error.not_found:
                 raise

@@ -247,7 +247,13 @@ def object_lines(
 
 def _again_lines(steps: Sequence[PlanStep], language: Language) -> Iterator[NetLine]:
     """Yield one line for a deletion and the creation that is compared with it, or for a hook."""
-    for step in filter(again, steps):
+    for index, step in enumerate(steps):
+        if not again(step):
+            continue
+        if step.hook and any(other.creates_job or again(other) for other in steps[:index]):
+            text = language.word(Phrase("hook runs before and after the other objects"))
+            yield NetLine(text, Rank.REMOVAL, is_exact=True)
+            continue
         if again(step) == "Created":
             is_lost = any(step.described in other.deletes for other in steps)
             mark = language.word(_LOST) if is_lost else ""

@@ -7,6 +7,7 @@ import pytest
 from countersign.lifecycle.planning.planner import Planner
 from countersign.operations.model.risk import Risk
 from countersign.schema.resources import ADDED_RESTARTS
+from countersign.view.title import net_summary
 from tests.support.cases.objects import apply
 from tests.support.harnesses.reconciler import ReconcilerHarness
 from tests.support.objects.builders import START, request
@@ -124,6 +125,10 @@ async def test_a_job_with_two_phases_runs_twice(has_run):
         ("DeleteResource", "both", "After", None),
         ("Apply", "both", "After", None),
     ]
+    alone = await planned(hook, existing=[ended(hook)] * has_run)
+    summary = "\n".join(net_summary(alone.request))
+    assert "runs before and after" in summary
+    assert not any(word in summary for word in ("deleted", "controller-uid", "with changes"))
 
 
 @pytest.mark.parametrize("is_added", [True, False], ids=["by a run", "by the requester"])
