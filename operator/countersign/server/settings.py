@@ -37,6 +37,8 @@ class ServerSettings(EnvironmentSettings):
     """This server's secret at the provider; none for a public client."""
     scopes: str = "openid email groups"
     """The scopes that a login asks for. By default only those that the provider knows."""
+    logout_url: Annotated[str, Field(pattern=r"^https?://\S+$")] | None = None
+    """Where users log out of the provider, if the page that it advertises needs more parameters."""
     session_key: SecretStr = Field(min_length=32)
     """Encrypts the cookies. All replicas need the same one: ``openssl rand -base64 32``."""
     host: str = "0.0.0.0"  # noqa: S104

@@ -14,8 +14,8 @@ import jwt
 import pytest
 from aiohttp import web
 from aiohttp.test_utils import TestServer
-from cryptography.hazmat.primitives.asymmetric import ec
-from jwt.algorithms import ECAlgorithm
+from cryptography.hazmat.primitives.asymmetric import ec, rsa
+from jwt.algorithms import ECAlgorithm, RSAAlgorithm
 from structlog.testing import capture_logs
 from yarl import URL
 
@@ -39,6 +39,7 @@ class Endpoints:
         self.issuer = ""
         self.claims: dict[str, Any] = {}
         self.key, self.header = KEY, {"kid": "k"}
+        self.algorithm, self.published = "ES256", JWKS
         self.answer: Any = None
         """Returned instead of a token."""
         self.forms: list[dict[str, Any]] = []
@@ -53,7 +54,7 @@ class Endpoints:
         return web.json_response({"issuer": self.issuer, **urls, **login, **self.listed})
 
     async def keys(self, _: web.Request) -> web.Response:
-        return web.json_response(JWKS)
+        return web.json_response(self.published)
 
     def knows(self, request: web.Request) -> bool:
         """Whether the client has sent its secret as it is registered."""
@@ -78,7 +79,8 @@ class Endpoints:
         now = int(time.time())
         right = {"iss": self.issuer, "aud": "us", "sub": "alice", "nonce": "nonce", "iat": now}
         claims = {**right, "exp": now + 60, **self.claims}
-        signed = jwt.encode(claims, jwt.Key.load(self.key, "ES256"), "ES256", headers=self.header)
+        key = jwt.Key.load(self.key, self.algorithm)
+        signed = jwt.encode(claims, key, self.algorithm, headers=self.header)
         return web.json_response({"id_token": signed})
 
 
@@ -139,6 +141,24 @@ async def test_any_other_answer_is_rejected(differs: dict[str, Any], said: str) 
     vars(endpoints).update(differs)
     with pytest.raises(LoginError, match=said):
         await logged_in(endpoints)
+
+
+@for_each("algorithm", ["RS256", "RS512", "PS256"])
+async def test_an_rsa_key_need_not_name_its_algorithm_but_is_bound_to_one_that_it_names(algorithm):
+    endpoints = Endpoints()
+    endpoints.key, endpoints.algorithm = rsa.generate_private_key(65537, 2048), algorithm
+    public = json.loads(RSAAlgorithm.to_jwk(endpoints.key.public_key())) | {"kid": "k"}
+    endpoints.published = {"keys": [public]}
+    assert (await logged_in(endpoints)).claims["sub"] == "alice"
+    endpoints.published = {"keys": [public | {"alg": "RS384"}]}
+    with pytest.raises(LoginError, match="is not valid"):
+        await logged_in(endpoints)
+
+
+async def test_a_setting_replaces_the_link_for_logging_out():
+    address = "https://login.example/logout?client_id=us&logout_uri=https://page"
+    async with provider(Endpoints(), logout_url=address) as known:
+        assert await known.logout_url() == address
 
 
 @for_each(("seconds", "said"), [(600, "is not valid"), (1, "Check this server's clock")])

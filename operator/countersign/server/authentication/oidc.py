@@ -18,6 +18,7 @@ from urllib.parse import quote_plus, urlencode
 import jwt
 import structlog
 
+from countersign.cluster.objects import listed
 from countersign.errors import CountersignError
 from countersign.network.http import HttpClient, NoAnswerError
 from countersign.server.settings import ServerSettings
@@ -113,8 +114,11 @@ class Provider:
     async def logout_url(self) -> str | None:
         """Where users can log out of the provider, which asks them; None if it has no such page.
 
-        Without their ID token, which would be in the logs of every proxy.
+        Without their ID token, which would be in the logs of every proxy. Providers that need it,
+        or other parameters, take the setting.
         """
+        if self._settings.logout_url:
+            return self._settings.logout_url
         try:
             endpoint = (await self._discover()).get("end_session_endpoint")
         except LoginError:  # They are logged out here nevertheless.
@@ -272,6 +276,12 @@ def _with_query(url: str, query: Mapping[str, str]) -> str:
 
 def _key_of(token: str, keys: Mapping[str, Any]) -> jwt.PyJWK:
     """The key that a token names. It may name none if the provider has only one."""
-    known = jwt.PyJWKSet.from_dict(dict(keys))
     header = jwt.get_unverified_header(token)
+    # PyJWT binds an RSA key that names no algorithm to RS256. Decoding accepts only allowed ones.
+    is_rsa = str(header.get("alg")).startswith(("RS", "PS"))
+    usable = [
+        {"alg": header["alg"], **key} if is_rsa and key.get("kty") == "RSA" else key
+        for key in listed(dict(keys), "keys")
+    ]
+    known = jwt.PyJWKSet(usable)
     return known.keys[0] if "kid" not in header and len(known.keys) == 1 else known[header["kid"]]
