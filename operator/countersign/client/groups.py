@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from countersign.client.api import Client
-from countersign.client.namespaces import read_permitted
+from countersign.client.namespaces import indexed_namespaces, read_permitted
 from countersign.client.person import Person, Tier
 from countersign.client.transport.decoding import read_or_none
 from countersign.client.transport.gather import gather
@@ -34,11 +34,16 @@ async def for_chat_link(client: Client, person: Person) -> Person:
         return person
     from countersign.client.permitted import PermittedReader  # noqa: PLC0415 - it loads slowly
 
-    recent, policies = await gather(
+    recent, policies, indexed = await gather(
         read_permitted(client, lambda where: client.requests(where, newest=_RECENT_REQUESTS)),
         PermittedReader(client).policies(),
+        indexed_namespaces(client),
     )
     items = [item for found in recent.results.values() for item in found]
+    if recent.namespaces is None:  # The newest requests of all namespaces can omit a quiet one.
+        quiet = (indexed or set()) - {item["metadata"]["namespace"] for item in items}
+        lists = await gather(*(client.requests(name, newest=1) for name in sorted(quiet)))
+        items += (item for found in lists for item in found)
     # Most teams may not read policies, but their requests show which groups those name.
     requests = list(filter(None, map(read_or_none, items)))
     named = {group for request in requests for group in request.status.policy_groups}
