@@ -216,7 +216,7 @@ class Assessment:
         ]
         moment = self.request.spec.not_before
         if moment is not None and self.now < moment:
-            message = f"waits until {format_seconds(moment)} (spec.notBefore)"
+            message = f"waits until {format_seconds(moment)}, as its requester has asked"
             found.insert(0, Delay(reason="NotBefore", message=message, until=moment))
         return tuple(found)
 
@@ -239,16 +239,15 @@ class Assessment:
 
         These include a window that will have begun by ``spec.notBefore``, or by the end of another.
         """
-        freezes: list[Delay] = []
+        freezes: dict[object, Delay] = {}
         start = max(self.now, self.request.spec.not_before or self.now)
-        while len(freezes) < MAX_BLOCKS:
-            known = set(map(_window_key, freezes))
-            active = self._freezes_at(start, self.quorum.approvals)
-            if not (new := [freeze for freeze in active if _window_key(freeze) not in known]):
+        # A weekly window can come again, when a longer one ends.
+        for _ in range(MAX_BLOCKS):
+            if not (active := self._freezes_at(start, self.quorum.approvals)):
                 break
-            freezes += new
-            start = max(freeze.until for freeze in new)
-        return sorted(freezes, key=lambda freeze: freeze.until, reverse=True)
+            freezes |= {_window_key(freeze): freeze for freeze in active}
+            start = max(freeze.until for freeze in active)
+        return sorted(freezes.values(), key=lambda freeze: freeze.until, reverse=True)
 
     @cached_property
     def _overridden_freezes(self) -> list[Block]:

@@ -153,7 +153,8 @@ def _decide_planned(assessment: Assessment, expires: datetime | None) -> Wait | 
     if assessment.delays:
         last = max(assessment.delays, key=lambda each: each.until)
         warning = _expiry_warning(assessment)
-        message = f"{described(assessment.approval)}; {last.message}.{warning}"
+        longest = max((last, *assessment.freezes), key=lambda each: each.until)
+        message = f"{described(assessment.approval)}; {longest.message}.{warning}"
         return Wait(last.reason, message, earliest((last.until, expires)), assessment)
     return Approve(assessment.approval, assessment)
 
@@ -194,7 +195,7 @@ def delay_notice(assessment: Assessment) -> str:
     delays = [delay for delay in assessment.delays if warning or delay.block]
     if not delays:
         return ""
-    last = max(delays, key=lambda delay: delay.until)
+    last = max((*delays, *assessment.freezes), key=lambda delay: delay.until)
     return f" Once approved, it {last.message}.{warning}"
 
 

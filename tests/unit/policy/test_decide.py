@@ -220,7 +220,7 @@ def test_a_request_reports_that_it_expires_before_its_wait_ends(
         return wait.message
 
     assert message("1h").endswith(
-        "waits until 2026-03-01T13:00:00Z (spec.notBefore). The request expires at "
+        "waits until 2026-03-01T13:00:00Z, as its requester has asked. The request expires at "
         "2026-03-01T13:00:00Z and will not run unless this wait ends earlier."
     )
     assert "expires" not in message("61m")

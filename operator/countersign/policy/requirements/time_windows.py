@@ -7,7 +7,7 @@ the first and ends at the second one, so that it is never too short.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import MAXYEAR, UTC, date, datetime, time, timedelta
 from enum import StrEnum
 from typing import Self
@@ -169,6 +169,16 @@ class TimeWindow(LeanModel):
             if Weekday.of(day.weekday()) in self.weekly.days:
                 last = day + timedelta(days=1) if self.weekly.past_midnight else day
                 yield _moment(day, begins, zone), _moment(last, ends, zone, latest=True)
+
+
+def end_of_adjoining(windows: Sequence[TimeWindow], moment: datetime) -> datetime:
+    """Return the first time from ``moment`` on at which none of the windows is active."""
+    for _ in range(_MAX_CONSECUTIVE):
+        active = windows if moment.year < MAXYEAR else ()
+        if not (ends := [end for window in active if (end := window.active_until(moment))]):
+            break
+        moment = max(ends)
+    return moment
 
 
 def _moment(day: date, clock: time, zone: ZoneInfo, *, latest: bool = False) -> datetime:

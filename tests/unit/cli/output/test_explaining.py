@@ -132,7 +132,7 @@ def test_each_blocker_is_named_once() -> None:
         "Risk medium, under policy default, stop, halt, auto.",
         "✓ 1/1 signatures",
         "! Suspended by policy halt: A migration runs.",
-        "! Waits until 2099-01-01T00:00:00Z (spec.notBefore).",
+        "! Waits until 2099-01-01T00:00:00Z, as its requester has asked.",
         "  Not automatic: Policy auto: the risk is medium, more than low.",
         "Expires at 2026-11-28 11:56:50Z.",
         "",

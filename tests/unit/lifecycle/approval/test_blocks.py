@@ -6,6 +6,7 @@ from datetime import timedelta
 
 from countersign.api.phase import Phase
 from countersign.policy.approval_policy import ParsedPolicy
+from countersign.schema.models import format_seconds
 from countersign.view.blocks import block_sentences
 from tests.support.for_each import for_each
 from tests.support.harnesses.reconciler import ReconcilerHarness
@@ -77,6 +78,15 @@ async def test_a_freeze_that_begins_before_another_ends_is_a_block_too() -> None
     blocks = (await planned(FREEZE, policy("next", freezeWindows=later))).request.blocks
     assert [block.until for block in blocks] == [START + timedelta(hours=h) for h in (2, 50)]
     assert [block.upcoming for block in blocks] == [False, True]
+
+
+@for_each("is_approved", [False, True])
+async def test_the_message_names_the_end_of_the_last_adjoining_freeze(is_approved: bool) -> None:
+    harness = await planned(FREEZE, policy("next", freezeWindows=[absolute(2, 50)]))
+    if is_approved:
+        harness.request = signed(harness.request, signature("alice"))
+        await harness.reconcile()
+    assert format_seconds(START + timedelta(hours=50)) in harness.message
 
 
 @for_each(("decision", "phase"), [("Approve", Phase.APPROVED), ("Deny", Phase.DENIED)])
