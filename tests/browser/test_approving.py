@@ -198,8 +198,15 @@ def test_a_change_that_returns_is_warned_of_above_its_changes_and_a_dead_one_is_
         team.deploy(name, replicas=1)
     team.settled()
     team.kubectl("create", "rolebinding", "reads", "--clusterrole=view", "--user=alice")
+    team.propose("early", action=release)
+    team.planned("early")
     team.executed("release-12", action=release)
     team.executed("night", action="kubectl rollout undo deployment/web", description="Cart fails")
+    early = opened("alice", size=PHONE)  # It was planned before the image was taken back.
+    show(early, team, "early")
+    expect(early.locator(".warning")).to_contain_text("Brings back image 2.")
+    early.close()
+    team.delete("ApprovalRequest", "early")
     team.propose("dead", action="kubectl rollout restart deployment/api")
     team.propose("again", action=release, description="The nightly run.")
     for name in ("dead", "again"):

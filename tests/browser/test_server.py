@@ -11,13 +11,14 @@ import pytest
 import yaml
 from playwright.sync_api import Browser, Page, expect
 
-from devcluster import Cluster
+from devcluster import Cluster, OperatorProcess
 from devcluster.system.ports import free_port
 from tests.support.cluster.kubernetes import HAS_CONSTRAINED_IMPERSONATION
 from tests.support.cluster.server_process import IMPERSONATION, start_server
-from tests.support.cluster.team import Team
+from tests.support.cluster.team import Team, temporary_team
 from tests.support.eventually import eventually
 from tests.support.harnesses.browser import RESTART, approve
+from tests.support.objects.alert_incidents import incident
 from tests.support.services.oidc_provider import CLIENT, OidcProvider, log_in
 from tests.support.services.strict_provider import CLIENT as STRICT_CLIENT
 from tests.support.services.strict_provider import SECRET, strict_provider
@@ -183,6 +184,49 @@ def test_a_comment_outlasts_the_session(
     page.locator("#ask-approve").click()
     expect(page.get_by_label("Comment")).to_have_value("Go ahead.")
     assert "Go ahead" not in page.url
+
+
+@pytest.mark.extended
+def test_a_team_sees_nothing_of_another_and_nothing_after_its_logout(
+    cluster: Cluster,
+    operator: OperatorProcess,
+    web: Team,
+    start: Start,
+    visitor: Callable[[], Page],
+) -> None:
+    logout = "https://login.example.com/logout?logout_uri=x"
+    address, page = start(COUNTERSIGN_SERVER_LOGOUT_URL=logout), visitor()
+    with temporary_team(cluster, operator) as other:
+        other.deploy()
+        for team in (web, other):
+            team.propose("restart-web", action=RESTART, description=f"Only {team.namespace}.")
+            team.planned("restart-web")
+            team.create(incident("inc-1", f"Only {team.namespace}."))
+        for binding in other.every("RoleBinding"):
+            if binding["metadata"]["name"].startswith("test-users-"):
+                other.delete("RoleBinding", binding["metadata"]["name"])
+        eventually(
+            lambda: not other.by("alice").may("get", "approvalrequests", namespace=other.namespace),
+            what="the roles to end",
+        )
+        page.goto(f"{address}/requests/{web.namespace}/restart-web")
+        log_in(page, "alice")
+        expect(page.get_by_text(f"Only {web.namespace}.")).to_be_visible()
+        lists = ("", "requests?older=yes", "requests.csv", "incidents", "incidents?over", "rules")
+        for path in (*lists, "requests?q=Only"):
+            answer = page.request.get(f"{address}/{path}")
+            assert (answer.status, other.namespace in answer.text()) == (200, False), path
+        for path in ("requests/{}/restart-web", "incidents/{}/inc-1", "requests?namespace={}"):
+            text = page.request.get(f"{address}/{path.format(other.namespace)}").text()
+            assert f"Only {other.namespace}" not in text, path
+
+    page.locator("#ask-approve").click()
+    page.get_by_label("Comment").fill("Not for the next user.")
+    page.get_by_role("button", name="Log out").click()
+    link = page.get_by_role("link", name="Log out of the identity provider")
+    expect(link).to_have_attribute("href", logout)
+    assert page.evaluate("sessionStorage.length") == 0
+    assert page.request.get(f"{address}/requests.csv", max_redirects=0).status == 401
 
 
 def test_the_server_has_no_permissions_itself_and_cannot_access_pods_as_any_user(

@@ -12,7 +12,13 @@ from devcluster import Cluster, OperatorProcess
 from tests.support.cluster.audit_trail import AuditTrail, assert_cost, now
 from tests.support.cluster.caller import Caller, RejectedError, request_object
 from tests.support.cluster.own_operators import kill
-from tests.support.cluster.policies import apply_policy, delete_policies, policy_object, verdict
+from tests.support.cluster.policies import (
+    apply_policy,
+    delete_policies,
+    let_break_glass,
+    policy_object,
+    verdict,
+)
 from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually
 
@@ -316,16 +322,6 @@ def test_what_was_approved_but_has_not_begun_is_held_back_by_the_kill_switch(web
 
 
 # --- Break-glass ----------------------------------------------------------------------------------
-
-
-def let_break_glass(team: Team, user: str) -> None:
-    role = ("--clusterrole=countersign-break-glass", f"--user={user}")
-    team.kubectl("create", "rolebinding", f"break-glass-{user}", *role)
-    what = {"sub": "medium", "namespace": team.namespace}
-    eventually(
-        lambda: team.by(user).may("break-glass", "approvalrequests", **what),
-        what="the binding to be in force",
-    )
 
 
 def test_in_an_emergency_one_signature_with_a_reason_stands_for_the_quorum(web: Team) -> None:

@@ -21,7 +21,8 @@ from countersign.client.namespaces import GRANT_INDEX
 from countersign.client.records.audit import cluster_name
 from countersign.runtime.namespace_index import NamespaceIndex
 from countersign.schema.resources import DEFAULT_NAMESPACE, INDEX_KEY, INDEX_NAME
-from countersign.server.history import Filter, history, spreadsheet
+from countersign.server.filters import Filter
+from countersign.server.history import history, spreadsheet
 from countersign.server.inbox import inbox
 from countersign.server.incidents import incidents
 from countersign.server.pages import User

@@ -191,6 +191,14 @@ class ApprovalRequest(Model):
         reasons = (own.why for own in ignored if own.signer == entry.signer)
         return entry.why_not_for(plan) or next(reasons, None)
 
+    @property
+    def uncounted_denial(self) -> Signature | None:
+        """A denial of the present plan, which ends the request once the operator sees it."""
+        if self.phase is not Phase.PENDING or self.current_plan is None:
+            return None
+        denials = (entry for entry in self.spec.signatures if entry.decision == "Deny")
+        return next((entry for entry in denials if self.why_ignored(entry) is None), None)
+
     def check_of(self, entry: Signature) -> CheckResult | None:
         """Return the result of the operator's check of an approval; None if there was none."""
         checks = (each for each in self.status.signature_checks if each.signer == entry.signer)

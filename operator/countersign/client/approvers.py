@@ -214,7 +214,8 @@ def objection(request: ApprovalRequest, person: Person) -> str | None:
     missing = request.status.missing_signatures
     if request.is_proposed_by(person.name):
         return _PROPOSED
-    if plan is None or not missing or request.spec.dry_run or request.spec.cancelled:
+    is_decided = request.spec.cancelled or request.uncounted_denial
+    if plan is None or not missing or request.spec.dry_run or is_decided:
         return "it is not waiting for approval"
     if person.name == request.spec.author:
         return _AUTHOR

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+import re
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from http import HTTPStatus
@@ -10,6 +11,7 @@ from http import HTTPStatus
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import WITHOUT_COMMANDS
 from countersign.api.conditions import ConditionType
+from countersign.api.metadata import OBJECT_NAME
 from countersign.client.api import Client
 from countersign.client.permitted import PermittedReader
 from countersign.client.transport.decoding import read_or_none
@@ -48,6 +50,8 @@ class RequestExplanation:
 
     explanation: Explanation
     unseen: tuple[str, ...]
+    policies: tuple[ParsedPolicy, ...] = ()
+    """Those of the explanation's policies that the user may read."""
 
 
 async def explain_request(
@@ -64,7 +68,9 @@ async def explain_request(
     explanation = explain(request, context, now)
     if reader.unseen and explanation.rights is not None:
         explanation = explanation.model_copy(update=_as_recorded(request, explanation))
-    return RequestExplanation(explanation, tuple(reader.unseen))
+    applied = {(own.name, own.digest) for own in explanation.policies}
+    applying = tuple(policy for policy in policies if (policy.name, policy.digest) in applied)
+    return RequestExplanation(explanation, tuple(reader.unseen), applying)
 
 
 async def whole_context(client: Client, request: ApprovalRequest) -> PolicyContext | None:
@@ -109,6 +115,15 @@ async def policies_in(client: Client, namespace: str) -> list[ParsedPolicy] | No
         for policy in policies
         if policy.match is not None and labels.selected(policy.namespace_selector, namespace)
     ]
+
+
+async def labels_of(client: Client, namespaces: Iterable[str]) -> NamespaceLabels:
+    """Read the labels of those of the namespaces that the user may read."""
+    names = [name for name in namespaces if re.fullmatch(OBJECT_NAME, name)]
+    paths = (ObjectPath("v1", "namespaces", None, name) for name in names)
+    found = await gather(*map(PermittedReader(client).get, paths))
+    pairs = zip(names, found, strict=True)
+    return NamespaceLabels({name: strings(own, "metadata", "labels") for name, own in pairs if own})
 
 
 def _as_recorded(request: ApprovalRequest, partial: Explanation) -> dict[str, object]:

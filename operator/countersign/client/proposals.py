@@ -252,11 +252,13 @@ async def cancel(
     *,
     roll_back: bool = False,
     keep: bool = False,
+    shown: ApprovalRequest | None = None,
 ) -> JsonObject:
     """Cancel a request, or stop its execution. Returns it.
 
     With ``roll_back``, the operator then runs the approved rollback. With ``keep``, it leaves
-    the changes in place. Both also work after a plain cancellation.
+    the changes in place. Both also work after a plain cancellation. With the version that the user
+    was ``shown``, it cancels no other request of that name, and none that has started since.
     """
     spec: JsonObject = {"cancelled": True} | ({"rollBack": True} if roll_back else {})
     if comment is not None:
@@ -273,8 +275,9 @@ async def cancel(
             spec.setdefault("cancelComment", None)
     else:
         spec |= await _canceling_user(client, name)
+    body = {"spec": spec} | ({"metadata": _precondition(shown)} if shown else {})
     try:
-        return await client.patch(name, {"spec": spec}, PatchType.MERGE)
+        return await client.patch(name, body, PatchType.MERGE)
     except ApiError as error:
         if error.code == HTTPStatus.UNPROCESSABLE_ENTITY:
             request = await client.request(name)
@@ -282,6 +285,12 @@ async def cancel(
                 message = f"{request.key} is {request.phase} and can no longer be cancelled."
                 raise ClientError(message) from error
         raise
+
+
+def _precondition(shown: ApprovalRequest) -> JsonObject:
+    """A running request changes all the time, but its cancellation keeps its meaning."""
+    version = {"resourceVersion": shown.metadata.resource_version}
+    return {"uid": shown.metadata.uid} | (version if shown.phase is Phase.PENDING else {})
 
 
 async def _canceling_user(client: Client, name: str) -> JsonObject:

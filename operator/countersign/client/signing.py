@@ -213,8 +213,8 @@ def outdated(request: ApprovalRequest, person: Person) -> str | None:
     if entry.why_not_for(plan) is None:
         return None
     return (
-        "The target has changed since the plan that you approved was made, so your approval does "
-        "not count. Review the new plan and approve again."
+        "The request has a new plan, so your approval does not count. Review the new plan and "
+        "approve again."
     )
 
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_status import MEMORY_STATE
 from countersign.api.phase import Phase
 from countersign.client.api import Client
 from countersign.client.proposals import denied_like
@@ -19,10 +20,12 @@ from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.kinds import built_in
 from countersign.errors import ApiError, RejectedError, StaleError
+from countersign.evidence.setbacks import compare, values_of
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.template_version import TemplateVersion
 from countersign.policy.requirements.undo import changed_since
 from countersign.schema.resources import API_VERSION, PLURAL
+from countersign.view.setback import setback_notice
 
 TARGET_DELETED = "its target was deleted"
 _PLANNED_AGAIN = "After the last approval, it will be planned again and need new approvals."
@@ -53,11 +56,15 @@ async def targets_and_notice(
     if request.phase is not Phase.PENDING:
         return Targets(), None
     body = {"metadata": {"namespace": request.metadata.namespace}, "spec": request.spec.to_json()}
-    targets, denied, overwritten = await gather(
-        look_at_targets(client, request), denied_like(client, body), _later_changes(client, request)
+    targets, denied, overwritten, setback = await gather(
+        look_at_targets(client, request),
+        denied_like(client, body),
+        _later_changes(client, request),
+        _new_setback(client, request),
     )
     consequence = _WILL_FAIL if targets.fails else _PLANNED_AGAIN
-    texts = [f"{targets.change} {consequence}"] if targets.change is not None else []
+    changes = " ".join(filter(None, (targets.change, setback)))
+    texts = [f"{changes} {consequence}"] if changes else []
     texts += (
         f"{name} has changed since request {request.spec.undoes}. This undo overwrites that too."
         for name in overwritten
@@ -65,6 +72,24 @@ async def targets_and_notice(
     if denied is not None:
         texts.append(f"{denied.key} proposed the same. {denied.status.message}")
     return targets, " ".join(texts) or None
+
+
+async def _new_setback(client: Client, request: ApprovalRequest) -> str | None:
+    """Return the warning that the plan brings back what was rolled back after it was made."""
+    plan = request.current_plan
+    if plan is None or not values_of(plan.steps):
+        return None
+    try:
+        pages = client.pages(request.metadata.namespace, f"{MEMORY_STATE}=Active")
+        items = [item async for page in pages for item in page]
+    except ApiError:
+        return None
+    others = filter(None, map(read_or_none, items))
+    found = compare(request, plan.steps, others, client.now()).setback
+    is_known = found and plan.setback and plan.setback.request == found.request
+    if found is None or found.is_outdated or is_known:
+        return None
+    return setback_notice(request, found).text
 
 
 async def _later_changes(client: Client, request: ApprovalRequest) -> list[str]:

@@ -17,6 +17,7 @@ from countersign.policy.facts import RequestFacts, TargetRef
 from countersign.policy.requirement import with_rules
 from countersign.schema.models import LeanModel, rule, schema
 
+_NAME_LABEL = "kubernetes.io/metadata.name"
 _SELECTED = 32
 _PATTERN = r"^[A-Za-z0-9*]([-A-Za-z0-9.:*]*[A-Za-z0-9*])?$"
 
@@ -95,6 +96,14 @@ class NamespaceLabels:
             return labels_match(selector.to_json(), labels)
         exists = name == self.live or not (self.complete or name in self.absent)
         return None if exists else False
+
+    def selects(self, selector: NamespaceSelector | None, name: str) -> bool | None:
+        """Like ``selected``, but a selector that has only names is decided without labels."""
+        if selector is not None and self.of(name) is None:
+            keys = {*selector.match_labels, *(each.key for each in selector.match_expressions)}
+            if keys <= {_NAME_LABEL}:
+                return labels_match(selector.to_json(), {_NAME_LABEL: name})
+        return self.selected(selector, name)
 
 
 class Requesters(LeanModel):

@@ -14,17 +14,14 @@ import structlog
 from aiohttp import web
 from aiohttp.typedefs import Handler, Middleware
 
-from countersign.api.approval_request import ApprovalRequest
-from countersign.api.review import Verdict
-from countersign.client import proposals, reviews, signing, waiting
+from countersign.client import waiting
 from countersign.client.errors import ClientError, NotFoundError, from_api_error
-from countersign.client.signing import Decision
-from countersign.client.targets.holds import end_hold
-from countersign.client.transport.decoding import read
 from countersign.errors import ApiError, is_transient
-from countersign.server import history, inbox, incidents, pages, request_page, rules, words
-from countersign.server.history import Filter
-from countersign.server.pages import User
+from countersign.server import actions, history, inbox, incidents, pages, request_page, rules, words
+from countersign.server.filters import Filter
+from countersign.server.forms import ACTIONS
+from countersign.server.pages import RejectedFormError, Rejection, User
+from countersign.server.words import page_text
 
 log = structlog.get_logger()
 _STATIC = Path(__file__).with_name("static")
@@ -69,6 +66,7 @@ def create_app(login: Login) -> web.Application:
             web.get("/requests", routes.history),
             web.get("/requests.csv", routes.spreadsheet),
             web.get("/incidents", routes.incidents),
+            web.get("/incidents/{namespace}/{name}", routes.incident),
             web.post("/incidents/{namespace}/{name}/propose", routes.propose),
             web.get("/rules", routes.rules),
             web.get(page, routes.request),
@@ -138,7 +136,8 @@ class _Routes:
             case "all":
                 chosen = Filter(q=text)
             case _:
-                return _bad_request(user, "Unknown list. Use ?show=waiting, mine or all.")
+                text = page_text("Unknown list. Use ?show=waiting, mine or all.")
+                return _bad_request(user, RejectedFormError(text))
         return await _answer(user, history.history(user, chosen))
 
     async def history(self, request: web.Request) -> web.Response:
@@ -146,7 +145,7 @@ class _Routes:
         try:
             chosen = Filter.read(request.query)
         except ClientError as error:
-            return _bad_request(user, str(error))
+            return _bad_request(user, error)
         return await _answer(user, history.history(user, chosen, _number(request)))
 
     async def spreadsheet(self, request: web.Request) -> web.Response:
@@ -154,7 +153,7 @@ class _Routes:
         try:
             chosen = Filter.read(request.query)
         except ClientError as error:
-            return _bad_request(user, str(error))
+            return _bad_request(user, error)
         try:
             file = await history.spreadsheet(user, chosen)
         except (ClientError, ApiError) as error:
@@ -164,7 +163,11 @@ class _Routes:
 
     async def incidents(self, request: web.Request) -> web.Response:
         user = await self._login.user(request)
-        return await _answer(user, incidents.incidents(user))
+        return await _answer(user, incidents.incidents(user, are_over="over" in request.query))
+
+    async def incident(self, request: web.Request) -> web.Response:
+        user, place = await self._login.user(request), request.match_info
+        return await _answer(user, incidents.incident(user, place["namespace"], place["name"]))
 
     async def propose(self, request: web.Request) -> web.Response:
         """Propose a step of a playbook, and show the new request."""
@@ -174,13 +177,13 @@ class _Routes:
         try:
             target = await incidents.propose(user, *place, form)
         except (ClientError, ApiError) as error:
-            page = incidents.incidents(user, _client_error(user, error).problem)
+            page = incidents.incidents(user, rejection=_rejection(user, error, form))
             return await _answer(user, page, HTTPStatus.CONFLICT)
         raise web.HTTPSeeOther(f"/requests/{target}")
 
     async def rules(self, request: web.Request) -> web.Response:
         user = await self._login.user(request)
-        return await _answer(user, rules.rules(user))
+        return await _answer(user, rules.rules(user, request.query.get("namespace")))
 
     async def request(self, request: web.Request) -> web.Response:
         user = await self._login.user(request)
@@ -189,11 +192,13 @@ class _Routes:
     async def act(self, request: web.Request) -> web.Response:
         """Perform the action of a button, and show the request again."""
         user, name = await self._login.user(request), _name(request)
+        if (action := request.match_info["action"]) not in ACTIONS:
+            raise web.HTTPNotFound
         form = {key: str(value) for key, value in (await request.post()).items()}
         try:
-            target = await _act(user, name, request.match_info["action"], form)
+            target = await actions.act(user, name, action, form)
         except (ClientError, ApiError) as error:
-            page = request_page.request(user, name, _client_error(user, error).problem, form)
+            page = request_page.request(user, name, _rejection(user, error, form))
             return await _answer(user, page, HTTPStatus.CONFLICT)
         raise web.HTTPSeeOther(f"/requests/{target}")
 
@@ -226,8 +231,8 @@ def _number(request: web.Request) -> int:
     return int(number) if re.fullmatch("[1-9][0-9]{0,4}", number) else 1
 
 
-def _bad_request(user: User, text: str) -> web.Response:
-    page = pages.problem(user, text)
+def _bad_request(user: User, error: ClientError) -> web.Response:
+    page = pages.problem(user, error)
     return web.Response(text=page, status=HTTPStatus.BAD_REQUEST, content_type="text/html")
 
 
@@ -250,75 +255,15 @@ def _failure(user: User, error: ClientError | ApiError) -> web.Response:
     status = HTTPStatus.NOT_FOUND if isinstance(problem, NotFoundError) else HTTPStatus.CONFLICT
     if is_transient(error):
         status = HTTPStatus.SERVICE_UNAVAILABLE  # An open page keeps what it shows.
-    text = pages.problem(user, problem.problem)
+    text = pages.problem(user, problem)
     return web.Response(text=text, status=status, content_type="text/html")
+
+
+def _rejection(user: User, error: ClientError | ApiError, form: Mapping[str, str]) -> Rejection:
+    return Rejection(pages.text_of(_client_error(user, error)), form.get("comment", "").strip())
 
 
 def _client_error(user: User, error: ClientError | ApiError) -> ClientError:
     if isinstance(error, ClientError):
         return error
     return from_api_error(error, user.client.connection.server)
-
-
-async def _act(user: User, name: str, action: str, form: Mapping[str, str]) -> str:
-    """Perform the action of a button. Returns the request to show next."""
-    client, comment = user.client, form.get("comment", "").strip() or None
-    match action:
-        case "approve" | "deny" | "break-glass":
-            request = await client.request(name)
-            await _sign(user, request, _DECISIONS[action], form, comment)
-        case "accept" | "object":
-            request = _as_shown(await client.request(name), form)
-            verdict: Verdict = "Accept" if action == "accept" else "Object"
-            await reviews.review(client, request, user.person, verdict, comment)
-        case "withdraw":
-            if comment:
-                raise ClientError(
-                    "Nothing was done, because a withdrawal cannot have a comment. Delete the "
-                    "comment, or deny the request with it."
-                )
-            await signing.withdraw(client, name)
-        case "cancel" | "roll-back" | "keep":
-            roll_back, keep = action == "roll-back", action == "keep"
-            await proposals.cancel(client, name, comment, roll_back=roll_back, keep=keep)
-        case "release":
-            await end_hold(client, name)
-        case "undo":
-            created = await proposals.undo(client, await client.request(name), comment)
-            return read(created[0]).key
-        case _:
-            raise web.HTTPNotFound
-    return name
-
-
-_DECISIONS = {
-    "approve": Decision.APPROVE,
-    "deny": Decision.DENY,
-    "break-glass": Decision.BREAK_GLASS,
-}
-
-
-async def _sign(
-    user: User,
-    request: ApprovalRequest,
-    decision: Decision,
-    form: Mapping[str, str],
-    comment: str | None,
-) -> None:
-    """Approve or deny the plan that the page has shown, and no other."""
-    if decision is Decision.BREAK_GLASS and comment is None:
-        raise ClientError("Break-glass requires a reason, so nothing was submitted.")
-    digest = signing.digest_to_sign(request, user.person, form.get("plan", ""), decision)
-    await signing.check_own_approval(user.client, _as_shown(request, form), user.person)
-    if signing.lacks_comment(request, decision, comment):
-        raise ClientError(
-            "A policy requires a comment, so nothing was submitted. Explain why you approve."
-        )
-    await signing.sign(user.client, request, user.person, decision, digest, comment)
-
-
-def _as_shown(request: ApprovalRequest, form: Mapping[str, str]) -> ApprovalRequest:
-    """Return the request. Raises ``ClientError`` if the form was for another one of its name."""
-    if request.metadata.uid != form.get("uid"):
-        raise ClientError(f"{request.key} was deleted and recreated since it was shown.")
-    return request

@@ -14,6 +14,7 @@ from countersign.server.words import page_text
 from countersign.view.approvals import actor
 from countersign.view.result.build import result_of
 from countersign.view.summary import summary_of
+from countersign.view.title import title
 
 
 @dataclass(frozen=True)
@@ -48,8 +49,19 @@ def entry_of(request: ApprovalRequest) -> Entry:
     """Return the row for any request."""
     summary, outcome = summary_of(request, words.current()), outcome_of(request)
     result = result_of(request, words.current()) if outcome.health == Health.FAILING else None
-    note = " · ".join(filter(None, (summary.note, worst_count(result) if result else None)))
-    return Entry(request, summary.state, symbol_of(summary), note, outcome.health, outcome.change)
+    notes, symbol = [summary.note, worst_count(result) if result else None], symbol_of(summary)
+    if request.review is not None and request.review.verdict == "Object":
+        notes.append(page_text("objected in its review"))
+        symbol = "warn" if symbol == "good" else symbol
+    note = " · ".join(filter(None, notes))
+    return Entry(request, summary.state, symbol, note, outcome.health, outcome.change)
+
+
+def words_of_row(request: ApprovalRequest) -> tuple[str, ...]:
+    """Return the texts that a request's row has in the page's language, for the search."""
+    entry, risk = entry_of(request), request.status.risk_level
+    level = page_text(f"{risk} risk") if risk else ""
+    return title(request, words.current()), entry.result, entry.note, entry.approver, level
 
 
 def _short_names(request: ApprovalRequest, *names: str) -> str:

@@ -1,4 +1,4 @@
-"""The open incidents: their alerts, the requests for them, and the playbooks that fit."""
+"""Incidents: their alerts, the requests for them, and the playbooks that fit."""
 
 from __future__ import annotations
 
@@ -8,11 +8,13 @@ from dataclasses import dataclass, replace
 from datetime import UTC, date
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.incident import OPEN_INCIDENTS, Incident
+from countersign.api.incident import OPEN_INCIDENTS, Disposition, Incident, IncidentPhase
 from countersign.api.playbook import Playbook
+from countersign.client import playbooks, proposals
 from countersign.client.namespaces import read_permitted
-from countersign.client.playbooks import Repair, fits, incident_of, repair_body
-from countersign.client.proposals import propose_once
+from countersign.client.permitted import PermittedReader
+from countersign.client.playbooks import fits, incident_of
+from countersign.client.proposals import find_same
 from countersign.client.records import recent
 from countersign.client.transport import listing
 from countersign.client.transport.decoding import read, read_or_none, readable
@@ -26,10 +28,13 @@ from countersign.schema.resources import (
     API_VERSION,
     INCIDENT_PLURAL,
     PLAYBOOK_PLURAL,
+    PLURAL,
 )
 from countersign.server import pages
 from countersign.server.entries import Entry, entry_of
-from countersign.server.pages import User
+from countersign.server.pages import RejectedFormError, Rejection, User
+from countersign.server.repairs import Repair, repairs_of
+from countersign.server.words import page_text
 
 _NEWEST = 50
 """The most incidents on the page."""
@@ -40,38 +45,65 @@ _MOST_REQUESTS = 200
 
 
 @dataclass(frozen=True)
-class Repairable:
-    """An open incident with what has been proposed for it, and the playbooks that fit it."""
+class Shown:
+    """An incident with what has been proposed for it, and its playbooks.
+
+    Those of an open incident are the ones that fit. Otherwise, it has used or taught them.
+    """
 
     incident: Incident
     requests: Sequence[Entry]
-    playbooks: Sequence[Playbook]
+    playbooks: Sequence[tuple[Playbook, Sequence[Repair]]]
     may_have_older_requests: bool
 
 
 @dataclass(frozen=True)
-class _Open:
-    """Open incidents, oldest first. ``is_cut`` is whether there may be others."""
+class _Found:
+    """Incidents, oldest first. ``is_cut`` is whether there may be others."""
 
     items: list[JsonObject]
     is_cut: bool
 
 
-async def incidents(user: User, problem: str = "") -> str:
-    """The page of the newest open incidents. ``problem`` explains why nothing was proposed."""
-    menu, found, playbooks = await gather(pages.menu(user), _open(user), _playbooks(user))
+async def incidents(
+    user: User, *, are_over: bool = False, rejection: Rejection | None = None
+) -> str:
+    """The page of the newest incidents that are open, or else of those that are over."""
+    found = await (_over(user) if are_over else _open(user))
     shown = readable(Incident, reversed(found.items[-_NEWEST:]))
-    requests = await _requests(user, shown) if shown else []
+    total = len(found.items) if len(found.items) > _NEWEST else len(shown)
+    address = "/incidents?over" if are_over else "/incidents"
+    values = {"total": total, "is_cut": found.is_cut, "rejection": rejection}
+    return await _page(user, shown, address, "over" if are_over else "open", **values)
+
+
+async def incident(user: User, namespace: str, name: str) -> str:
+    """The page of one incident, in any phase."""
+    found = await user.client.incident(namespace, name)
+    return await _page(
+        user, [found], f"/incidents/{namespace}/{name}", "one", total=1, is_cut=False
+    )
+
+
+async def _page(
+    user: User, shown: Sequence[Incident], address: str, scope: str, **values: object
+) -> str:
+    menu, known, requests, may_propose_in = await gather(
+        pages.menu(user),
+        _playbooks(user),
+        _requests(user, shown),
+        user.may_propose_in({each.metadata.namespace for each in shown}),
+    )
     return pages.render(
         "incidents.html",
         user,
         menu,
         here="incidents",
-        problem=problem,
-        may_propose_in=await user.may_propose_in({each.metadata.namespace for each in shown}),
-        incidents=[_with_repairs(user, each, requests, playbooks) for each in shown],
-        total=len(found.items) if len(found.items) > _NEWEST else len(shown),
-        is_cut=found.is_cut,
+        address=address,
+        scope=scope,
+        may_propose_in=may_propose_in,
+        incidents=[_with_repairs(user, each, requests, known) for each in shown],
+        **values,
     )
 
 
@@ -79,26 +111,36 @@ def _with_repairs(
     user: User,
     incident: Incident,
     requests: Sequence[ApprovalRequest],
-    playbooks: Sequence[Playbook],
-) -> Repairable:
+    known: Sequence[Playbook],
+) -> Shown:
     place, name = incident.metadata.namespace, incident.metadata.name
-    own = [entry_of(each) for each in requests if incident_of(each) == (place, name)]
-    fitting = [
-        each for each in playbooks if each.metadata.namespace == place and fits(each, incident)
-    ]
+    own = [each for each in requests if incident_of(each) == (place, name)]
+    used = {each.spec.playbook for each in own}
+
+    def belongs(playbook: Playbook) -> bool:
+        if incident.phase is IncidentPhase.OPEN:
+            return fits(playbook, incident)
+        return playbook.metadata.name in used or name in playbook.spec.source_incidents
+
+    fitting = [each for each in known if each.metadata.namespace == place and belongs(each)]
     fitting.sort(key=lambda each: each.status.trust, reverse=True)
     is_old = not recent.is_recent(user.client, _opened_on(incident))
-    return Repairable(incident, own, fitting, is_old or len(requests) == _MOST_REQUESTS)
+    return Shown(
+        incident,
+        list(map(entry_of, own)),
+        [(playbook, repairs_of(playbook, incident, own)) for playbook in fitting],
+        is_old or len(requests) >= _MOST_REQUESTS,
+    )
 
 
 def _opened_on(incident: Incident) -> date:
     return incident.metadata.creation_timestamp.astimezone(UTC).date()
 
 
-async def _open(user: User) -> _Open:
+async def _open(user: User) -> _Found:
     """The open incidents that the user may list."""
 
-    async def read_in(namespace: str | None) -> _Open:
+    async def read_in(namespace: str | None) -> _Found:
         call = selecting(ObjectPath(API_VERSION, INCIDENT_PLURAL, namespace).url, OPEN_INCIDENTS)
         first = await _first_open(user, call)
         if not first.is_cut:
@@ -107,22 +149,38 @@ async def _open(user: User) -> _Open:
         query = (*call.query, ("labelSelector", FIRING))
         firing = await _first_open(user, replace(call, query=query))
         unique = {_key(each): each for each in (*first.items, *firing.items)}
-        return _Open([*unique.values()], is_cut=True)
+        return _Found([*unique.values()], is_cut=True)
 
     permitted = await read_permitted(user.client, read_in, user.permissions, INCIDENT_PLURAL)
     lists = permitted.results.values()
     items = listing.oldest_first(each.items for each in lists)
-    return _Open(items, any(each.is_cut for each in lists))
+    return _Found(items, any(each.is_cut for each in lists))
 
 
-async def _first_open(user: User, call: Call) -> _Open:
+async def _over(user: User) -> _Found:
+    """The newest incidents that are resolved or closed. Memory never holds more than those."""
+
+    def is_over(item: JsonObject) -> bool:
+        return part(item, "status").get("phase") not in (None, IncidentPhase.OPEN)
+
+    async def read_in(namespace: str | None) -> list[JsonObject]:
+        call = Call("GET", ObjectPath(API_VERSION, INCIDENT_PLURAL, namespace).url)
+        return await listing.newest(
+            listing.pages(user.client.connection, call), is_over, _NEWEST + 1
+        )
+
+    permitted = await read_permitted(user.client, read_in, user.permissions, INCIDENT_PLURAL)
+    return _Found(listing.oldest_first(permitted.results.values()), is_cut=False)
+
+
+async def _first_open(user: User, call: Call) -> _Found:
     items: list[JsonObject] = []
     async with aclosing(connection.pages(user.client.connection, call)) as answers:
         async for answer in answers:
             items += listed(answer, "items")
             if len(items) >= _MOST_READ and part(answer, "metadata").get("continue"):
-                return _Open(items, is_cut=True)
-    return _Open(items, is_cut=False)
+                return _Found(items, is_cut=True)
+    return _Found(items, is_cut=False)
 
 
 def _key(item: JsonObject) -> tuple[str, str]:
@@ -130,10 +188,12 @@ def _key(item: JsonObject) -> tuple[str, str]:
 
 
 async def _requests(user: User, shown: Sequence[Incident]) -> list[ApprovalRequest]:
-    """The recent requests for some incidents, the newest first.
+    """The recent requests for some incidents and their successful repairs, the newest first.
 
     No selector can find them, because a request can name its incident in its description.
     """
+    if not shown:
+        return []
     names = {(each.metadata.namespace, each.metadata.name) for each in shown}
     first_day = min(map(_opened_on, shown))
 
@@ -146,7 +206,24 @@ async def _requests(user: User, shown: Sequence[Incident]) -> list[ApprovalReque
 
     permitted = await read_permitted(user.client, read_in, user.permissions)
     newest = listing.oldest_first(permitted.results.values())[-_MOST_REQUESTS:]
-    return [read(each) for each in reversed(newest)]
+    known = {item["metadata"]["uid"] for item in newest}
+    older = await gather(
+        *(
+            _repair(user, each, done)
+            for each in shown
+            for done in each.status.dispositions[-1:]
+            if done.uid not in known
+        )
+    )
+    return [*(read(each) for each in reversed(newest)), *filter(None, older)]
+
+
+async def _repair(user: User, incident: Incident, done: Disposition) -> ApprovalRequest | None:
+    """Read the request that has repaired an incident; None if it is gone or the user may not."""
+    namespace = done.namespace or incident.metadata.namespace
+    path = ObjectPath(API_VERSION, PLURAL, namespace, done.request)
+    found = read_or_none(await PermittedReader(user.client).get(path) or {})
+    return found if found and found.metadata.uid == done.uid else None
 
 
 async def _playbooks(user: User) -> list[Playbook]:
@@ -160,9 +237,22 @@ async def _playbooks(user: User) -> list[Playbook]:
     return readable(Playbook, reversed(listing.oldest_first(permitted.results.values())))
 
 
-async def propose(user: User, namespace: str, incident: str, form: Mapping[str, str]) -> str:
-    """Propose a step of a playbook for an incident. Returns the request's key."""
+async def propose(user: User, namespace: str, name: str, form: Mapping[str, str]) -> str:
+    """Propose what a playbook's button has shown, unless it is proposed. Returns the request."""
     client, step = user.client.within(namespace), form.get("step", "")
-    repair = Repair(form.get("playbook"), incident, int(step) if step.isdecimal() else None)
-    proposal = await propose_once(client, await repair_body(client, repair, {}))
-    return read(proposal.item).key
+    chosen = playbooks.Repair(
+        form.get("playbook", ""), name, int(step) if step.isdecimal() else None
+    )
+    playbook, incident = await gather(
+        client.playbook(namespace, chosen.playbook or "-"), client.incident(namespace, name)
+    )
+    is_offered = incident.phase is IncidentPhase.OPEN and fits(playbook, incident)
+    repairs = repairs_of(playbook, incident, ()) if is_offered else ()
+    if not any((own.step, own.shown) == (chosen.step, form.get("shown")) for own in repairs):
+        raise RejectedFormError(
+            page_text("Nothing was proposed, because the incident or its playbook has changed.")
+        )
+    body = await playbooks.repair_body(client, chosen, {})
+    if same := await find_same(client, body):
+        return same.key
+    return read(await proposals.propose(client, body)).key

@@ -13,10 +13,12 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import SUSPENDED
 from countersign.client.api import Client
 from countersign.client.approvers import PROPOSE
+from countersign.client.errors import ClientError
 from countersign.client.inbox import inbox_of
 from countersign.client.namespaces import GRANT_INDEX, PermissionCache, Permitted, read_permitted
 from countersign.client.permitted import PermittedReader
 from countersign.client.person import Person
+from countersign.client.policies import labels_of
 from countersign.client.transport.decoding import read_or_none
 from countersign.client.transport.gather import gather
 from countersign.cluster.interface import JsonObject, ObjectPath
@@ -27,6 +29,7 @@ from countersign.server import states, words
 from countersign.text.suggestions import cluster_name, suggested
 from countersign.text.untrusted import visible
 from countersign.view.approvals import actor
+from countersign.view.policy import scope_of
 from countersign.view.summary import summary_of
 from countersign.view.title import operation_title, reason_of, title
 
@@ -69,6 +72,7 @@ _templates.filters |= {
     "sentence": sentence,
     "told": words.with_times,
     "timed": words.mark_times,
+    "error": words.error_text,
     "translated": words.translate,
     "breakable": words.breakable,
     "beginning": words.beginning,
@@ -94,6 +98,18 @@ class User:
         return await self.permissions.allowed_in(self.client, PROPOSE, namespaces)
 
 
+class RejectedFormError(ClientError):
+    """A form cannot be served. Unlike other errors, its text is in the page's language."""
+
+
+@dataclass(frozen=True)
+class Rejection:
+    """Why a form has done nothing, in the page's language, with what the user has written."""
+
+    text: str
+    comment: str = ""
+
+
 @dataclass(frozen=True)
 class Menu:
     """What every page shows: the requests that wait for the user, and policies that stop all.
@@ -110,6 +126,8 @@ class Menu:
     lacks_index: bool = False
     has_incidents: bool = False
     may_read_policies: bool = True
+    scopes: Mapping[str, str] = field(default_factory=dict)
+    """Which requests each of the ``stops`` is for, if the user can read its policy."""
 
 
 async def menu(user: User) -> Menu:
@@ -119,7 +137,8 @@ async def menu(user: User) -> Menu:
     inbox, incidents = await gather(
         inbox_of(user.client, pending, user.person), _has_incidents(reader, read.results)
     )
-    stops = _stops(pending, policies or ())
+    suspending = await _suspending(user, policies or (), read.namespaces)
+    stops = _stops(pending, suspending)
     return Menu(
         inbox.requests,
         stops,
@@ -128,6 +147,7 @@ async def menu(user: User) -> Menu:
         read.lacks_index,
         has_incidents=incidents,
         may_read_policies=not reader.unseen,
+        scopes={policy.name: scope_of(policy, words.current()) for policy in suspending},
     )
 
 
@@ -154,6 +174,21 @@ async def _pending(user: User) -> tuple[list[ApprovalRequest], Permitted[list[Js
     )
 
 
+async def _suspending(
+    user: User, policies: Sequence[ParsedPolicy], namespaces: Sequence[str] | None
+) -> list[ParsedPolicy]:
+    """Return the emergency stops that can apply in the user's namespaces (None means all)."""
+    stops = [policy for policy in policies if policy.require.suspend]
+    if namespaces is None or not any(policy.selects_namespaces for policy in stops):
+        return stops
+    labels = await labels_of(user.client, namespaces)
+    return [
+        policy
+        for policy in stops
+        if any(labels.selects(policy.namespace_selector, name) is not False for name in namespaces)
+    ]
+
+
 def _stops(
     pending: Sequence[ApprovalRequest], policies: Sequence[ParsedPolicy]
 ) -> dict[str, str | None]:
@@ -163,9 +198,8 @@ def _stops(
     yet.
     """
     blocks = (block for request in pending for block in request.blocks)
-    return {block.policy: block.message for block in blocks if block.reason == SUSPENDED} | {
-        policy.name: policy.require.suspend_message for policy in policies if policy.require.suspend
-    }
+    stops = {block.policy: block.message for block in blocks if block.reason == SUSPENDED}
+    return stops | {policy.name: policy.require.suspend_message for policy in policies}
 
 
 async def listed(
@@ -183,14 +217,22 @@ def render(
 ) -> str:
     """Fill in a template. ``menu`` is None if it is unknown, and ``here`` its present entry."""
     cluster = cluster_name() or os.environ.get("COUNTERSIGN_CLUSTER_NAME", "").strip()
+    values.setdefault("rejection", None)
     return _templates.get_template(template).render(
         user=user, menu=menu, here=here, now=datetime.now(UTC), cluster=cluster, **values
     )
 
 
-def problem(user: User | None, text: str, *, again: str = "") -> str:
+def problem(user: User | None, error: ClientError | str, *, again: str = "") -> str:
     """A page that only shows what went wrong. ``again`` is where to log in again, if that helps."""
-    return render("problem.html", user, None, problem=text, again=again)
+    return render("problem.html", user, None, problem=text_of(error), again=again)
+
+
+def text_of(error: ClientError | str) -> str:
+    """Word an error in the page's language."""
+    if isinstance(error, RejectedFormError):
+        return error.problem
+    return words.error_text(error if isinstance(error, str) else error.problem)
 
 
 def logged_out(provider: str | None) -> str:

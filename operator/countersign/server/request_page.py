@@ -2,23 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.phase import ENDED, MOVING, Phase
-from countersign.client import playbooks, policies
+from countersign.api.phase import ENDED, MOVING
 from countersign.client.api import Client
-from countersign.client.approvers import OwnSignature, own_signature, signature_of
-from countersign.client.person import Person
+from countersign.client.inbox import Inbox, with_obstacles
 from countersign.client.playbooks import Links
 from countersign.client.records import recent
 from countersign.client.signing import outdated
 from countersign.client.targets import job_logs, old_values, origins
 from countersign.client.transport.decoding import read_or_none
 from countersign.client.transport.gather import gather
-from countersign.client.undo_preview import UndoPreview, preview_undo
 from countersign.client.waiting import is_unseen
 from countersign.cluster.interface import JsonObject
 from countersign.evidence.outcome import outcome_of
@@ -26,21 +23,21 @@ from countersign.evidence.readings import readings_of
 from countersign.incidents.trust import playbook_trust
 from countersign.operations.model.roles import EXECUTOR
 from countersign.parsing.render import action_text, manifest_text
-from countersign.policy.explain import Explanation
 from countersign.policy.requirement import rounded
 from countersign.server import pages, words
 from countersign.server.charts import draw_charts
+from countersign.server.decisions import decisions_on
 from countersign.server.entries import entry_of
-from countersign.server.pages import Menu, User
+from countersign.server.forms import standing_of
+from countersign.server.pages import Menu, Rejection, User
 from countersign.server.result_card import object_states, rows_of, symbol_of
 from countersign.server.rollout import rollout
-from countersign.server.words import page_text
 from countersign.view.approvals import has_approved
 from countersign.view.blocks import block_sentences
 from countersign.view.checks import urls_section
 from countersign.view.headline import headline, is_only_planned
 from countersign.view.model import RequestView
-from countersign.view.offers import ASK, UNDO, offers
+from countersign.view.offers import ASK
 from countersign.view.request import view_of
 from countersign.view.result.build import result_of
 from countersign.view.review import review_sentence
@@ -54,27 +51,24 @@ _WATCHED_SECONDS, _CHECKED_SECONDS = 3, 15
 """How often the page polls while the request runs, and otherwise, since its target can change."""
 
 
-async def request(
-    user: User, name: str, problem: str = "", form: Mapping[str, str] | None = None
-) -> str:
-    """Render a request's page. ``problem`` is why an action with this ``form`` was rejected."""
+async def request(user: User, name: str, rejection: Rejection | None = None) -> str:
+    """Render a request's page, with the reason why one of its forms has done nothing."""
     client, me = user.client, user.person
     found, now = await client.request(name), datetime.now(UTC)
-    menu, (links, explained, own), earlier, (running, old, git), (undo, logs) = await gather(
-        pages.menu(user),
-        _requirements(user, found, now),
+    (menu, walk), standing, earlier, (running, old, git), logs = await gather(
+        _menu_and_walk(user, found),
+        standing_of(user, found, now),
         _earlier(client, found),
         gather(rollout(client, found), old_values.read(client, found), origins.read(client, found)),
-        gather(_undo(user, found), job_logs.read(client, found)),
+        job_logs.read(client, found),
     )
-    view = view_of(found, words.current(), old, git, now)
-    offered = offers(found, own.permissions(may_propose=undo is not None))
+    view, own = view_of(found, words.current(), old, git, now), standing.own
     return pages.render(
         "request.html",
         user,
         menu,
         here="sign" if found.key in [each.key for each in menu.to_sign] else "requests",
-        walk=_walk(menu, found),
+        walk=walk,
         request=found,
         **_first_screen(found, view),
         is_only_planned=is_only_planned(found),
@@ -84,32 +78,31 @@ async def request(
         read_first=_length(view) if _needs_reading(view) else 0,
         action=action_text(found),
         manifest="" if view.shows_manifests else manifest_text(found),
-        links=links,
-        trust=_trust(links, now),
+        links=standing.links,
+        trust=_trust(standing.links, now),
         earlier=[entry_of(each) for each in earlier],
-        explanation=explained.explanation,
-        unseen=explained.unseen,
-        can=[offer.action for offer in offered if offer.command],
-        advice=words.current().word(ASK.purpose) if ASK in offered else "",
-        can_break_glass=own.objection is None and own.breaks_glass,
-        can_only_deny=own.only_denies,
-        can_withdraw=found.phase is Phase.PENDING and signature_of(found, own.user) is not None,
+        explanation=standing.explained.explanation,
+        unseen=standing.explained.unseen,
+        forms=standing.forms,
+        shown_by=standing.shown_by,
+        advice=words.current().word(ASK.purpose) if ASK in standing.offered else "",
         usual_account=EXECUTOR,
         objection=own.explanation,
         has_approved=has_approved(found, own.user),
         is_unseen=is_unseen(found),
+        decisions=list(decisions_on(found, own.user, view)),
         review=review_sentence(found, words.current()),
         notice=own.notice,
-        approval_effect=_approval_effect(found, explained.explanation, own, me),
-        undo=undo,
+        undo=standing.undo,
+        waiting_undo=standing.waiting_undo,
         running=running,
         logs=[log for log in logs if log.text],
         missing_logs=[words.current().word(log.why_missing) for log in logs if log.why_missing],
         is_worse=readings_of(found).is_worse,
         moving=found.phase in MOVING,
         every=_WATCHED_SECONDS if found.phase in MOVING else _CHECKED_SECONDS,
-        problem=problem or outdated(found, me),
-        comment=(form or {}).get("comment", "").strip(),
+        problem=outdated(found, me),
+        rejection=rejection,
     )
 
 
@@ -129,35 +122,6 @@ def _first_screen(request: ApprovalRequest, view: RequestView) -> dict[str, obje
     }
 
 
-async def _requirements(
-    user: User, request: ApprovalRequest, now: datetime
-) -> tuple[Links, policies.RequestExplanation, OwnSignature]:
-    """Read a request's links, what it still needs, and whether the user's approval would count."""
-    links = await playbooks.read_links(user.client, request)
-    explained = await policies.explain_request(user.client, request, now, links.trust(request, now))
-    groups = explained.explanation.break_glass_groups
-    return links, explained, await own_signature(user.client, request, groups, user.person)
-
-
-def _approval_effect(
-    request: ApprovalRequest, explanation: Explanation, own: OwnSignature, person: Person
-) -> str:
-    """What follows the user's approval, in a few words; empty if a notice has to be read."""
-    missing = request.status.missing_signatures
-    if not all(need.count == 1 and need.accepts(person.name, person.groups) for need in missing):
-        return page_text("needs another approver")
-    if explanation.obstructions or any(not block.overridden for block in request.blocks):
-        return page_text("runs later")
-    return "" if own.notice else page_text("runs immediately")
-
-
-async def _undo(user: User, request: ApprovalRequest) -> UndoPreview | None:
-    """Preview the undo of a request; None if there is none that the user can propose."""
-    if UNDO not in offers(request) or not await user.may_propose_in({request.metadata.namespace}):
-        return None
-    return await preview_undo(user.client, request, user.person, words.current())
-
-
 @dataclass(frozen=True)
 class Walk:
     """Where a request is among those that wait for the user, counted from 1; 0 if it does not."""
@@ -167,11 +131,17 @@ class Walk:
     next: ApprovalRequest | None
 
 
-def _walk(menu: Menu, request: ApprovalRequest) -> Walk:
-    keys = [each.key for each in menu.to_sign]
+async def _menu_and_walk(user: User, request: ApprovalRequest) -> tuple[Menu, Walk]:
+    """The walk has the order of the inbox, without the requests that can no longer run."""
+    menu = await pages.menu(user)
+    inbox = Inbox(menu.to_sign, menu.with_incident)
+    if any(each.key != request.key for each in inbox.requests):
+        inbox = await with_obstacles(user.client, inbox)
+    waiting = [each for each in inbox.requests if each.metadata.uid not in inbox.obstacles]
+    keys = [each.key for each in waiting]
     at = keys.index(request.key) + 1 if request.key in keys else 0
-    others = (each for each in (*menu.to_sign[at:], *menu.to_sign) if each.key != request.key)
-    return Walk(at, len(keys), next(others, None))
+    others = (each for each in (*waiting[at:], *waiting) if each.key != request.key)
+    return menu, Walk(at, len(keys), next(others, None))
 
 
 def _needs_reading(view: RequestView) -> bool:

@@ -1,23 +1,22 @@
-"""The Policies page: policies in sentences, freeze windows, and protected namespaces."""
+"""The Policies page: the rules of one namespace, the other policies, and protected namespaces."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 
 from countersign.client.permitted import PermittedReader
+from countersign.client.policies import labels_of
 from countersign.client.transport.gather import gather
-from countersign.policy.approval_policy import ParsedPolicy, PolicyRequire
-from countersign.policy.match import PolicyMatch
-from countersign.policy.requirements.break_glass import BreakGlassConditions
-from countersign.policy.summary import approved_automatically
+from countersign.policy.approval_policy import ParsedPolicy
+from countersign.policy.requirements.time_windows import end_of_adjoining
 from countersign.schema.resources import PROTECTION_LABEL
 from countersign.server import pages, words
 from countersign.server.pages import User
-from countersign.server.words import count, page_text
+from countersign.server.words import page_text
+from countersign.view.policy import rules_of, scope_of
 
-_NAME = "kubernetes.io/metadata.name"
 PROTECTED = {
     "refuse": "Direct changes are rejected.",
     "warn": "Direct changes get a warning.",
@@ -27,13 +26,15 @@ PROTECTED = {
 
 @dataclass(frozen=True)
 class Rule:
-    """A policy: what it is about, and a sentence for each thing that it requires."""
+    """A policy: what it is about, and a text for each thing that it requires."""
 
     name: str
     about: str
     sentences: Sequence[str]
     problem: str | None
     stops: bool
+    applies: bool | None
+    """Whether it selects the page's namespace; None if the user cannot read its labels."""
 
 
 @dataclass(frozen=True)
@@ -47,16 +48,24 @@ class Freeze:
     begins: datetime | None
 
 
-async def rules(user: User) -> str:
-    """The page with all rules that the user may read."""
+async def rules(user: User, chosen: str | None = None) -> str:
+    """The page that starts with the rules of a namespace, by default one of the user's own."""
     reader, now = PermittedReader(user.client), datetime.now(UTC)
     # Without permission to read namespaces, the page is about policies alone.
     namespaces = PermittedReader(user.client).namespaces()
-    menu, policies, labels_of = await gather(pages.menu(user), reader.policies(), namespaces)
-    policies = policies or ()
+    menu, policies, labels = await gather(pages.menu(user), reader.policies(), namespaces)
+    own = menu.namespaces or [request.metadata.namespace for request in menu.to_sign]
+    default = user.client.namespace if user.client.namespace in own or not own else own[0]
+    namespace = (chosen or "").strip() or default
+    if not labels.complete:
+        labels = await labels_of(user.client, [namespace])
+    applies = {
+        own.name: labels.selects(own.namespace_selector, namespace) for own in policies or ()
+    }
+    applying = [policy for policy in policies or () if applies[policy.name] is not False]
     protected = [
         (name, page_text(PROTECTED[labels[PROTECTION_LABEL]]))
-        for name, labels in sorted(labels_of.known.items())
+        for name, labels in sorted(labels.known.items())
         if labels.get(PROTECTION_LABEL) in PROTECTED
     ]
     return pages.render(
@@ -64,114 +73,28 @@ async def rules(user: User) -> str:
         user,
         menu,
         here="rules",
-        rules=[_rule(each) for each in policies],
-        freezes=[found for each in policies for found in _freezes(each, now)],
+        namespace=namespace,
+        namespaces=menu.namespaces or sorted(labels.known),
+        is_readable=policies is not None,
+        rules=[_rule(policy, applies[policy.name]) for policy in policies or ()],
+        freezes=[found for policy in applying for found in _freezes(policy, now)],
         protected=protected,
-        unseen=reader.unseen,
     )
 
 
-def _rule(policy: ParsedPolicy) -> Rule:
-    stops = bool(policy.require.suspend)
-    return Rule(policy.name, _about(policy.match), list(_sentences(policy)), policy.problem, stops)
+def _rule(policy: ParsedPolicy, applies: bool | None) -> Rule:  # noqa: FBT001 - it has three values
+    sentences, stops = rules_of(policy, words.current()), bool(policy.require.suspend)
+    return Rule(policy.name, _about(policy), sentences, policy.problem, stops, applies)
 
 
-def _about(match: PolicyMatch | None) -> str:
-    """Which requests a policy is about, in a phrase: ``SetImage, Deployment, label team=shop``."""
-    if match is None:
-        return page_text("All requests")
-    parts = [*match.operations, *match.target_kinds, *match.target_names]
-    parts += [page_text(f"{each} risk") for each in match.risk_levels]
-    if match.requesters is not None:
-        parts.append(page_text("proposed by {names}", names=", ".join(match.requesters.users)))
-    if (selector := match.namespace_selector) is not None:
-        labels = [
-            value if key == _NAME else f"{key}={value}"
-            for key, value in selector.match_labels.items()
-        ]
-        labels += [
-            f"{each.key} {each.operator} {', '.join(each.values)}".strip()
-            for each in selector.match_expressions
-        ]
-        parts.append(page_text("namespace {labels}", labels=", ".join(labels)))
-    return " · ".join(parts) or page_text("All requests")
-
-
-def _sentences(policy: ParsedPolicy) -> Iterator[str]:
-    require = policy.require
-    if require.suspend:
-        yield page_text("Execution is suspended.")
-    if require.deny is not None:
-        yield page_text("Denied: {message}", message=require.deny.message)
-    if require.description:
-        yield page_text("Requests without a description are denied.")
-    for link in require.links:
-        yield page_text(
-            "Requests without a link named {name} to a page under {url} are denied.",
-            name=link.name,
-            url=link.url_prefix,
-        )
-    yield from _people(require)
-    if (automatic := approved_automatically(policy)) != "nothing":
-        yield page_text(
-            "Approved automatically if the conditions are met: {what}.",
-            what=words.translate(automatic),
-        )
-    if require.rollback_on_failure:
-        yield page_text("A change that fails is rolled back.")
-    for check in require.url_checks:
-        yield page_text("Checks the URL {name} after a change.", name=check.name)
-    yield from _times(require)
-
-
-def _people(require: PolicyRequire) -> Iterator[str]:
-    if (people := require.signatures) is not None:
-        yield count(people, "Requires {count} approval.", "Requires {count} approvals.")
-    for each in require.thresholds:
-        who = page_text(" or ").join((*each.groups, *each.users))
-        yield page_text(
-            "{name}: requires approval from {count} of {who}.",
-            name=each.name,
-            count=each.count,
-            who=who,
-        )
-    if require.comment:
-        yield page_text("Approvals require a comment.")
-    if require.break_glass is not None:
-        yield words.current().sentences(_emergency(require.break_glass))
-
-
-def _emergency(rules: BreakGlassConditions) -> Iterator[str]:
-    groups = ", ".join(rules.groups)
-    yield page_text(
-        "In an emergency, a member of {groups} with the break-glass role can approve alone.",
-        groups=groups,
-    )
-    if (own := rules.own_requests) is not None:
-        yield page_text(
-            "That includes their own requests, up to {risk}.",
-            risk=page_text(f"{own.risk_at_most} risk"),
-        )
-    if (period := rules.review_within) is not None:
-        yield page_text("Another approver has to review it within {time}.", time=_length(period))
-
-
-def _times(require: PolicyRequire) -> Iterator[str]:
-    if require.expires_after is not None:
-        yield page_text("Expires after {time}.", time=_length(require.expires_after))
-    if require.cooldown is not None:
-        yield page_text("Cooldown for the same object: {time}.", time=_length(require.cooldown))
-    if (rate := require.rate_limit) is not None:
-        yield page_text("At most {count} in {time}.", count=rate.count, time=_length(rate.per))
-
-
-def _length(time: timedelta) -> str:
-    now = datetime.now(UTC)
-    return words.duration(now, now + time)
+def _about(policy: ParsedPolicy) -> str:
+    return scope_of(policy, words.current()) or page_text("All requests")
 
 
 def _freezes(policy: ParsedPolicy, now: datetime) -> Iterator[Freeze]:
-    for window in policy.require.freeze_windows:
+    windows = policy.require.freeze_windows
+    for window in windows:
         until, begins = window.active_until(now), window.next_start(now)
         if until or begins:
-            yield Freeze(window.name, policy.name, _about(policy.match), until, begins)
+            until = until and end_of_adjoining(windows, until)
+            yield Freeze(window.name, policy.name, _about(policy), until, begins)

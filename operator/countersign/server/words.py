@@ -26,6 +26,8 @@ _language: ContextVar[Locale] = ContextVar("language", default=Locale.EN)
 _PREFERENCE = re.compile(r"\s*([A-Za-z-]+)\s*(?:;\s*q=([01](?:\.[0-9]*)?))?\s*")
 _TRADITIONAL = ("zh-tw", "zh-hk", "zh-mo", "zh-hant")
 _TIME = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z")
+_ENGLISH_WORDS = re.compile(r"\b(?:the|is|are|was|has|not|cannot|may|to|of|for|and)\b [a-z]")
+"""A name or a command can stay in a translation, but such a word shows an English sentence."""
 _LEAST_FOLDED = 40
 UNITS = (
     (86_400, "{count} d"),
@@ -80,6 +82,14 @@ def current() -> Language:
 def translate(text: str) -> str:
     """A text of the operator."""
     return current().translate(text)
+
+
+def error_text(text: str) -> str:
+    """An error in the page's language. One that the catalog has only in part stays whole."""
+    said = translate(text)
+    if _language.get() is Locale.EN or not _ENGLISH_WORDS.search(said):
+        return said
+    return page_text("It did not work. The reason is available only in English: {why}", why=text)
 
 
 def with_times(text: str | None) -> Markup:

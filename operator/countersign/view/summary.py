@@ -126,9 +126,12 @@ def _not_started(request: ApprovalRequest, language: Language) -> Summary:
         short, tone = Phrase("Failed to plan"), ""
     elif request.phase is Phase.PENDING and spec.not_before is not None:
         start = Phrase("not before {time}")
-        if request.current_plan is not None and not status.missing_signatures:
+        blocks = [block for block in request.blocks if not block.overridden]
+        time = max((spec.not_before, *(block.until for block in blocks if block.until)))
+        is_certain = all(block.until for block in blocks) and not status.missing_signatures
+        if request.current_plan is not None and is_certain:
             short, tone, start = Phrase("Scheduled"), "busy", Phrase("starts at {time}")
-        note = language.word(start.of(time=language.time(spec.not_before)))
+        note = language.word(start.of(time=language.time(time)))
     state = short
     deniers = [each.signer for each in spec.signatures if each.decision == "Deny"]
     if request.phase is Phase.DENIED and deniers:

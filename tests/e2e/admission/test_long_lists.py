@@ -16,7 +16,7 @@ from countersign.client import proposals
 from countersign.client.api import Client, connect
 from countersign.mcp.tools import create_server
 from countersign.server import history, inbox
-from countersign.server.history import Filter
+from countersign.server.filters import Filter
 from countersign.server.pages import User
 from devcluster import Cluster
 from tests.support.cluster.agents import Agent

@@ -246,7 +246,7 @@ def test_a_plan_that_changed_since_it_was_shown_is_not_signed(people: People) ->
     # The second approval starts the execution, which finds that the target has changed.
     outdated = people.run("carol", "approve", "r", "-y")
     assert outdated.status == Exit.REFUSED
-    assert "error: The target has changed since the plan that you approved was made" in outdated.err
+    assert "error: The request has a new plan" in outdated.err
     assert f"To approve it: kubectl countersign approve r -n {team.namespace}" in outdated.err
     assert "it is for another plan" in outdated.out
     said = people.run("alice", "approve", "r", "-y", "--plan", first)

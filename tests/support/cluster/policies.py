@@ -68,3 +68,13 @@ def wait_for_admission_policy(team: Team, name: str) -> None:
     created = team.by("admin").ask("GET", path).accepted()["metadata"]["creationTimestamp"]
     active = datetime.fromisoformat(created) + ACTIVATION_TIME + timedelta(seconds=1)
     eventually(lambda: datetime.now(UTC) > active, what="the policy to count as active")
+
+
+def let_break_glass(team: Team, user: str) -> None:
+    role = ("--clusterrole=countersign-break-glass", f"--user={user}")
+    team.kubectl("create", "rolebinding", f"break-glass-{user}", *role)
+    what = {"sub": "medium", "namespace": team.namespace}
+    eventually(
+        lambda: team.by(user).may("break-glass", "approvalrequests", **what),
+        what="the binding to be in force",
+    )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import Any
 
 from aiohttp import web
@@ -12,9 +13,7 @@ from countersign.cluster.connection import Call
 from countersign.server.app import create_app
 from countersign.server.pages import User
 from tests.support.fakes.connection import Server
-from tests.support.objects.builders import DIGEST, UID, item
-
-FORM = {"uid": UID, "plan": DIGEST, "comment": " Go ahead. "}
+from tests.support.objects.builders import item
 
 
 class LoggedIn:
@@ -37,15 +36,17 @@ def api_with(**parts: Any) -> Server:
             return {"status": {"userInfo": {"username": "alice"}, "allowed": True}}
         return item(**parts) if call.method != "POST" else item(name="undo-scale-web")
 
-    return Server(*[answer] * 30)
+    return Server(*[answer] * 120)
 
 
 async def press(api: Server, button: str, language: str = "en", **form: str) -> tuple[int, str]:
-    """Press a button. Returns the status, and the text or where the browser is sent."""
+    """Show the page, and press a button. Returns the status, and the text or the next address."""
     async with TestClient(TestServer(create_app(LoggedIn(api)))) as client:
+        page = await (await client.get("/requests/shop/scale-web")).text()
+        shown = re.findall(rf'/{button}">\s*<input type="hidden" name="shown" value="(.*?)"', page)
         answer = await client.post(
             f"/requests/shop/scale-web/{button}",
-            data=FORM | form,
+            data={"shown": "".join(shown[:1]), "comment": " Go ahead. "} | form,
             headers={"Origin": LoggedIn.address, "Accept-Language": language},
             allow_redirects=False,
         )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from typing import Any
+from unittest.mock import AsyncMock, patch
 
 import pytest
 from aiohttp.test_utils import TestClient, TestServer
@@ -18,6 +19,7 @@ from tests.support.harnesses.buttons import LoggedIn, api_with, press
 from tests.support.objects.builders import (
     DIGEST,
     OTHER,
+    UID,
     item,
     plan_step,
     scaled_back,
@@ -114,7 +116,6 @@ async def test_risky_or_long_changes_are_linked_before_the_decision_buttons(
     [
         ("approve", {"decision": "Approve"}),
         ("deny", {"decision": "Deny"}),
-        ("break-glass", {"decision": "Approve", "breakGlass": True}),
     ],
 )
 async def test_a_signature_is_for_the_plan_that_was_shown(
@@ -130,11 +131,12 @@ async def test_a_signature_is_for_the_plan_that_was_shown(
 @for_each(
     ("form", "problem"),
     [
-        ({"plan": OTHER}, "has changed since it was shown"),
-        ({"uid": "another"}, "was deleted and recreated"),
+        ({"shown": f"{UID} {OTHER} immediately"}, "the plan has changed since it was shown"),
+        ({"shown": f"another {DIGEST} immediately"}, "because the request was deleted and created"),
+        ({"shown": f"{UID} {DIGEST} after approval"}, "the request has changed since it was shown"),
     ],
 )
-async def test_a_plan_that_was_not_shown_is_not_approved(
+async def test_a_form_that_has_shown_something_else_does_nothing(
     form: dict[str, str], problem: str
 ) -> None:
     api = api_with()
@@ -159,17 +161,56 @@ async def test_an_approval_that_would_not_count_without_a_comment_is_not_recorde
     assert [each.method for each in api.calls].count("PATCH") == signed
 
 
-async def test_break_glass_with_a_blank_reason_is_not_recorded() -> None:
-    api = api_with()
-    status, page = await press(api, "break-glass", comment=" ")
-    assert (status, "Break-glass requires a reason" in page) == (409, True)
+@for_each(("comment", "signed"), [(" ", 0), ("Outage.", 1)])
+async def test_break_glass_needs_a_reason(comment: str, signed: int) -> None:
+    own = {"groups": ["sre"]}
+    api = api_with(spec={"requestedBy": "alice"}, status={"ownApproval": own})
+    with patch("countersign.client.approvers.may_approve_own", AsyncMock(return_value=True)):
+        _, page = await press(api, "break-glass", comment=comment)
+    assert ("Break-glass requires a reason" in page) is not signed
+    entries = [call.body["spec"]["signatures"][0] for call in api.calls if call.method == "PATCH"]
+    assert [entry["breakGlass"] for entry in entries] == [True] * signed
+
+
+async def test_a_cancellation_is_for_the_version_that_has_not_started() -> None:
+    api = api_with(spec={"requestedBy": "alice"})
+    assert await press(api, "cancel") == (303, "/requests/shop/scale-web")
+    assert api.calls[-1].body == {
+        "metadata": {"uid": UID, "resourceVersion": "7"},
+        "spec": {"cancelled": True, "cancelComment": "Go ahead."},
+    }
+
+
+async def test_a_form_to_cancel_does_not_stop_a_request_that_has_started() -> None:
+    api = api_with(spec={"requestedBy": "alice"}, phase="Executing")
+    status, page = await press(api, "cancel", shown=f"{UID} {DIGEST} before its start")
+    assert (status, "Its state: Executing." in page, "<q>Go ahead.</q>" in page) == (
+        409,
+        True,
+        True,
+    )
     assert "PATCH" not in [each.method for each in api.calls]
 
 
-async def test_the_comment_of_a_cancellation_is_recorded() -> None:
-    api = api_with()
-    assert await press(api, "cancel") == (303, "/requests/shop/scale-web")
-    assert api.calls[-1].body == {"spec": {"cancelled": True, "cancelComment": "Go ahead."}}
+@for_each(
+    ("parts", "said"),
+    [
+        (
+            {"spec": {"signatures": [signed_by("alice") | {"decision": "Deny"}]}},
+            "You have denied it.",
+        ),
+        ({"spec": {"signatures": [signed_by("bob") | {"decision": "Deny"}]}}, "bob has denied it."),
+        ({"spec": {"cancelled": True}}, "Its cancellation was requested."),
+        (
+            {"phase": "Executing", "spec": {"cancelled": True, "rollBack": True}},
+            "Its rollback was requested.",
+        ),
+    ],
+)
+async def test_a_decision_shows_before_the_operator_has_seen_it(parts, said) -> None:
+    page = await request_page.request(LoggedIn(api_with(**parts)).alice, "scale-web")
+    assert f'<p class="decided">{said} The operator has not acted on that yet.</p>' in page
+    assert re.findall("<button[^>]*>(.*?)</button>", page) == []
 
 
 async def test_a_hold_can_be_ended() -> None:
@@ -178,7 +219,7 @@ async def test_a_hold_can_be_ended() -> None:
     async with TestClient(TestServer(create_app(LoggedIn(api)))) as client:
         assert "Yes, end the hold" in await (await client.get("/requests/shop/scale-web")).text()
     assert await press(api, "release") == (303, "/requests/shop/scale-web")
-    assert api.calls[-1].body == {"spec": {"holdEnded": True}}
+    assert api.calls[-1].body == {"metadata": {"uid": UID}, "spec": {"holdEnded": True}}
 
 
 async def test_undo_leads_to_the_new_request() -> None:
@@ -190,8 +231,6 @@ async def test_undo_leads_to_the_new_request() -> None:
 
 async def test_a_signature_can_be_withdrawn() -> None:
     api = api_with(spec={"signatures": [signed_by("alice"), signed_by("bob")]})
-    status, page = await press(api, "withdraw")
-    assert (status, "a withdrawal cannot have a comment" in page) == (409, True)
     assert await press(api, "withdraw", comment="") == (303, "/requests/shop/scale-web")
     assert api.calls[-1].body[-1] == {"op": "remove", "path": "/spec/signatures/0"}
 
@@ -221,7 +260,7 @@ async def test_a_page_has_the_language_of_the_browser(accepted: str) -> None:
 
 async def test_the_file_for_auditors_is_a_download_unless_it_is_rejected() -> None:
     async with TestClient(TestServer(create_app(LoggedIn(Server(*NOTHING))))) as client:
-        for query, status, kind in (("", 200, "text/csv"), ("?outcome=waiting", 409, "text/html")):
+        for query, status, kind in (("", 200, "text/csv"), ("?outcome=lost", 400, "text/html")):
             answer = await client.get(f"/requests.csv{query}")
             assert (answer.status, answer.content_type) == (status, kind)
             assert ("Content-Disposition" in answer.headers) == (status == 200)
@@ -230,7 +269,7 @@ async def test_the_file_for_auditors_is_a_download_unless_it_is_rejected() -> No
 async def test_unknown_actions_are_rejected() -> None:
     api = api_with()
     assert (await press(api, "delete"))[0] == 404
-    assert api.calls == []
+    assert "PATCH" not in [each.method for each in api.calls]
 
 
 @for_each(

@@ -13,13 +13,22 @@ import pytest
 
 from countersign.schema.models import format_time
 from countersign.server import pages, request_page, words
-from countersign.server.history import Filter, history
+from countersign.server.filters import Filter
+from countersign.server.history import history
 from countersign.server.inbox import inbox, waiting
 from countersign.view.request import view_of
 from tests.support.for_each import for_each
 from tests.support.harnesses.buttons import api_with, press
 from tests.support.harnesses.pages import text_of, user_who_sees
-from tests.support.objects.builders import OTHER, item, pending, plan_step, scaled_back, signed_by
+from tests.support.objects.builders import (
+    OTHER,
+    UID,
+    item,
+    pending,
+    plan_step,
+    scaled_back,
+    signed_by,
+)
 
 AGENT = "system:serviceaccount:shop:claude"
 IMAGE = {"field": "spec.template.spec.containers[web].image", "before": "a:1", "after": "b:1"}
@@ -175,10 +184,10 @@ async def test_the_chinese_page_has_no_english_sentence(spec: dict[str, Any]) ->
     )
 
 
-@for_each("form", [{"plan": OTHER}, {"uid": "another"}])
+@for_each("form", [{"shown": f"{UID} {OTHER} "}, {"shown": "another"}])
 async def test_why_an_approval_was_rejected_is_translated(form: dict[str, str]) -> None:
     _, page = await press(api_with(), "approve", language="zh-TW", **form)
-    [problem] = re.findall('<p class="problem" role="alert">(.*?)</p>', page)
+    [problem] = re.findall(r'id="note-rejected"[^>]*>\s*<span>(.+?)</span>', page)
     assert ENGLISH_WORDS.findall(problem) == []
 
 

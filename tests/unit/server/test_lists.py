@@ -16,8 +16,10 @@ from countersign.client.api import Client, connect
 from countersign.client.errors import ClientError
 from countersign.client.person import Person
 from countersign.client.records import audit
-from countersign.schema.models import format_time
-from countersign.server.history import Filter, history, spreadsheet
+from countersign.schema.models import format_seconds, format_time
+from countersign.server import words
+from countersign.server.filters import Filter
+from countersign.server.history import history, spreadsheet
 from countersign.server.inbox import inbox
 from countersign.server.incidents import incidents, propose
 from countersign.server.pages import User
@@ -69,13 +71,13 @@ async def site(plain_http: None, tmp_path: Path) -> AsyncIterator[Site]:
 
 
 async def test_requests_can_be_filtered_by_user_time_outcome_and_text(site: Site) -> None:
-    today = {"creationTimestamp": format_time(datetime.now(UTC) - timedelta(hours=1))}
+    today = {"creationTimestamp": format_time(datetime.now(UTC))}
     site.put("one", spec={"requestedBy": "bob"})
     site.put("two", spec={"signatures": [signed_by("bob")], "description": "Sale"}, metadata=today)
     site.put("three", spec={"requestedBy": "carol"}, metadata=today)
     assert await site.names() == {"one", "two", "three"}
     assert await site.names(person="bob") == {"one", "two"}
-    assert await site.names(days="1") == {"two", "three"}
+    assert await site.names(days="7") == {"two", "three"}
     assert await site.names(q="SALE 20:00", person="bob") == {"one"}
     assert await site.names(namespace="elsewhere") == set()
     assert await site.names(utm_source="mail") == {"one", "two", "three"}
@@ -86,11 +88,46 @@ async def test_requests_can_be_filtered_by_user_time_outcome_and_text(site: Site
         for selector in site.api.lists
     )
     page = await history(site.alice, Filter())
-    offered = set(re.findall(r'"/requests\?(namespace|person)=(\w+)"', page))
-    assert offered == {
-        ("namespace", "shop"),
-        *(("person", each) for each in ("agent", "bob", "carol")),
-    }
+    offered = re.findall(r'<option value="(\w+)"></option>', page)
+    assert offered == ["shop", "agent", "bob", "carol"]
+
+
+@for_each(("zone", "start"), [("Asia/Taipei", "01T16"), ("", "01T00"), ("../x", "01T00")])
+async def test_today_is_the_day_of_the_user(zone: str, start: str) -> None:
+    now = datetime.fromisoformat("2027-03-01T16:05:00Z")
+    begins = Filter.read({"days": "1", "zone": zone}).start(now)
+    assert begins == datetime.fromisoformat(f"2027-03-{start}:00:00Z")
+
+
+@for_each("chosen", [{}, {"outcome": "everything"}, {"q": "high risk"}, {"person": "bob"}])
+async def test_the_export_has_the_rows_of_the_list(site: Site, chosen: dict[str, str]) -> None:
+    site.put(
+        "one", "Pending", status={"riskLevel": "high"}, spec={"signatures": [signed_by("bob")]}
+    )
+    site.put("two", spec={"dryRun": True})
+    site.put("three", "Denied", spec={"signatures": [signed_by("bob") | {"decision": "Deny"}]})
+    rows = csv.DictReader(io.StringIO((await spreadsheet(site.alice, Filter(**chosen))).text))
+    expected = {"outcome": {"one", "two", "three"}, "q": {"one"}, "person": {"one"}}
+    wanted = expected.get(next(iter(chosen), ""), {"one", "three"})
+    assert {row["Name"] for row in rows} == await site.names(**chosen) == wanted
+
+
+async def test_a_search_finds_the_words_of_a_row_in_its_language(site: Site) -> None:
+    site.put("one", "Expired", spec={"description": "Standalone"})
+    site.put("two", "Pending", spec={"signatures": [signed_by("bob") | {"comment": "Outage"}]})
+    assert (await site.names(q="alone"), await site.names(q="outage")) == (set(), {"two"})
+    words.choose("zh-TW")
+    try:
+        assert await site.names(q="逾期") == {"one"}
+    finally:
+        words.choose("en")
+
+
+async def test_no_number_of_newer_requests_displaces_a_running_one(site: Site) -> None:
+    site.put("one", "Executing", metadata={"creationTimestamp": "2020-01-01T00:00:00Z"})
+    for number in range(60):
+        site.put(f"request-{number}")
+    assert await site.names() == await site.names(person="agent") == {"one"}
 
 
 async def test_canceled_requests_are_sought_in_both_phases_that_they_can_have(site: Site) -> None:
@@ -111,7 +148,7 @@ async def test_dry_runs_are_listed_only_on_request(site: Site) -> None:
 
 @for_each("query", [{"outcome": "lost"}, {"days": "-1"}, {"days": "٣"}, {"days": "1e9"}])
 async def test_unknown_values_of_a_filter_are_rejected(query: dict[str, str]) -> None:
-    with pytest.raises(ClientError, match=r"Unknown outcome|must be a number"):
+    with pytest.raises(ClientError, match=r"must be one of|must be a number"):
         Filter.read(query)
 
 
@@ -147,15 +184,6 @@ async def test_the_file_for_auditors_has_no_formulas(site: Site) -> None:
     assert tuple(heading) == audit.COLUMNS
     [row] = (dict(zip(heading, each, strict=True)) for each in rows)
     assert (row["Name"], row["Reason"]) == ("one", '\'=HYPERLINK("http://evil.example")')
-    with pytest.raises(ClientError, match="only finished requests"):
-        await spreadsheet(site.alice, Filter(outcome="waiting"))
-
-
-@for_each(("outcome", "is_offered"), [("", True), ("failed", True), ("waiting", False)])
-async def test_the_export_is_offered_only_for_finished_requests(
-    site: Site, outcome: str, is_offered: bool
-) -> None:
-    assert ("/requests.csv" in await history(site.alice, Filter(outcome=outcome))) == is_offered
 
 
 async def test_the_file_for_auditors_names_the_cluster(
@@ -222,7 +250,11 @@ async def test_a_fitting_playbook_can_be_proposed_for_an_incident(site: Site) ->
     assert offered == ["add-memory", "restart-web"]  # The most reliable one first.
     assert "/requests/shop/one" in page
     assert ">Propose: Restart web</button>" in page
-    key = await propose(site.alice, "shop", "inc-1", {"playbook": "restart-web", "step": "2"})
+    form = {"playbook": "restart-web", "step": "2"}
+    with pytest.raises(ClientError, match="its playbook has changed"):
+        await propose(site.alice, "shop", "inc-1", form | {"shown": "another"})
+    form["shown"] = re.findall('name="shown" value="(.*?)"', page)[-1]
+    key = await propose(site.alice, "shop", "inc-1", form)
     [created] = site.api.created
     assert key == f"shop/{created['metadata']['generateName']}x7k2p"
     assert (created["spec"]["incident"], created["spec"]["playbook"]) == ("inc-1", "restart-web")
@@ -242,17 +274,16 @@ async def test_policies_are_sentences_and_freezes_have_an_end(site: Site) -> Non
     ]
     match = {"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "shop"}}}
     site.put_policy(policy_body("sale", match, signatures=2, comment=True, freezeWindows=windows))
-    labels = {"countersign.dev/protection": "refuse"}
+    labels = {"countersign.dev/protection": "refuse", "kubernetes.io/metadata.name": "shop"}
     site.api.objects["/api/v1/namespaces"] = {
         "items": [{"metadata": {"name": "shop", "labels": labels}}, {"metadata": {"name": "pay"}}]
     }
     page = await rules(site.alice)
-    assert written(page) == ["Requires 2 approvals.", "Approvals require a comment."]
+    assert written(page)[:2] == ["Requires 2 approvals.", "Approvals require a comment."]
     assert '<p class="quiet">namespace shop</p>' in page
-    at = f'<time datetime="{ends:%Y-%m-%dT%H:%M:%SZ}">'
-    assert re.findall(f"<b>(.*?)</b>.*?(until|from) {at}", page) == [
-        ("now", "until"),
-        ("later", "from"),
+    assert re.findall('<b>(.*?)</b>.*?(until|from) <time datetime="(.*?)"', page) == [
+        ("now", "until", format_seconds(ends + timedelta(hours=1))),  # The next one adjoins it.
+        ("later", "from", format_seconds(ends)),
     ]
     assert "<b>over</b>" not in page
     assert re.findall("<dt>(.*?)</dt><dd>(.*?)</dd>", page) == [
@@ -265,47 +296,19 @@ def written(page: str) -> list[str]:
     return re.findall("<li>(.*?)</li>", page.partition("</ul>")[0])
 
 
-async def test_each_requirement_of_a_policy_is_a_sentence(site: Site) -> None:
-    match = {
-        "operations": ["Scale"],
-        "targetKinds": ["Deployment"],
-        "riskLevels": ["high"],
-        "requesters": {"users": ["bot"]},
-        "namespaceSelector": {
-            "matchLabels": {"team": "shop"},
-            "matchExpressions": [{"key": "env", "operator": "Exists"}],
-        },
-    }
-    require = {
-        "suspend": True,
-        "deny": {"message": "Not today."},
-        "signatures": 1,
-        "from": [{"name": "SRE", "groups": ["sre"], "users": ["ann"]}],
-        "breakGlass": {"groups": ["sre"]},
-        "expiresAfter": "24h",
-        "cooldown": "10m",
-        "rateLimit": {"count": 3, "per": "1h"},
-    }
-    site.put_policy(policy_body("all", match, **require))
+async def test_another_teams_suspension_is_neither_announced_nor_first(site: Site) -> None:
+    match = {"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "billing"}}}
+    site.put_policy(policy_body("stop", match, suspend=True))
+    assert "Suspended" not in await history(site.alice, Filter())
+    own, _, others = (await rules(site.alice)).partition("Policies for other namespaces")
+    assert ("Execution is suspended" in own, "Execution is suspended" in others) == (False, True)
+    assert written(await rules(site.alice, "billing")) == ["Execution is suspended."]
+
+
+async def test_without_the_role_the_page_names_it_and_no_defaults(site: Site) -> None:
+    site.api.refuses = (*site.api.refuses, f"{GROUP}/approvalpolicies")
     page = await rules(site.alice)
-    assert (
-        "Scale · Deployment · high risk · proposed by bot · namespace team=shop, env Exists" in page
-    )
-    assert written(page) == [
-        "Execution is suspended.",
-        "Denied: Not today.",
-        "Requires 1 approval.",
-        "SRE: requires approval from 1 of sre or ann.",
-        "In an emergency, a member of sre with the break-glass role can approve alone.",
-        "Expires after 1 d.",
-        "Cooldown for the same object: 10 min.",
-        "At most 3 in 1 h.",
-    ]
-
-
-async def test_what_a_policy_approves_by_itself_is_a_sentence(site: Site) -> None:
-    site.put_policy(policy_body("fast", autoApprove={"riskAtMost": "low"}))
-    assert "Approved automatically if the conditions are met:" in await rules(site.alice)
+    assert ("countersign-policy-reader" in page, "require 1 approval" in page) == (True, False)
 
 
 @for_each(("count", "has_more"), [(50, False), (51, True)])
@@ -356,7 +359,7 @@ async def test_the_history_finds_approvers_and_own_approvals(site: Site) -> None
     assert await site.names(q="break-glass") == await site.names(approval="break-glass")
     assert await site.names(approval="break-glass") == {"two", "three"}
     assert await site.names(approval="own") == await site.names(q="alone") == {"three"}
-    assert "person=dana%40example.com" in await history(site.alice, Filter(older="yes"))
+    assert '<option value="dana@example.com">' in await history(site.alice, Filter(older="yes"))
 
 
 async def test_running_requests_come_first_and_a_scheduled_one_says_when(site: Site) -> None:
@@ -366,3 +369,11 @@ async def test_running_requests_come_first_and_a_scheduled_one_says_when(site: S
     page = await history(site.alice, Filter(older="yes"))
     assert page.index("/requests/shop/one") < page.index("/requests/shop/two")
     assert re.search(r"Scheduled</span> <span[^>]*>starts at <time[^>]*2036-01-01T19", page)
+
+
+async def test_a_scheduled_request_starts_when_its_freeze_ends(site: Site) -> None:
+    freeze = {"reason": "FreezeWindow", "policy": "p", "until": "2036-01-05T08:00:00Z"}
+    status = {"missingSignatures": [], "blocks": [freeze]}
+    site.put("two", "Pending", spec={"notBefore": "2036-01-01T19:00:00Z"}, status=status)
+    page = await history(site.alice, Filter(older="yes"))
+    assert re.search(r"Scheduled</span> <span[^>]*>starts at <time[^>]*2036-01-05T08", page)

@@ -15,7 +15,8 @@ from countersign.cluster.connection import Call
 from countersign.errors import ApiError
 from countersign.schema.models import format_time
 from countersign.server import request_page
-from countersign.server.history import Filter, history
+from countersign.server.filters import Filter
+from countersign.server.history import history
 from countersign.server.inbox import inbox
 from countersign.server.pages import User
 from tests.support.fakes.api_server.selectors import fields_match

@@ -14,7 +14,8 @@ from countersign.client.api import Client, connect
 from countersign.client.person import Person
 from countersign.schema.models import format_time
 from countersign.server import request_page
-from countersign.server.history import Filter, history
+from countersign.server.filters import Filter
+from countersign.server.history import history
 from countersign.server.inbox import inbox
 from countersign.server.pages import User, problem
 from tests.support.fakes.api_over_http import GROUP, StoringApi, served
@@ -58,7 +59,7 @@ async def test_approvers_of_an_outdated_plan_are_asked_again(browser: Browser) -
     browser.api.put("approvalrequests", signed)
     for name, asked in {"alice": True, "bob": False}.items():
         page = await browser.page(name)
-        assert ("changed since the plan that you approved" in page) is asked
+        assert ("has a new plan, so your approval does not count" in page) is asked
         assert "(does not count: it is for another plan)" in page
 
 

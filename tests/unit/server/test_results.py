@@ -14,7 +14,8 @@ import pytest
 from countersign.cli.plugin.output.result import result_lines
 from countersign.schema.models import format_time
 from countersign.server import request_page, words
-from countersign.server.history import Filter, history, spreadsheet
+from countersign.server.filters import Filter
+from countersign.server.history import history, spreadsheet
 from countersign.server.result_card import rows_of, worst_count
 from countersign.view.result.model import Cell, Measure, ObservationPeriod, ResultView
 from tests.support.fakes.api_server.clients import body_of

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
+from string import ascii_lowercase
 from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest
@@ -11,7 +13,22 @@ from countersign.parsing.render import action_text
 
 
 def mentions(request: ApprovalRequest, text: str) -> bool:
-    """Whether a request contains all words of a text: what is done, why, by whom, its phase.
+    """Whether a request has all words of a text."""
+    return has_words(texts_of(request), text)
+
+
+def has_words(value: Any, text: str) -> bool:
+    """Whether each word of a text begins a word in a JSON value. Chinese is found anywhere."""
+    found = " ".join(_texts(value)).lower()
+    patterns = (
+        ("(?<![a-z])" if word[0] in ascii_lowercase else "") + re.escape(word)
+        for word in text.lower().split()
+    )
+    return all(re.search(pattern, found) for pattern in patterns)
+
+
+def texts_of(request: ApprovalRequest) -> tuple[object, ...]:
+    """Return what a search looks at: what is done, why, by whom, and the phase.
 
     The words ``break-glass`` and ``alone`` find such approvals.
     """
@@ -22,7 +39,8 @@ def mentions(request: ApprovalRequest, text: str) -> bool:
     approval = status.approval
     is_emergency = approval is not None and approval.mode is ApprovalMode.BREAK_GLASS
     modes = (is_emergency and "break-glass", approval and approval.own_request and "own alone")
-    return contains((*texts, *people, *modes, str(request.phase)), text)
+    comments = (each.comment for each in spec.signatures)
+    return (*texts, *people, *modes, *comments, str(request.phase))
 
 
 def contains(value: Any, text: str) -> bool:

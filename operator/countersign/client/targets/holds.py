@@ -129,15 +129,16 @@ async def _marked(client: Client, namespace: str | None) -> tuple[list[JsonObjec
     return objects, {resource.kind for resource in resources} - unread
 
 
-async def end_hold(client: Client, name: str) -> JsonObject:
-    """Ask the operator to end the hold of a request. Returns the request."""
+async def end_hold(client: Client, name: str, uid: str | None = None) -> JsonObject:
+    """Ask the operator to end the hold of a request, if it has this UID. Returns the request."""
     item = await client.get(name)
     if not read(item).may_hold:
         why = part(item, "status", "hold").get("message", "")
         raise ClientError(f"{'/'.join(client.locate(name))} holds nothing. {why}".strip())
     if item["spec"].get("holdEnded"):
         return item
-    return await client.patch(name, {"spec": {"holdEnded": True}}, PatchType.MERGE)
+    body = {"metadata": {"uid": uid or item["metadata"]["uid"]}, "spec": {"holdEnded": True}}
+    return await client.patch(name, body, PatchType.MERGE)
 
 
 async def after_release(client: Client, item: JsonObject) -> ApprovalRequest:

@@ -9,6 +9,8 @@ let served = live?.innerHTML; // Before local times were written into it.
 let upToDateAt = new Date();
 let shownAt = performance.now();
 let retry;
+let sending = null; // The form that waits for its answer, which says what has become of it.
+const rejected = document.getElementById("note-rejected");
 
 // --- Notes, which stay in view -------------------------------------------------------------------
 
@@ -27,6 +29,14 @@ function note(name, text) {
 
 function clear(...names) {
   for (const name of names) document.getElementById(`note-${name}`).hidden = true;
+}
+
+// Why a form has done nothing, with what was written into it. Only the user or the next form removes it.
+function reject(text, form) {
+  const comment = form?.querySelector("textarea")?.value.trim() ?? "";
+  rejected.querySelector("q").textContent = comment;
+  rejected.querySelector(".kept").hidden = !comment;
+  note("rejected", text);
 }
 
 // --- Updates -------------------------------------------------------------------------------------
@@ -84,24 +94,31 @@ function show(text) {
   if (latest.innerHTML === served) return;
   served = latest.innerHTML;
   const changed = Boolean(live.dataset.plan && latest.dataset.plan) && live.dataset.plan !== latest.dataset.plan;
+  const recreated = live.dataset.uid !== latest.dataset.uid;
   const focused = live.contains(document.activeElement) ? document.activeElement : null;
   const selection = focused?.matches("textarea") && [focused.selectionStart, focused.selectionEnd];
   const fresh = [...latest.querySelectorAll("details")];
   for (const open of live.querySelectorAll("details[open]")) {
     const same = fresh.find((each) => nameOf(each) === nameOf(open));
-    // An open question whether to sign is closed, before a tap that was meant for the old plan answers it.
-    if (same) same.open = !(changed && open.closest(".decide"));
+    const form = open.querySelector(":scope > form");
+    // A form is closed if it would now do something else, before a tap that was meant for the old one answers it.
+    const stays = !form || shownBy(form) === shownBy(same?.querySelector(":scope > form"));
+    if (same) same.open = stays;
+    if (stays || form.action === sending?.action || changed) continue;
+    reject(rejected.dataset.closed.replace("{state}", () => latest.dataset.state), form);
   }
-  if (changed) showPlanBefore(latest);
-  else if (live.querySelector("#before:not([hidden])")) {
-    latest.querySelector("#before")?.replaceWith(live.querySelector("#before"));
-  }
+  if (recreated && !sending) reject(rejected.dataset.recreated, live.querySelector("details[open] > form"));
+  else if (changed) rememberPlan(latest);
   live.replaceWith(latest);
   live = latest;
   prepare();
   const same = focused && [...live.querySelectorAll(FOCUSABLE)].find((each) => nameOf(each) === nameOf(focused));
   same?.focus({ preventScroll: true });
   if (selection) same?.setSelectionRange?.(...selection);
+}
+
+function shownBy(form) {
+  return form?.elements.shown?.value;
 }
 
 // What stays the same when the page is rendered again.
@@ -111,20 +128,34 @@ function nameOf(element) {
 }
 
 // People sign what they have read: if the plan is another one now, the old one stays there as well.
-function showPlanBefore(latest) {
-  const before = latest.querySelector("#before");
+function rememberPlan(latest) {
   const plan = live.querySelector(":not(#before) > .rows-of-plan");
-  if (!before || !plan) return;
-  before.append(plan.cloneNode(true));
-  before.hidden = false;
+  if (!latest.querySelector("#before") || !plan) return;
+  sessionStorage.setItem(keyOfPlanBefore(latest), plan.outerHTML);
   note("changed");
+}
+
+function keyOfPlanBefore(part) {
+  return `plan before ${part.dataset.uid} ${part.dataset.plan}`;
+}
+
+function showPlanBefore() {
+  const before = live.querySelector("#before[hidden]");
+  const plan = before && sessionStorage.getItem(keyOfPlanBefore(live));
+  if (!plan) return;
+  before.append(parse(plan).body.firstElementChild);
+  before.hidden = false;
 }
 
 function deleted() {
   unfollow();
+  const form = live.querySelector("details[open] > form");
+  const text = document.getElementById("note-deleted").dataset.title;
+  if (form?.querySelector("textarea")?.value) reject(rejected.dataset.unsent, form);
   for (const each of live.querySelectorAll(".decide, .status, form")) each.remove();
   live.classList.add("gone");
   live = null;
+  document.title = text;
   clear("away", "ended", "refused", "changed");
   note("deleted");
 }
@@ -138,6 +169,7 @@ function keyOf(field) {
 }
 
 function prepare() {
+  showPlanBefore();
   for (const field of document.querySelectorAll("textarea")) {
     const kept = sessionStorage.getItem(keyOf(field));
     if (kept !== null) field.value = kept;
@@ -175,10 +207,19 @@ function countDown() {
 async function send(form) {
   const button = form.querySelector("button");
   button.disabled = true;
+  sending = form;
   const answer = await fetch(form.action, { method: "POST", body: new URLSearchParams(new FormData(form)) })
     .catch(() => null);
   const text = await answer?.text().catch(() => null);
   button.disabled = false;
+  try {
+    answered(form, answer, text);
+  } finally {
+    sending = null;
+  }
+}
+
+function answered(form, answer, text) {
   if (answer?.status === 401) {
     sessionStorage.setItem("unsent", "yes");
     return location.assign(location.pathname); // The login leads back here.
@@ -187,14 +228,18 @@ async function send(form) {
     note("unanswered");
     return update();
   }
-  clear("unanswered", "unsent", "changed");
-  if (answer.ok) for (const field of form.querySelectorAll("textarea")) sessionStorage.removeItem(keyOf(field));
+  clear("unanswered", "unsent", "changed", "rejected");
+  if (!answer.ok) {
+    const page = parse(text);
+    const why = page.querySelector("#note-rejected:not([hidden]) span")?.textContent;
+    reject(why ?? `${rejected.dataset.unsent} ${page.querySelector("main [role=alert]")?.textContent ?? text}`, form);
+    return why && page.querySelector("[data-page]")?.dataset.page === live?.dataset.page ? show(text) : update();
+  }
+  for (const field of form.querySelectorAll("textarea")) sessionStorage.removeItem(keyOf(field));
   const path = new URL(answer.url).pathname;
   if (answer.redirected && path !== location.pathname) return location.assign(path);
   show(text);
-  const problem = document.querySelector("main [role=alert]");
-  if (problem) problem.scrollIntoView({ block: "center" });
-  else if (answer.ok) scrollTo(0, 0);
+  scrollTo(0, 0); // The confirmation is at the top.
 }
 
 document.addEventListener("submit", (event) => {
@@ -210,7 +255,18 @@ document.addEventListener("compositionend", () => {
   composing = false;
   if (again) update();
 });
-document.getElementById("note-changed")?.addEventListener("click", () => clear("changed"));
+document.getElementById("note-changed").addEventListener("click", () => {
+  clear("changed");
+  live?.querySelector("#before")?.setAttribute("open", "");
+});
+rejected.querySelector(".dismiss").addEventListener("click", (event) => {
+  event.preventDefault();
+  clear("rejected");
+});
+// Without this, "today" is the day in UTC.
+for (const field of document.querySelectorAll("input[name=zone]")) {
+  field.value = Intl.DateTimeFormat().resolvedOptions().timeZone;
+}
 
 // --- When to update ------------------------------------------------------------------------------
 

@@ -13,6 +13,7 @@ from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import dangers_of_step
 from countersign.operations.model.change import (
+    DELETED_OBJECT,
     HIDDEN,
     SCALED_REPLICAS,
     Change,
@@ -22,6 +23,7 @@ from countersign.operations.model.change import (
 )
 from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.model.version_marks import is_version_mark
 from countersign.operations.objects.differences import is_data, unquoted
 from countersign.text.quoting import command_text
@@ -62,6 +64,8 @@ def step_view(step: PlanStep, language: Language, old_values: Mapping[str, str])
         known = revealed(step, without_quotes(step, change), old_values)
         if COMMAND.fullmatch(change.field):
             known = _as_commands(known)
+        elif step.is_deletion and change.field == DELETED_OBJECT and step.target.uid != FUTURE_UID:
+            known = Change(field=change.field, before=step.described)  # Not its signed version.
         elif operation.argv:
             known = known.with_after(command_text(operation.argv))
         row = _row(known, label, language, in_words=operation.in_words(change))

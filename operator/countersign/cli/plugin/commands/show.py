@@ -70,7 +70,7 @@ async def explain(name: Name, where: ClusterOptions, output: OutputOptions) -> N
     request is waiting for, such as the end of a freeze window.
     """
     from countersign.cli.plugin.output.details import link_fields
-    from countersign.cli.plugin.output.explanation import explanation
+    from countersign.cli.plugin.output.explanation import explanation, policy_lines
     from countersign.client import approvers, playbooks, policies
 
     async with where.connect() as client:
@@ -87,4 +87,5 @@ async def explain(name: Name, where: ClusterOptions, output: OutputOptions) -> N
         if found.missing:
             own = await approvers.own_signature(client, request, found.break_glass_groups)
     about = link_fields(links, now)
-    Screen().print_lines(explanation(request, found, own, explained.unseen, about))
+    lines = explanation(request, found, own, explained.unseen, about)
+    Screen().print_lines([*lines, *policy_lines(explained.policies)])

@@ -11,7 +11,9 @@ from countersign.cli.plugin.output.lines import Line, Span, indented, line, phas
 from countersign.client.api import command_on
 from countersign.client.approvers import OwnSignature
 from countersign.client.times import timestamp
+from countersign.policy.approval_policy import ParsedPolicy
 from countersign.policy.explain import Explanation, Rights
+from countersign.view.policy import rules_of, scope_of
 
 
 def explanation(
@@ -50,6 +52,15 @@ def explanation(
             yield from _own_signature(request, found, own)
     for sentence in unseen:
         yield line((sentence, "yellow"))
+
+
+def policy_lines(policies: Sequence[ParsedPolicy]) -> Iterator[Line]:
+    """Format the rules of policies, in the words that the web UI has."""
+    for policy in policies:
+        scope = scope_of(policy)
+        yield line()
+        yield sentences((f"Policy {policy.name}", "bold"), f" ({scope}):" if scope else ":")
+        yield from (indented("- ", text) for text in rules_of(policy))
 
 
 def _requirements(found: Explanation) -> Iterator[Line]:
