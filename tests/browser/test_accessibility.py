@@ -93,7 +93,7 @@ def test_no_page_has_a_serious_problem(
 
 
 def test_the_keyboard_is_enough(web: Team, opened: Open) -> None:
-    web.propose("restart-web", action=RESTART, requiredSignatures=2)
+    web.propose("restart-web", action=RESTART, requiredSignatures=3)
     web.planned("restart-web")
     page = opened("alice")
     show(page, web, "restart-web")
@@ -105,6 +105,8 @@ def test_the_keyboard_is_enough(web: Team, opened: Open) -> None:
     expect(page.get_by_role("region", name="Approvals")).to_contain_text("bob approves")
     page.keyboard.press("Tab")
     page.keyboard.press("Enter")  # "Yes: restart web"
+    expect(page.get_by_role("region", name="Approvals")).to_contain_text("Fine.")
+    web.sign("restart-web", user="carol")
     expect(page.get_by_role("status")).to_contain_text("Succeeded")
 
 

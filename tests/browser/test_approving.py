@@ -70,7 +70,7 @@ def test_the_requester_has_no_button_and_cannot_forge_one(web: Team, opened: Ope
         }""",
         "/approve",
     )
-    expect(page.get_by_role("alert")).to_contain_text("You (agent) proposed")
+    expect(page.get_by_role("alert")).to_contain_text("was not recorded")
     assert "signatures" not in web.request("restart-web")["spec"]
     assert web.request("restart-web")["status"]["plan"]["digest"] == digest
 
@@ -86,8 +86,10 @@ def test_two_users_see_each_other_s_signatures_without_reloading(web: Team, open
     bob.get_by_label("Comment").fill("I am still wri")
     approve(alice)
     expect(bob.get_by_role("region", name="Approvals")).to_contain_text("alice approves")
+    # His approval would now start the request, so he is asked again.
+    expect(bob.locator("#note-rejected")).to_contain_text("I am still wri")
+    bob.locator("#ask-approve").click()
     expect(bob.get_by_label("Comment")).to_have_value("I am still wri")
-    expect(bob.get_by_label("Comment")).to_be_focused()
     bob.get_by_role("button", name="Yes: ").click()
     expect(alice.get_by_role("region", name="Timeline")).to_contain_text("Approved by alice, bob")
     expect(alice.get_by_role("status")).to_contain_text("Succeeded")
@@ -156,19 +158,22 @@ def test_a_plan_that_changes_while_it_is_read_is_shown_and_asked_about_again(
     expect(page.get_by_role("button", name="Yes: ")).to_be_hidden()
     changed.get_by_role("link").click()
     expect(changed).to_be_hidden()
-    page.get_by_text("Previous plan").click()
+    expect(page.locator("#before del")).to_be_visible()
+    page.reload()
     expect(page.locator("#before del")).to_have_text("3")
     expect(page.locator("#details .rows-of-plan del")).to_have_text("4")
     # In one call: the page may be updated at any time, and would then have the new plan again.
     page.evaluate(
         """(digest) => {
             const form = document.querySelector("form[action$='/approve']");
-            form.elements.plan.value = digest;
+            const [uid, , ...meaning] = form.elements.shown.value.split(" ");
+            form.elements.shown.value = [uid, digest, ...meaning].join(" ");
             form.requestSubmit();
         }""",
         before,
     )
-    expect(page.locator("main").get_by_role("alert")).to_contain_text("has changed since it was")
+    expect(page.locator("#note-rejected")).to_contain_text("has changed since it was")
+    page.reload()  # The form has the old digest.
     approve(page)
     expect(page.get_by_role("status")).to_contain_text("Succeeded")
 
@@ -204,7 +209,7 @@ def test_a_change_that_returns_is_warned_of_above_its_changes_and_a_dead_one_is_
     team.executed("night", action="kubectl rollout undo deployment/web", description="Cart fails")
     early = opened("alice", size=PHONE)  # It was planned before the image was taken back.
     show(early, team, "early")
-    expect(early.locator(".warning")).to_contain_text("Brings back image 2.")
+    expect(early.locator("p.warning")).to_contain_text("Brings back image 2.")
     early.close()
     team.delete("ApprovalRequest", "early")
     team.propose("dead", action="kubectl rollout restart deployment/api")

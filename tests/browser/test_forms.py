@@ -128,6 +128,7 @@ def team(cluster, operator):
 
 
 @pytest.mark.timeout(600)
+@pytest.mark.usefixtures("cluster_wide_roles")  # Only readers of a policy see its break-glass form.
 @pytest.mark.parametrize(
     "action",
     [pytest.param(own, marks=() if own in IN_EVERY_RUN else pytest.mark.extended) for own in FORMS],
@@ -212,6 +213,9 @@ def test_a_phone_shows_a_decision_without_scrolling_while_the_operator_is_down(
     expect(decided).to_be_in_viewport(ratio=1)
     check(page, f"first-approver-{locale}")
     with cluster.operators_stopped():
+        page.locator("#ask-withdraw").click()
+        page.locator("#withdraw").click()
+        expect(decided).to_contain_text("withdrawn" if locale == "en" else "撤回")
         web.sign("restart-web", user="bob", decision="Deny")
         expect(decided).to_contain_text("bob")
         expect(page.locator("form[method=post]")).to_have_count(0)

@@ -211,7 +211,7 @@ def test_a_team_sees_nothing_of_another_and_nothing_after_its_logout(
         )
         page.goto(f"{address}/requests/{web.namespace}/restart-web")
         log_in(page, "alice")
-        expect(page.get_by_text(f"Only {web.namespace}.")).to_be_visible()
+        expect(page.get_by_text(f"Only {web.namespace}.").first).to_be_visible()
         lists = ("", "requests?older=yes", "requests.csv", "incidents", "incidents?over", "rules")
         for path in (*lists, "requests?q=Only"):
             answer = page.request.get(f"{address}/{path}")

@@ -151,3 +151,9 @@ class Playbook(Model):
     metadata: Metadata
     spec: PlaybookSpec
     status: PlaybookStatus = Field(default=PlaybookStatus())
+
+    @property
+    def has_placeholders(self) -> bool:
+        """Whether the alert names a target. Its runs then count for a playbook of that target."""
+        operations = (step.operation for step in self.spec.steps if step.operation)
+        return any(target.placeholder for own in operations for target in own.all_targets)

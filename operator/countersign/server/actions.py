@@ -50,11 +50,15 @@ async def act(user: User, name: str, action: str, form: Mapping[str, str]) -> st
 def _what_has_happened(request: ApprovalRequest, form: Mapping[str, str]) -> str:
     uid, digest, *_ = f"{form.get('shown', '')}  ".split(" ")
     if uid != request.metadata.uid:
-        return page_text("Nothing was done, because the request was deleted and created again.")
+        return page_text(
+            "Your decision was not recorded, because the request was deleted and created again."
+        )
     if (plan := request.status.plan) is not None and digest != plan.digest:
-        return page_text("Nothing was done, because the plan has changed since it was shown.")
+        return page_text(
+            "Your decision was not recorded, because the plan has changed since it was shown."
+        )
     return page_text(
-        "Nothing was done, because the request has changed since it was shown. Its state: {state}.",
+        "Your decision was not recorded, because the request has changed. It was then: {state}.",
         state=summary_of(request, words.current()).state,
     )
 

@@ -9,7 +9,7 @@ from countersign.api.phase import MOVING, Phase
 from countersign.api.review import ReviewState
 from countersign.client.waiting import is_unseen
 from countersign.server.words import page_text
-from countersign.view.approvals import actor, has_approved
+from countersign.view.approvals import actor, counted_approvals, has_approved
 from countersign.view.model import RequestView
 
 
@@ -27,8 +27,15 @@ def decisions_on(request: ApprovalRequest, user: str, view: RequestView) -> Iter
     elif is_approved:
         yield page_text("You have approved it.")
         yield from view.missing[:1]
+    elif is_pending and is_unseen(request) and _has_lost_approval(request):
+        yield page_text("An approval was withdrawn.")
+        yield page_text("The operator has not acted on that yet.")
     elif is_pending and request.current_plan and is_unseen(request):
         yield page_text("The operator has not counted the latest decisions yet.")
+
+
+def _has_lost_approval(request: ApprovalRequest) -> bool:
+    return counted_approvals(request) > len(request.spec.signatures)
 
 
 def _waiting(request: ApprovalRequest, user: str) -> str | None:

@@ -61,7 +61,8 @@ def words_of_row(request: ApprovalRequest) -> tuple[str, ...]:
     """Return the texts that a request's row has in the page's language, for the search."""
     entry, risk = entry_of(request), request.status.risk_level
     level = page_text(f"{risk} risk") if risk else ""
-    return title(request, words.current()), entry.result, entry.note, entry.approver, level
+    approver = entry.approver and page_text("Approver") + page_text(": ") + entry.approver
+    return title(request, words.current()), entry.result, entry.note, approver, level
 
 
 def _short_names(request: ApprovalRequest, *names: str) -> str:

@@ -24,12 +24,14 @@ from countersign.client.waiting import is_unseen
 from countersign.cluster.interface import JsonObject
 from countersign.server import words
 from countersign.server.pages import User
+from countersign.view.approvals import counted_approvals
 from countersign.view.offers import UNDO, Offer, offers
 
 ACTIONS = frozenset(
     {"approve", "deny", "break-glass", "withdraw", "accept", "object"}
     | {"cancel", "keep", "roll-back", "release", "undo"}
 )
+_UNKNOWN = "unknown"
 
 
 @dataclass(frozen=True)
@@ -61,7 +63,11 @@ class Standing:
         return f"{self.request.metadata.uid} {plan.digest if plan else ''} {self.forms[action]}"
 
     def has_shown(self, action: str, form: Mapping[str, str]) -> bool:
-        return action in self.forms and form.get("shown") == self.shown_by(action)
+        """A form that has said that it may start the request has covered each effect."""
+        if action not in self.forms:
+            return False
+        shown = self.shown_by(action)
+        return form.get("shown") in (shown, shown.removesuffix(self.forms[action]) + _UNKNOWN)
 
     def _forms(self) -> Iterator[tuple[str, str]]:
         request, own = self.request, self.own
@@ -89,9 +95,11 @@ class Standing:
 
     def _effect_of_approval(self) -> str:
         request, person = self.request, self.person
-        if is_unseen(request):  # The status does not say yet how many approvals are missing.
-            return "unknown"
         missing = request.status.missing_signatures
+        if is_unseen(request):  # The status does not say yet how many approvals are missing.
+            uncounted = max(len(request.spec.signatures) - counted_approvals(request), 0)
+            is_far = any(need.count > uncounted + 1 for need in missing)
+            return "after approval" if is_far else _UNKNOWN
         if not all(
             need.count == 1 and need.accepts(person.name, person.groups) for need in missing
         ):

@@ -9,7 +9,7 @@ from datetime import UTC, date
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.incident import OPEN_INCIDENTS, Disposition, Incident, IncidentPhase
-from countersign.api.playbook import Playbook
+from countersign.api.playbook import Playbook, PlaybookState
 from countersign.client import playbooks, proposals
 from countersign.client.namespaces import read_permitted
 from countersign.client.permitted import PermittedReader
@@ -123,12 +123,18 @@ def _with_repairs(
         return playbook.metadata.name in used or name in playbook.spec.source_incidents
 
     fitting = [each for each in known if each.metadata.namespace == place and belongs(each)]
-    fitting.sort(key=lambda each: each.status.trust, reverse=True)
+    fitting.sort(key=lambda each: (each.spec.state is PlaybookState.DRAFT, -each.status.trust))
+    offered: dict[object, tuple[Playbook, Sequence[Repair]]] = {}
+    for playbook in fitting:  # The operator learns a draft from each use of a placeholder.
+        repairs = repairs_of(playbook, incident, own)
+        shown = tuple(repair.shown for repair in repairs)
+        is_comparable = incident.phase is IncidentPhase.OPEN and all(shown)
+        offered.setdefault(shown if is_comparable else playbook.metadata.name, (playbook, repairs))
     is_old = not recent.is_recent(user.client, _opened_on(incident))
     return Shown(
         incident,
         list(map(entry_of, own)),
-        [(playbook, repairs_of(playbook, incident, own)) for playbook in fitting],
+        list(offered.values()),
         is_old or len(requests) >= _MOST_REQUESTS,
     )
 

@@ -75,6 +75,7 @@ async def rules(user: User, chosen: str | None = None) -> str:
         here="rules",
         namespace=namespace,
         namespaces=menu.namespaces or sorted(labels.known),
+        is_missing=labels.complete and namespace not in labels.known,
         is_readable=policies is not None,
         rules=[_rule(policy, applies[policy.name]) for policy in policies or ()],
         freezes=[found for policy in applying for found in _freezes(policy, now)],

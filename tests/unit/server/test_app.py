@@ -133,7 +133,7 @@ async def test_a_signature_is_for_the_plan_that_was_shown(
     [
         ({"shown": f"{UID} {OTHER} immediately"}, "the plan has changed since it was shown"),
         ({"shown": f"another {DIGEST} immediately"}, "because the request was deleted and created"),
-        ({"shown": f"{UID} {DIGEST} after approval"}, "the request has changed since it was shown"),
+        ({"shown": f"{UID} {DIGEST} after approval"}, "the request has changed."),
     ],
 )
 async def test_a_form_that_has_shown_something_else_does_nothing(
@@ -184,7 +184,7 @@ async def test_a_cancellation_is_for_the_version_that_has_not_started() -> None:
 async def test_a_form_to_cancel_does_not_stop_a_request_that_has_started() -> None:
     api = api_with(spec={"requestedBy": "alice"}, phase="Executing")
     status, page = await press(api, "cancel", shown=f"{UID} {DIGEST} before its start")
-    assert (status, "Its state: Executing." in page, "<q>Go ahead.</q>" in page) == (
+    assert (status, "It was then: Executing." in page, "<q>Go ahead.</q>" in page) == (
         409,
         True,
         True,

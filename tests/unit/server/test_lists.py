@@ -118,7 +118,7 @@ async def test_a_search_finds_the_words_of_a_row_in_its_language(site: Site) -> 
     assert (await site.names(q="alone"), await site.names(q="outage")) == (set(), {"two"})
     words.choose("zh-TW")
     try:
-        assert await site.names(q="逾期") == {"one"}
+        assert await site.names(q="逾期") == await site.names(q="逾期standalone") == {"one"}
     finally:
         words.choose("en")
 
@@ -377,3 +377,23 @@ async def test_a_scheduled_request_starts_when_its_freeze_ends(site: Site) -> No
     site.put("two", "Pending", spec={"notBefore": "2036-01-01T19:00:00Z"}, status=status)
     page = await history(site.alice, Filter(older="yes"))
     assert re.search(r"Scheduled</span> <span[^>]*>starts at <time[^>]*2036-01-05T08", page)
+
+
+async def test_playbooks_with_the_same_repair_have_one_button(site: Site) -> None:
+    metadata, alert = item()["metadata"], ALERT | {"labels": ALERT["labels"] | {"app": "web"}}
+    site.api.put("incidents", {"metadata": {**metadata, "name": "i"}, "spec": {"signals": [alert]}})
+    for name, target, state in (("learned", "web", "Draft"), ("written", "$(app)", "Approved")):
+        operation = {"type": "RestartRollout", "target": {"kind": "Deployment", "name": target}}
+        spec = {"title": name, "state": state, "steps": [{"operation": operation}]}
+        spec["symptoms"] = {"alertname": "HighMemory"}
+        site.api.put("playbooks", {"metadata": {**metadata, "name": name}, "spec": spec})
+    site.api.rights.add("create")
+    page = await incidents(site.alice)
+    assert re.findall('name="playbook" value="(.*?)"', page) == ["written"]
+    assert "not used yet" not in page
+
+
+async def test_a_misspelled_namespace_is_not_taken_for_one_without_policies(site: Site) -> None:
+    site.api.objects["/api/v1/namespaces"] = {"items": [{"metadata": {"name": "billing"}}]}
+    assert "There is no namespace biling." in await rules(site.alice, "biling")
+    assert "There is no namespace" not in await rules(site.alice, "billing")

@@ -11,6 +11,9 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.status import ApprovalMode
 from countersign.parsing.render import action_text
 
+_WORD = re.compile(r"[!-~]+|[^\s!-~]+")
+"""Chinese is typed without a space before a name."""
+
 
 def mentions(request: ApprovalRequest, text: str) -> bool:
     """Whether a request has all words of a text."""
@@ -22,7 +25,7 @@ def has_words(value: Any, text: str) -> bool:
     found = " ".join(_texts(value)).lower()
     patterns = (
         ("(?<![a-z])" if word[0] in ascii_lowercase else "") + re.escape(word)
-        for word in text.lower().split()
+        for word in _WORD.findall(text.lower())
     )
     return all(re.search(pattern, found) for pattern in patterns)
 

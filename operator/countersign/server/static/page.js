@@ -102,7 +102,7 @@ function show(text) {
     const same = fresh.find((each) => nameOf(each) === nameOf(open));
     const form = open.querySelector(":scope > form");
     // A form is closed if it would now do something else, before a tap that was meant for the old one answers it.
-    const stays = !form || shownBy(form) === shownBy(same?.querySelector(":scope > form"));
+    const stays = !form || covers(shownBy(form), shownBy(same?.querySelector(":scope > form")));
     if (same) same.open = stays;
     if (stays || form.action === sending?.action || changed) continue;
     reject(rejected.dataset.closed.replace("{state}", () => latest.dataset.state), form);
@@ -119,6 +119,11 @@ function show(text) {
 
 function shownBy(form) {
   return form?.elements.shown?.value;
+}
+
+// As on the server, a form that has said that it may start the request has covered each effect.
+function covers(before, now) {
+  return before === now || Boolean(before?.endsWith(" unknown") && now?.startsWith(before.replace(/unknown$/, "")));
 }
 
 // What stays the same when the page is rendered again.
