@@ -65,7 +65,7 @@ async def with_shown_changes(
     ``last_release`` has the manifests of that release by ``target.key``, for hooks whose Jobs have
     expired. Summaries fold what a hook repeats, so these must not come from the requester.
     """
-    drafts, result = [draft for _, draft in drafted], []
+    drafts, result = [draft for _, draft in drafted], list[PlanStep]()
     for index, (step, draft) in enumerate(zip(steps, drafts, strict=True)):
         released = (last_release or {}).get(step.target.key)
         shown = _like_its_namesake(step, draft, changing(drafted[:index], draft), released)
