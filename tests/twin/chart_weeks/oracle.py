@@ -216,7 +216,21 @@ def _pods_of(workload: JsonObject, history: History) -> list[Entry]:
     """Return the creation of each pod that a workload of this name has had."""
     created = (entry for before, entry in history.changes("Pod") if before is None)
     name = workload["metadata"]["name"]
-    return [pod for pod in created if pod.body["metadata"]["labels"].get("app") == name]
+    pods = [pod for pod in created if pod.body["metadata"]["labels"].get("app") == name]
+    if workload["kind"] != "StatefulSet":
+        return pods
+    return [pod for pod in pods if not _is_deleted_by_mistake(pod, history)]
+
+
+def _is_deleted_by_mistake(pod: Entry, history: History) -> bool:
+    """kwok ends a deletion by name, and at times hits the successor, which then has no grace period.
+
+    That also happens without the operator.
+    """
+    uid = pod.body["metadata"]["uid"]
+    versions = (each.body["metadata"] for each in history.entries)
+    periods = {own.get("deletionGracePeriodSeconds") for own in versions if own["uid"] == uid}
+    return periods - {None} == {0}
 
 
 def _read_by(pod: Entry, history: History, at: int) -> dict[str, str | None]:
