@@ -53,7 +53,9 @@ def report(harness, reason, message):
 def mounting(harness):
     """Its pods get the ConfigMap in a way that needs no restart."""
     harness.container["envFrom"] = []
-    harness.objects[-1]["spec"]["template"]["spec"]["x-configMap"] = {"name": "settings"}
+    harness.container["volumeMounts"] = [{"name": "settings", "mountPath": "/etc/web"}]
+    volume = {"name": "settings", "configMap": {"name": "settings"}}
+    harness.objects[-1]["spec"]["template"]["spec"]["volumes"] = [volume]
     return harness
 
 

@@ -245,7 +245,7 @@ async def test_the_first_list_reads_only_incomplete_requests(browser: Browser) -
 async def test_a_scheduled_start_is_reported_in_a_sentence() -> None:
     scheduled = item(spec={"notBefore": "2099-01-01T00:00:00Z"})
     page = await request_page.request(user_who_sees(scheduled), "scale-web")
-    assert re.search(r">Waits until <time.*</time> \(spec\.notBefore\)\.<", page)
+    assert re.search(r">Waits until <time.*</time>, as its requester has asked\.<", page)
 
 
 async def test_an_approval_that_is_not_counted_yet_is_not_called_missing(browser: Browser) -> None:
