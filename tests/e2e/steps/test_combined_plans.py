@@ -111,7 +111,9 @@ def test_splitting_a_change_does_not_lower_its_risk_or_impact(team):
 
 def test_the_pods_that_use_a_config_map_are_observed(team):
     web = workload("Deployment")
-    web["spec"]["template"]["spec"]["volumes"] = [{"name": "c", "configMap": {"name": "settings"}}]
+    pod = web["spec"]["template"]["spec"]
+    pod["volumes"] = [{"name": "c", "configMap": {"name": "settings"}}]
+    pod["containers"][0]["volumeMounts"] = [{"name": "c", "mountPath": "/etc/web"}]
     team.add(config_map(), web)
     patch = """patch configmap/settings -p '{"data": {"new": "1"}}'"""
     team.propose("repair", **kubectl(patch, observeFor="2m"))
