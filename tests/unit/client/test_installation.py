@@ -55,7 +55,7 @@ async def found(scope: str | None = None, **other: Any) -> Installation:
         made = (USUAL | other).get(call.path.rpartition("/")[2], {"items": []})
         return made(call) if callable(made) else made
 
-    server: Any = Server(*[answer] * 40)
+    server: Any = Server(*[answer] * 80)
     return await inspect(Client(server, "shop", scope, FakeClock(NOW)), "countersign-system")
 
 

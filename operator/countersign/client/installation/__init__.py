@@ -15,6 +15,7 @@ from countersign.client.installation.bindings import read_impersonating_approver
 from countersign.client.installation.inventory import Inventory, read_inventory
 from countersign.client.installation.problems import Problem, problems_of
 from countersign.client.installation.storage import Storage
+from countersign.client.installation.ungranted import ungranted_kinds
 from countersign.operations.model.risk import Risk
 from countersign.schema.models import LeanModel
 
@@ -41,6 +42,11 @@ class Installation(LeanModel):
     )
     namespaces: tuple[str, ...] = Field(
         default=(), description="The namespaces that have an executor service account."
+    )
+    ungranted_kinds: dict[str, tuple[str, ...]] = Field(
+        default={},
+        description="If only one namespace is covered, the kinds that exist there, and that no "
+        "request can change.",
     )
     protected: dict[str, tuple[str, ...]] = Field(
         default={}, description="Namespaces that are protected: refuse, warn or audit."
@@ -73,6 +79,9 @@ async def inspect(client: Client, operator_namespace: str) -> Installation:
     problems = tuple(problems_of(found, operator_namespace))
     namespaces = found.accounts.executing if found.accounts is not None else ()
     checked = namespaces if found.approvers.complete else ()
+    # That takes a call for each kind, which is too slow for many namespaces.
+    only = checked[0] if len(checked) == 1 else None
+    kinds = await ungranted_kinds(client, only) if only else None
     return Installation(
         healthy=not problems,
         problems=problems,
@@ -84,6 +93,7 @@ async def inspect(client: Client, operator_namespace: str) -> Installation:
         approvers=found.approvers.names,
         impersonating_approvers=await read_impersonating_approvers(client, checked),
         namespaces=namespaces,
+        ungranted_kinds={only: kinds} if only and kinds else {},
         protected=found.protected,
         admission=_admission(found),
         storage=found.storage,

@@ -36,6 +36,9 @@ async def status(
     policies, executor service accounts, approvers and versions, in all namespaces unless you add
     -n. Each problem comes with a command that fixes it or shows more. Anything that you lack
     permission to read is listed as unknown. Exits with status 1 if something needs attention.
+
+    For a single namespace, it also names the kinds that exist there and that no request can
+    change, if you can read the roles and their bindings.
     """
     from countersign.client.installation import inspect
     from countersign.text.suggestions import connection_options
@@ -85,8 +88,18 @@ def _lines(found: Installation, options: str) -> Iterator[Line]:
         yield indented(*row.spans)
     for text in (*found.missing_features, *found.unseen):
         yield line((text, "dim"))
+    yield from _ungranted(found.ungranted_kinds)
     yield from _impersonation(found.impersonating_approvers)
     yield from _only_warning(found.protected.get("warn", ()))
+
+
+def _ungranted(kinds: Mapping[str, tuple[str, ...]]) -> Iterator[Line]:
+    """A team may not want requests to change a kind, so this is no problem."""
+    from countersign.client.installation.ungranted import ungranted_notice
+
+    for namespace, names in kinds.items():
+        yield line()
+        yield sentences(ungranted_notice(namespace, names))
 
 
 def _impersonation(approvers: Mapping[str, Sequence[str]]) -> Iterator[Line]:

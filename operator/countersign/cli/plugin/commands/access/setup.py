@@ -292,6 +292,16 @@ async def _prepare(
         raise ClientError(f"{error} {_instead(namespace, grants, live)}") from error
     for each in dict.fromkeys(summary):
         screen.info(each)
+    if (grants.allow or grants.resources) and not only_print:
+        await _name_ungranted_kinds(screen, client)
+
+
+async def _name_ungranted_kinds(screen: Screen, client: Client) -> None:
+    """Otherwise, a team learns of a missing permission during an incident."""
+    from countersign.client.installation.ungranted import ungranted_kinds, ungranted_notice
+
+    if kinds := await ungranted_kinds(client, client.namespace):
+        screen.info(ungranted_notice(client.namespace, kinds))
 
 
 def _notes(namespace: str, grants: Grants, account: JsonObject | None) -> list[str]:
