@@ -8189,6 +8189,37 @@ spec:
                             - low
                             - medium
                             - high
+                          also:
+                            type: array
+                            description: Further fields that they can change alone. Every matching policy
+                              with ownRequests must name a field. No entry covers privileges, Secrets,
+                              image repositories or control of a node.
+                            maxItems: 16
+                            items:
+                              type: object
+                              description: Fields of one kind that requesters can change with their own
+                                approval.
+                              properties:
+                                kind:
+                                  type: string
+                                  description: A built-in kind, such as Ingress, or a custom kind with
+                                    its API group, such as VirtualService.networking.istio.io.
+                                  pattern: ^[A-Z][A-Za-z0-9]*(\.[a-z0-9.-]+)?$
+                                  maxLength: 317
+                                fields:
+                                  type: array
+                                  description: Paths of single fields, as plans show them. [*] stands
+                                    for any entry of a list, as in spec.http[*].route[*].weight, and cannot
+                                    be the last key.
+                                  minItems: 1
+                                  maxItems: 16
+                                  items:
+                                    type: string
+                                    pattern: ^[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+|\[[^\]]+\])*(\.[A-Za-z0-9_-]+|\[[^\]*]+\])$
+                                    maxLength: 256
+                              required:
+                              - kind
+                              - fields
                         required:
                         - riskAtMost
                       reviewWithin:

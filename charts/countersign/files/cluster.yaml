@@ -465,6 +465,39 @@ spec:
                           rollbackOnFailure and the break-glass-own verb. Any program
                           with their credentials can then do so too. Disabled if unset.
                         properties:
+                          also:
+                            description: Further fields that they can change alone.
+                              Every matching policy with ownRequests must name a field.
+                              No entry covers privileges, Secrets, image repositories
+                              or control of a node.
+                            items:
+                              description: Fields of one kind that requesters can
+                                change with their own approval.
+                              properties:
+                                fields:
+                                  description: Paths of single fields, as plans show
+                                    them. [*] stands for any entry of a list, as in
+                                    spec.http[*].route[*].weight, and cannot be the
+                                    last key.
+                                  items:
+                                    maxLength: 256
+                                    pattern: ^[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+|\[[^\]]+\])*(\.[A-Za-z0-9_-]+|\[[^\]*]+\])$
+                                    type: string
+                                  maxItems: 16
+                                  minItems: 1
+                                  type: array
+                                kind:
+                                  description: A built-in kind, such as Ingress, or
+                                    a custom kind with its API group, such as VirtualService.networking.istio.io.
+                                  maxLength: 317
+                                  pattern: ^[A-Z][A-Za-z0-9]*(\.[a-z0-9.-]+)?$
+                                  type: string
+                              required:
+                              - kind
+                              - fields
+                              type: object
+                            maxItems: 16
+                            type: array
                           riskAtMost:
                             description: 'Highest effective risk that requesters can
                               approve themselves: low, medium or high. Critical risk

@@ -9,21 +9,26 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from itertools import chain
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.signature import Signature
 from countersign.api.status import Approval, ApprovalMode, OwnApproval
 from countersign.operations.model.plan import VALUE_LIMIT, Plan
+from countersign.operations.reverse.outlook import steps_without_rollback
 from countersign.policy.approval_policy import ParsedPolicy
 from countersign.policy.facts import RequestFacts
 from countersign.policy.freshness import REVOKED
-from countersign.policy.own_changes import why_not_covered
+from countersign.policy.own_changes import missing_entries, why_not_covered
 from countersign.policy.requirements.break_glass import BreakGlassConditions
 from countersign.policy.requirements.exemptions import against_copies
+from countersign.policy.requirements.own_fields import OwnFields
 from countersign.policy.safeguard_gaps import gap_in_rollback
 from countersign.text.untrusted import clip
 
 _NO_POLICY = "no policy that matches all objects has breakGlass"
+_ADVICE_LIMIT = VALUE_LIMIT // 2
+"""A longer text could be cut where it is a part of another one."""
 
 
 @dataclass(frozen=True)
@@ -140,11 +145,34 @@ class Emergency:
         # Only a plan that records the requirement is rolled back if its requester cancels it.
         if not self.plan.safeguards.rollback_required:
             yield "its plan is older than the policy that requires a rollback, so propose it again"
-        for number, step in enumerate(self.plan.steps, start=1):
-            if why := why_not_covered(step):
-                yield f"step {number} needs an approver, because {why}"
-        if gap := gap_in_rollback(self.plan, self.plan.safeguards, spec.verify):
+        gap = gap_in_rollback(self.plan, self.plan.safeguards, spec.verify)
+        yield from self._against_steps(with_advice=gap is None)
+        if gap:
             yield f"its safeguards do not cover all of it. {gap.removesuffix('.')}"
+
+    @property
+    def has_only_own_changes(self) -> bool:
+        """Whether a requester could approve such changes alone, if they had proposed them."""
+        objections = chain(map(self._against_own_request, self.policies), self._against_steps())
+        return bool(self.policies) and not (any(objections) or steps_without_rollback(self.plan))
+
+    def _against_steps(self, *, with_advice: bool = False) -> Iterator[str]:
+        """Each policy has to cover each step with its own entries."""
+        for policy in self.policies:
+            rules = policy.require.break_glass
+            also = rules.own_requests.also if rules and rules.own_requests else ()
+            for number, step in enumerate(self.plan.steps, start=1):
+                if why := why_not_covered(step, also):
+                    text = f"step {number} needs an approver, because {why}"
+                    yield self._with_advice(text, policy, also) if with_advice else text
+
+    def _with_advice(self, text: str, policy: ParsedPolicy, also: Sequence[OwnFields]) -> str:
+        entries = ", ".join(entry.as_yaml for entry in missing_entries(self.plan.steps, also))
+        advised = (
+            f"{text}. To allow that, an administrator can add {entries} to ownRequests.also in "
+            f"policy {policy.name}"
+        )
+        return advised if entries and len(advised) <= _ADVICE_LIMIT else text
 
     def _against_own_request(self, policy: ParsedPolicy) -> str | None:
         """Return why a policy does not let requesters approve this request; None if it does."""

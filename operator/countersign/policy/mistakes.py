@@ -5,14 +5,16 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 
+from countersign.cluster.kinds import built_in
 from countersign.operations.model.operation import OPERATIONS
 from countersign.policy.approval_policy import ParsedPolicy
+from countersign.policy.own_changes import can_have_entry
 from countersign.text.untrusted import clip
 
 
 def likely_mistakes(policy: ParsedPolicy) -> list[str]:
     """Return a warning for each mistake, for the policy's status and for ``policy test``."""
-    checks = (_names_with_commas, _unknown_chat_operations, _programs_with_spaces)
+    checks = (_names_with_commas, _unknown_chat_operations, _programs_with_spaces, _useless_entries)
     return [clip(warning) for check in checks for warning in check(policy)]
 
 
@@ -42,4 +44,16 @@ def _programs_with_spaces(policy: ParsedPolicy) -> Iterator[str]:
             yield (
                 f'approvedCommands: "{program}" is read as the name of one program. List each '
                 f"word separately: {meant}."
+            )
+
+
+def _useless_entries(policy: ParsedPolicy) -> Iterator[str]:
+    rules = policy.require.break_glass
+    for entry in rules.own_requests.also if rules and rules.own_requests else ():
+        if not can_have_entry(entry.kind):
+            yield f"ownRequests.also: no entry covers {entry.kind}, so this one has no effect."
+        elif "." not in entry.kind and built_in(entry.kind, None) is None:
+            yield (
+                f"ownRequests.also: {entry.kind} is not a built-in kind, so its entry has no "
+                f"effect. Add its API group, as in {entry.kind}.example.com."
             )

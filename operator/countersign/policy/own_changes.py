@@ -7,21 +7,26 @@ no one has thought of. docs/reference/policies.md has the same table, and threat
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 
 from countersign.cluster.kinds import built_in
+from countersign.operations.impact.changed_field import CONTAINERS
 from countersign.operations.impact.dangerous_changes import DangerousChange, dangers_of_step
 from countersign.operations.model.change import Change, is_path, keys_of
 from countersign.operations.model.operation import OPERATIONS
 from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.risk import Risk
 from countersign.operations.model.template_version import TEMPLATE_GENERATION
 from countersign.operations.objects.differences import EMPTIED, LAST_APPLIED
 from countersign.operations.objects.revisions import AUTOPILOT_RECORDS
+from countersign.policy.requirements.own_fields import OwnFields, kind_of
 from countersign.text.untrusted import clip
 
 _WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
 _FIELD_LIMIT = 256
+_OF_IMAGE = ("repository", "registry", "newName")
+"""The keys with which charts and Kustomize usually choose where an image comes from."""
 _GENERATED_NAME = re.compile(r"(.+)-[2456789bcdfghkmt]{4,10}")
 """A name that ends with a hash. Kustomize writes its hashes with these characters only."""
 
@@ -131,15 +136,34 @@ COVERED = (
 """The covered changes of fields. ``why_not_covered`` adds revisions, pods and new ConfigMaps."""
 
 
-def why_not_covered(step: PlanStep) -> str | None:
+def why_not_covered(step: PlanStep, also: Sequence[OwnFields] = ()) -> str | None:
     """Return why a step needs an approver, as a clause about "it"; None if it does not."""
-    return next(_objections(step), None) if step.changes else None
+    return next(_objections(step, also), None) if step.changes else None
 
 
-def _objections(step: PlanStep) -> Iterator[str]:
+def missing_entries(steps: Sequence[PlanStep], also: Sequence[OwnFields]) -> list[OwnFields]:
+    """Return the entries that would cover all steps together with ``also``; none if none can."""
+    missing = []
+    for step in steps:
+        changes = [change for change in step.in_full if _row_of(step, change) is None]
+        changes = [change for change in changes if not _is_bookkeeping(step, change)]
+        unnamed = [c for c in changes if not any(own.includes(step.target, c) for own in also)]
+        if unnamed and why_not_covered(step, also):
+            missing.append(OwnFields.naming(step.target, unnamed))
+    is_enough = not any(why_not_covered(step, (*also, *missing)) for step in steps)
+    return list({entry.as_yaml: entry for entry in missing}.values()) if is_enough else []
+
+
+def can_have_entry(kind: str) -> bool:
+    """An annotation of a service account can grant a role in a cloud."""
+    name = kind.partition(".")[0]
+    return "Secret" not in name and name != "ServiceAccount"
+
+
+def _objections(step: PlanStep, also: Sequence[OwnFields]) -> Iterator[str]:
     target = step.target
     if built_in(target.kind, target.api_version) is None:
-        yield f"it changes an object of the custom kind {target.kind}"
+        yield from _against_custom_kind(step, also)
     elif step.is_deletion and target.kind == "Pod":
         if step.workload is None:
             yield "it deletes a pod that no controller recreates"
@@ -150,7 +174,7 @@ def _objections(step: PlanStep) -> Iterator[str]:
     elif step.operation.restores_revision or _undoes_a_return(step):
         yield from _against_new_code(step)
     else:
-        yield from _against_fields(step)
+        yield from _against_fields(step, also)
     # Covered fields can still give access: an image has a repository, and a revision has it all.
     for danger in dangers_of_step(step):
         if danger.rule.gives_access and not _has_only_new_hash(step, danger):
@@ -161,30 +185,62 @@ def _objections(step: PlanStep) -> Iterator[str]:
                 yield f"{field} can give new privileges, Secrets or volumes"
 
 
-def _against_fields(step: PlanStep) -> Iterator[str]:
+def _against_custom_kind(step: PlanStep, also: Sequence[OwnFields]) -> Iterator[str]:
+    is_edit = step.target.uid is not None and not step.is_deletion
+    if is_edit and any(entry.kind == kind_of(step.target) for entry in also):
+        yield from _against_fields(step, also)
+    else:
+        yield f"it changes an object of the custom kind {step.target.kind}"
+
+
+def _against_fields(step: PlanStep, also: Sequence[OwnFields]) -> Iterator[str]:
     if any(change.field == "spec.paused" and _is_turned_on(change) for change in step.in_full):
         yield "it pauses a rollout. To stop one alone, propose rollout undo"
     # All fields of a whole container can be on the list. It is recognized by its image.
     for change in step.in_full:
         if None in (change.before, change.after) and _matches(_IMAGE, change):
             yield f"it adds, removes or renames container {_named(keys_of(change.field)[-2])}"
-    rows = [row for row in COVERED if step.target.kind in row.kinds]
     for change in step.in_full:
         if _is_bookkeeping(step, change):
             continue
-        reverse = Change(field=change.field, before=change.after, after=change.before)
-        forms = (change, reverse) if step.undone_operation else (change,)
-        row = next((row for row in rows if any(map(row.includes, forms))), None)
-        if row is None:
+        if (row := _row_of(step, change)) is not None:
+            yield from () if row.near_node else _against_new_code(step)
+        elif any(entry.includes(step.target, change) for entry in also):
+            yield from _against_entry(step, change)
+        else:
             yield f"it changes {_named(change.field)}, which is not on the list for own requests"
-        elif not row.near_node:
-            yield from _against_new_code(step)
     # While a workload has no pods, a change to its ConfigMap is not known to reach their node.
     if step.reaches_node and step.replicas and step.replicas.before == 0:
         yield "it starts pods that have access to their node"
     # Its requester could cancel it, and its rollback would then start them with such a change.
     if step.reaches_node and step.scales_to_zero:
         yield "it stops pods that have access to their node"
+
+
+def _row_of(step: PlanStep, change: Change) -> Covered | None:
+    if built_in(step.target.kind, step.target.api_version) is None:
+        return None
+    reverse = Change(field=change.field, before=change.after, after=change.before)
+    forms = (change, reverse) if step.undone_operation else (change,)
+    rows = (row for row in COVERED if step.target.kind in row.kinds)
+    return next((row for row in rows if any(map(row.includes, forms))), None)
+
+
+def _against_entry(step: PlanStep, change: Change) -> Iterator[str]:
+    """Yield the objections that no entry of ``ownRequests.also`` lifts."""
+    target, keys = step.target, keys_of(change.field)
+    if target.namespace is None or not can_have_entry(target.kind):
+        yield f"no policy can let a requester change the kind {target.kind} alone"
+    if not step.operation.writes_fields:
+        yield f"it changes {_named(change.field)}, which is not on the list for own requests"
+    if keys[-1] in _OF_IMAGE:
+        yield f"{_named(change.field)} names another image repository"
+    for danger in dangers_of_step(step):
+        if danger.rule.floor is not Risk.LOW:  # Such as an annotation for an injector.
+            yield f"{_named(danger.field)} can give new privileges, Secrets or volumes"
+    if step.reaches_node is None and not CONTAINERS.isdisjoint(keys):
+        yield "it can change what runs in pods, and its plan does not show if they reach their node"
+    yield from _against_new_code(step)
 
 
 def _against_new_code(step: PlanStep) -> Iterator[str]:

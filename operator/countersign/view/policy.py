@@ -137,9 +137,14 @@ def _emergency(rules: BreakGlassConditions, language: Language) -> _Rule:
         "In an emergency, a member of {groups} with the break-glass role can approve alone."
     )
     own = Phrase("That includes their own requests, up to {risk}.")
+    further = Phrase("Those can also change these fields of the kind {kind}: {names}.")
     return [
         alone.of(groups=language.listed(rules.groups)),
         own.of(risk=_RISKS[rules.own_requests.risk_at_most]) if rules.own_requests else None,
+        *(
+            further.of(kind=entry.kind, names=language.listed(entry.fields))
+            for entry in (rules.own_requests.also if rules.own_requests else ())
+        ),
         _timed(Phrase("Another approver has to review it within {time}."), rules.review_within),
     ]
 

@@ -135,6 +135,22 @@ async def test_replay_lists_plans_that_would_have_had_a_rollback() -> None:
     assert longer.more_safeguards[0].safeguards == Safeguards(rollback=True, observe_seconds=300)
 
 
+async def test_replay_lists_the_requests_that_an_entry_for_own_requests_would_have_covered():
+    def changing(name, field):
+        made = past(name)
+        step = plan_step(name, undo=scaled_back(name)) | {"dangers": [], "reachesNode": False}
+        step["changes"] = [{"field": field, "before": "1", "after": "2"}]
+        made["status"]["plan"]["steps"] = [step]
+        return made
+
+    requests = changing("named", "spec.minReadySeconds"), changing("other", "spec.paused")
+    for fields, expected in ((["spec.minReadySeconds"], ["named"]), (["spec.a"], [])):
+        own = {"riskAtMost": "high", "also": [{"kind": "Deployment", "fields": fields}]}
+        rules = {"groups": ["on-call"], "ownRequests": own, "reviewWithin": "72h"}
+        found = await replayed(*requests, rollbackOnFailure=True, breakGlass=rules)
+        assert names(found.own_requests) == expected
+
+
 async def test_replay_lists_plans_that_would_have_had_a_check_of_matching_targets() -> None:
     check = {"name": "errors", "query": 'e{app="$(name)"}', "atMost": 0}
     found = await replayed(in_steps("r"), match={"targetNames": ["web"]}, checks=[check])

@@ -56,7 +56,7 @@ REQUIRE = {
     "suspendMessage": "Incident 7.",
     "breakGlass": {
         "groups": ["oncall"],
-        "ownRequests": {"riskAtMost": "low"},
+        "ownRequests": {"riskAtMost": "low", "also": [{"kind": "Ingress", "fields": ["spec.a"]}]},
         "reviewWithin": "36h",
     },
     "chatOperations": ["SetImage"],

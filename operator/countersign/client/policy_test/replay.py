@@ -14,7 +14,7 @@ from pydantic import Field
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import MOVING, Phase
-from countersign.api.status import MissingSignatures
+from countersign.api.status import ApprovalMode, MissingSignatures
 from countersign.client.api import Client
 from countersign.client.permitted import PermittedReader
 from countersign.client.transport.decoding import read_or_none
@@ -27,6 +27,7 @@ from countersign.operations.model.safeguards import Safeguards
 from countersign.operations.reverse.outlook import undo_outlook
 from countersign.policy.approval_policy import ParsedPolicy
 from countersign.policy.assessment import PolicyContext
+from countersign.policy.emergency import Emergency
 from countersign.policy.facts import PastApproval, facts_of
 from countersign.policy.match import NamespaceLabels
 from countersign.policy.mistakes import likely_mistakes
@@ -118,6 +119,10 @@ class ReplayReport(Model):
     more_safeguards: tuple[ReplayedRequest, ...] = Field(
         default=(), description="Their plans lacked a safeguard that the tested policies require."
     )
+    own_requests: tuple[ReplayedRequest, ...] = Field(
+        default=(),
+        description="They needed an approver, but ownRequests covers their changes and their risk.",
+    )
     left_out: LeftOut
     unseen: tuple[str, ...] = Field(description="What the user may not read, a sentence each.")
 
@@ -190,6 +195,7 @@ class _History:
         self._concerned: list[FinishedRequest] = []
         self._endings: dict[str, _Ending] = {}
         self._safeguarded: list[ReplayedRequest] = []
+        self._own: list[ReplayedRequest] = []
         self._others: list[PastApproval] = []
         self._left_out = Counter[str]()
 
@@ -219,8 +225,21 @@ class _History:
             self._concerned.append(one)
             self._endings[one.facts.uid] = _ending(request, plan, ended_at)
             self._note_safeguards(one, plan)
+            if self._could_be_own(request, plan, one):
+                self._own.append(self._endings[one.facts.uid].replayed())
         elif one.approval is not None:
             self._others.append(one.approval)
+
+    def _could_be_own(self, request: ApprovalRequest, plan: Plan, one: FinishedRequest) -> bool:
+        """Whether a requester on call could have done without the approver of a change."""
+        approval = request.status.approval
+        had_no_approver = approval and (
+            approval.own_request or approval.mode is ApprovalMode.AUTOMATIC
+        )
+        if had_no_approver or not plan.changes_anything:
+            return False
+        matching = self.context.matching(one.facts)
+        return Emergency(request, plan, one.facts, matching).has_only_own_changes
 
     def _note_safeguards(self, one: FinishedRequest, plan: Plan) -> None:
         """Remember a request if the tested policies would have added to its plan."""
@@ -244,7 +263,7 @@ class _History:
         for one, difference in Replay(self.context).run(self._concerned, self._others):
             ending = self._endings[one.facts.uid]
             found[difference.kind].append(ending.with_difference(difference))
-        for each in (*found.values(), self._safeguarded):
+        for each in (*found.values(), self._safeguarded, self._own):
             each.sort(key=lambda one: one.ended_at, reverse=True)
         return ReplayReport(
             since=self._start,
@@ -261,6 +280,7 @@ class _History:
             more_signatures=tuple(found[DifferenceKind.MORE_SIGNATURES]),
             stopped=tuple(found[DifferenceKind.STOPPED]),
             more_safeguards=tuple(self._safeguarded),
+            own_requests=tuple(self._own),
             left_out=LeftOut(
                 trust_unknown=len(found[DifferenceKind.TRUST_UNKNOWN]),
                 undo_unknown=len(found[DifferenceKind.UNDO_UNKNOWN]),

@@ -13,6 +13,7 @@ from countersign.api.duration import Duration
 from countersign.api.signature import Signature
 from countersign.operations.model.risk import Risk
 from countersign.policy.requirement import GROUP_NAME, MAX_GROUPS, Requirement, with_rules
+from countersign.policy.requirements.own_fields import MAX_ENTRIES, OwnFields
 from countersign.schema.models import LeanModel, rule, schema
 
 _BEFORE_THE_REVIEW_CLOSES = rule(
@@ -27,6 +28,13 @@ class OwnRequests(LeanModel):
     risk_at_most: Literal[Risk.LOW, Risk.MEDIUM, Risk.HIGH] = Field(
         description="Highest effective risk that requesters can approve themselves: low, medium "
         "or high. Critical risk always requires other users."
+    )
+    also: tuple[OwnFields, ...] = Field(
+        default=(),
+        description="Further fields that they can change alone. Every matching policy with "
+        "ownRequests must name a field. No entry covers privileges, Secrets, image repositories "
+        "or control of a node.",
+        max_length=MAX_ENTRIES,
     )
 
 

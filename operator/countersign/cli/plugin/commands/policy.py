@@ -132,6 +132,9 @@ def _kinds(found: ReplayReport) -> Iterator[tuple[str, list[tuple[ReplayedReques
     if found.more_safeguards:
         added = [(each, _safeguarded(each)) for each in found.more_safeguards]
         yield "would have had more safeguards, such as a rollback", added
+    if found.own_requests:
+        covered = [(each, each.summary) for each in found.own_requests]
+        yield "had only changes that a requester on call could approve alone", covered
 
 
 def _safeguarded(request: ReplayedRequest) -> str:

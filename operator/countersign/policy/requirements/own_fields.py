@@ -1,0 +1,76 @@
+"""The entries of ``ownRequests.also``, with which a team adds to the list for own requests."""
+
+from __future__ import annotations
+
+import json
+import re
+
+from pydantic import Field
+
+from countersign.cluster.kinds import built_in
+from countersign.operations.model.change import Change, is_path, keys_of
+from countersign.operations.model.target import ObjectReference
+from countersign.schema.models import LeanModel
+
+MAX_ENTRIES = 16
+MAX_FIELD_LENGTH = 256
+_ANY_ENTRY = "*"
+_KEY = r"\.[A-Za-z0-9_-]+"
+FIELD = rf"^[A-Za-z0-9_-]+({_KEY}|\[[^\]]+\])*({_KEY}|\[[^\]*]+\])$"
+"""A wildcard at the end would cover all annotations, of which some run code in a controller."""
+_POSITION = re.compile(r"\[[0-9]+\](?=.)")
+
+
+class OwnFields(LeanModel):
+    """Fields of one kind that requesters can change with their own approval."""
+
+    kind: str = Field(
+        description="A built-in kind, such as Ingress, or a custom kind with its API group, such "
+        "as VirtualService.networking.istio.io.",
+        pattern=r"^[A-Z][A-Za-z0-9]*(\.[a-z0-9.-]+)?$",
+        max_length=317,
+    )
+    fields: tuple[str, ...] = Field(
+        description="Paths of single fields, as plans show them. [*] stands for any entry of a "
+        "list, as in spec.http[*].route[*].weight, and cannot be the last key.",
+        min_length=1,
+        max_length=MAX_ENTRIES,
+        json_schema_extra={
+            "items": {"type": "string", "pattern": FIELD, "maxLength": MAX_FIELD_LENGTH}
+        },
+    )
+
+    @classmethod
+    def naming(cls, target: ObjectReference, changes: list[Change]) -> OwnFields:
+        """Return the entry for some changes, at any position of their lists."""
+        fields = (_POSITION.sub(f"[{_ANY_ENTRY}]", change.field) for change in changes)
+        return cls.model_construct(kind=kind_of(target), fields=tuple(dict.fromkeys(fields)))
+
+    @property
+    def as_yaml(self) -> str:
+        return f"{{kind: {self.kind}, fields: {json.dumps(self.fields, ensure_ascii=False)}}}"
+
+    def includes(self, target: ObjectReference, change: Change) -> bool:
+        """Whether it names a change of one value. A map could bring other fields."""
+        values = (change.before or "", change.after or "")
+        has_map = any(value.startswith(("{", "[")) and "{" in value for value in values)
+        if self.kind != kind_of(target) or has_map or not is_path(change.field):
+            return False
+        return any(re.fullmatch(FIELD, field) and _names(field, change) for field in self.fields)
+
+
+def kind_of(target: ObjectReference) -> str:
+    """A custom kind always has its group, so that none can pass for another one."""
+    group, _ = target.key
+    return target.kind if built_in(target.kind, target.api_version) else f"{target.kind}.{group}"
+
+
+def _names(field: str, change: Change) -> bool:
+    wanted, keys = keys_of(field), keys_of(change.field)
+    if len(wanted) != len(keys):
+        return False
+    others = [(own, key) for own, key in zip(wanted, keys, strict=True) if own != key]
+    # A plan has the name of a list's entry only in its path, so a new backend could look like
+    # a new weight.
+    may_add_entry = None in (change.before, change.after)
+    return all(own == _ANY_ENTRY and (key.isdecimal() or not may_add_entry) for own, key in others)
