@@ -24,7 +24,7 @@ _LABELS = {"app.kubernetes.io/name": "countersign", "app.kubernetes.io/part-of":
 def packaged(name: str = "cluster.yaml") -> list[JsonObject]:
     """The objects in a generated file of this package."""
     text = files("countersign.manifests").joinpath(name).read_text("utf-8")
-    return list(yaml.load_all(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader)))
+    return list(yaml.load_all(text, yaml.CSafeLoader))
 
 
 def objects(
@@ -57,8 +57,7 @@ def objects(
 
 def as_yaml(documents: list[JsonObject]) -> str:
     """ASCII only, so that it passes unchanged through a pipe with any encoding."""
-    dumper = getattr(yaml, "CSafeDumper", yaml.SafeDumper)
-    text: str = yaml.dump_all(documents, Dumper=dumper, sort_keys=False, width=100)
+    text: str = yaml.dump_all(documents, Dumper=yaml.CSafeDumper, sort_keys=False, width=100)
     return text
 
 

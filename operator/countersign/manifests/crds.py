@@ -110,10 +110,8 @@ _PLAYBOOK_COLUMNS: list[Column] = [
 def manifest() -> str:
     """Return all CRDs as YAML."""
     options: dict[str, Any] = {"sort_keys": False, "allow_unicode": True, "width": 100}
-    # The C implementation is several times as fast.
-    dumper = getattr(yaml, "CSafeDumper", yaml.SafeDumper)
     crds = json.loads(json.dumps(all_crds()))  # Without shared parts, which would become anchors.
-    text: str = yaml.dump_all(crds, Dumper=dumper, **options)
+    text: str = yaml.dump_all(crds, Dumper=yaml.CSafeDumper, **options)
     return f"# Generated from the pydantic models by `countersign crds`; do not edit.\n{text}"
 
 

@@ -88,9 +88,9 @@ def _to_yaml(screen: Screen, value: Any) -> str:
     text = json.dumps(value, ensure_ascii=False)
     plain = _is_printable_ascii(text) or (screen.is_unicode and not any(map(is_unseen, text)))
     # The C implementation is several times as fast.
-    dumper = getattr(yaml, "CSafeDumper", yaml.SafeDumper)
-    written: str = yaml.dump(value, Dumper=dumper, sort_keys=False, allow_unicode=plain, width=1000)
-    return written
+    return yaml.dump(
+        value, Dumper=yaml.CSafeDumper, sort_keys=False, allow_unicode=plain, width=1000
+    )
 
 
 def _is_printable_ascii(text: str) -> bool:

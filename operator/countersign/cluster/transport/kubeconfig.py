@@ -105,10 +105,9 @@ def contexts(kubeconfig: str | None = None) -> list[str]:
 def _read(path: Path) -> dict[str, Any]:
     import yaml  # noqa: PLC0415 - slow, and not needed if there is a kubectl
 
-    # libyaml's parser is ten times as fast, which matters for large kubeconfigs.
-    loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
     try:
-        content = yaml.load(path.read_bytes(), loader)  # noqa: S506 - a SafeLoader
+        # libyaml's parser is ten times as fast, which matters for large kubeconfigs.
+        content = yaml.load(path.read_bytes(), yaml.CSafeLoader)
     except (OSError, ValueError, yaml.YAMLError) as error:
         why = type(error).__name__
         raise KubeconfigError(f"The kubeconfig {path} cannot be read ({why}).") from None
