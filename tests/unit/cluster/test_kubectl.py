@@ -17,11 +17,11 @@ import pytest
 
 from countersign.cluster.connection import Call
 from countersign.cluster.transport.connecting import connect_as_user
-from countersign.cluster.transport.https import HttpsConnection
 from countersign.cluster.transport.kubeconfig import KubeconfigError
 from countersign.cluster.transport.kubectl import KubectlConnection
 from countersign.cluster.transport.kubectl_proxy import Proxy, kubectl_proxy
 from countersign.errors import ApiError
+from devcluster.credentials.kubeconfig import render
 from tests.support.eventually import eventually
 from tests.support.for_each import for_each
 
@@ -180,48 +180,16 @@ async def test_a_process_that_a_login_leaves_is_neither_waited_for_nor_ended(
         os.kill(int(left.read_text()), signal.SIGKILL)
 
 
-def without_proxy(
-    folder: Path, monkeypatch: pytest.MonkeyPatch, server: str = "https://x", user: str = "alice"
-) -> str:
-    """Put a kubectl whose proxy does not start on PATH. Returns the path of a kubeconfig."""
-    kubectl(folder, f"{VIEW}\necho 'error: bind: invalid argument' >&2; exit 1")
-    monkeypatch.setenv("PATH", str(folder))
-    monkeypatch.setenv("KUBERC", str(folder / "kuberc"))
-    login = {"command": "/bin/echo", "args": ['{"status": {"token": "a"}}']}
-    config = {
-        "current-context": "a",
-        "contexts": [{"name": "a", "context": {"cluster": "a", "user": user, "namespace": "shop"}}],
-        "clusters": [{"name": "a", "cluster": {"server": server}}],
-        "users": [{"name": user, "user": {"exec": login}}],
-    }
-    (folder / "config").write_text(json.dumps(config))
-    return str(folder / "config")
-
-
-@pytest.mark.slow
-async def test_the_plugin_connects_directly_if_the_proxy_does_not_start(
+async def test_a_proxy_that_does_not_start_is_reported_with_its_error(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    config = without_proxy(tmp_path, monkeypatch)
-    async with connect_as_user(config, timeout=5, patience=5) as (connection, namespace):
-        assert isinstance(connection, HttpsConnection)
-        assert (connection.server, namespace) == ("https://x", "shop")
-
-
-@pytest.mark.slow
-@for_each(
-    ("chosen", "kuberc", "why"),
-    [
-        ({"server": "https://y"}, "", "the kubeconfig selects https://y and 'alice'"),
-        ({"user": "admin"}, "", "the kubeconfig selects https://x and 'admin'"),
-        ({}, "credentialPluginPolicy: DenyAll", "only kubectl applies the credentialPluginPolicy"),
-    ],
-)
-async def test_the_plugin_does_not_connect_directly_where_kubectl_would_connect_differently(
-    chosen: dict[str, str], kuberc: str, why: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    config = without_proxy(tmp_path, monkeypatch, **chosen)
-    (tmp_path / "kuberc").write_text(kuberc)
-    with pytest.raises(KubeconfigError, match=f"failed to start: bind: invalid argument.* {why}"):
-        async with connect_as_user(config, timeout=5, patience=5):
+    """The kubeconfig would allow a direct connection, which could act as another user."""
+    kubectl(tmp_path, f"{VIEW}\necho 'error: bind: invalid argument' >&2; exit 1")
+    monkeypatch.setenv("PATH", str(tmp_path))
+    config = tmp_path / "config"
+    config.write_text(render({"server": "https://x"}, {"alice": {"token": "a"}}, current="alice"))
+    with pytest.raises(
+        KubeconfigError, match=r"failed to start: bind: invalid argument\. .*TMPDIR"
+    ):
+        async with connect_as_user(str(config), timeout=5, patience=5):
             pytest.fail("it has connected")

@@ -27,7 +27,6 @@ class Context:
     namespace: str
     cluster: dict[str, Any]
     user: dict[str, Any]
-    user_name: str = ""
 
 
 def kubeconfigs(chosen: str | None = None) -> list[Path]:
@@ -67,7 +66,7 @@ def read_context(kubeconfig: str | None = None, context: str | None = None) -> C
         )
     user = _entry(files, "user", chosen.get("user")) or {}
     namespace = str(chosen.get("namespace") or "default")
-    return Context(str(name), namespace, cluster, user, str(chosen.get("user") or ""))
+    return Context(str(name), namespace, cluster, user)
 
 
 def with_token(context: Context, namespace: str, user: str, token: str) -> dict[str, Any]:

@@ -33,21 +33,12 @@ class Proxy:
     runs_login: bool = False
 
 
-class NoProxyError(KubeconfigError):
-    """kubectl can read the kubeconfig, but `kubectl proxy` does not start."""
-
-    def __init__(self, why: str, server: str, user: str) -> None:
-        super().__init__(f"kubectl proxy failed to start: {why}.")
-        self.server, self.user = server, user
-        """The API server that kubectl would have connected to, and the user's kubeconfig entry."""
-
-
 @asynccontextmanager
 async def kubectl_proxy(kubectl: str, options: Sequence[str]) -> AsyncIterator[Proxy]:
     """Run `kubectl proxy` with options such as ``--context=alice``.
 
     Its socket is in a folder that only the user can open. It ends with this process, even if that
-    is killed. Raises ``NoProxyError``, or another ``KubeconfigError``.
+    is killed. Raises ``KubeconfigError``.
     """
     folder = tempfile.mkdtemp(prefix="countersign-")
     socket = str(Path(folder, "api"))
@@ -56,9 +47,12 @@ async def kubectl_proxy(kubectl: str, options: Sequence[str]) -> AsyncIterator[P
     async with _pipe() as (output, stdout), _pipe() as (errors, stderr):
         try:
             async with _guarded(command, folder, stdout, stderr):
-                server, user, namespace, runs_login = await _view(kubectl, options)
+                server, namespace, runs_login = await _view(kubectl, options)
                 if not await output.readline():
-                    raise NoProxyError(_reason(await errors.read()), server, user)
+                    raise KubeconfigError(
+                        f"kubectl proxy failed to start: {_reason(await errors.read())}. If it "
+                        "cannot create its socket, set TMPDIR to a short path, such as /tmp."
+                    )
                 relay = asyncio.create_task(_relay(errors))
                 yield Proxy(socket, server, namespace, runs_login)
         finally:
@@ -108,8 +102,8 @@ async def _guarded(
         await guard.wait()
 
 
-async def _view(kubectl: str, options: Sequence[str]) -> tuple[str, str, str, bool]:
-    """Ask kubectl for the context's server, user and namespace, and if it has a login plugin."""
+async def _view(kubectl: str, options: Sequence[str]) -> tuple[str, str, bool]:
+    """Ask kubectl for the context's server and namespace, and if it has a login plugin."""
     # Files, because a wrapper can leave a process, such as a tunnel, that would keep a pipe open.
     with tempfile.TemporaryFile() as output, tempfile.TemporaryFile() as errors:
         viewing = await asyncio.create_subprocess_exec(
@@ -129,7 +123,7 @@ async def _view(kubectl: str, options: Sequence[str]) -> tuple[str, str, str, bo
     cluster, context = config["clusters"][0]["cluster"], config["contexts"][0]["context"]
     runs_login = any("exec" in (each.get("user") or {}) for each in config.get("users") or ())
     namespace = context.get("namespace") or "default"
-    return cluster.get("server", ""), context.get("user", ""), namespace, runs_login
+    return cluster.get("server", ""), namespace, runs_login
 
 
 def _reason(errors: bytes) -> str:
