@@ -10,10 +10,7 @@ import ssl
 import sys
 import tarfile
 import tempfile
-import time
 from pathlib import Path
-from queue import Empty, SimpleQueue
-from threading import Thread
 from typing import IO
 
 import httpx
@@ -21,8 +18,8 @@ import httpx
 from devcluster.programs.pins import Bundle
 from devcluster.system.progress import Reporter, Transfer
 
-_FIRST_ANSWER = 5.0  # seconds
-_SILENCE = 20.0  # seconds
+# In seconds. A firewall that drops packets must not delay the other sources for long.
+_TIMEOUT = httpx.Timeout(20, connect=5)
 _ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64"}
 
 
@@ -38,9 +35,6 @@ def download(bundle: Bundle, target: Path, reporter: Reporter) -> bool:
     """
     releases = _releases(bundle)
     if not downloads_are_on() or not releases:
-        return False
-    if not _reachable(releases):
-        reporter.say(f"The releases of {bundle.title} cannot be reached")
         return False
     reporter.say(f"Downloading {bundle.title} (COUNTERSIGN_DOWNLOAD=0 builds it instead)")
     try:
@@ -71,31 +65,8 @@ def _client() -> httpx.Client:
     return httpx.Client(
         verify=ssl.create_default_context(),
         headers={"Accept-Encoding": "identity"},  # The checksum is for the unencoded file.
-        timeout=_SILENCE,
+        timeout=_TIMEOUT,
     )
-
-
-def _reachable(urls: dict[str, str]) -> bool:
-    """Whether all servers answer in time. A refusal ends the wait immediately.
-
-    They are asked in threads, because a name that cannot be resolved would take longer to fail.
-    """
-    answers: SimpleQueue[bool] = SimpleQueue()
-
-    def ask(url: str) -> None:
-        try:
-            with _client() as client:
-                answers.put(not client.head(url).is_error)
-        except httpx.HTTPError:
-            answers.put(False)
-
-    for url in urls:
-        Thread(target=ask, args=(url,), daemon=True).start()
-    deadline = time.monotonic() + _FIRST_ANSWER
-    try:
-        return all(answers.get(timeout=max(0.0, deadline - time.monotonic())) for _ in urls)
-    except Empty:
-        return False
 
 
 def _fetch(url: str, checksum: str, file: IO[bytes], reporter: Reporter) -> None:

@@ -6,20 +6,20 @@ import hashlib
 import io
 import platform
 import tarfile
-import time
 from collections.abc import Callable, Iterator
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from threading import Event, Thread
 
+import httpx
 import pytest
 
 from devcluster.programs import downloads
 from devcluster.programs.binaries import Binaries
 from devcluster.programs.builder import build
-from devcluster.programs.downloads import _FIRST_ANSWER as FIRST_ANSWER
 from devcluster.programs.go import Go
 from devcluster.programs.pins import CONTROL_PLANE
+from devcluster.system.ports import free_port
 
 MACHINE = {"x86_64": "linux-amd64", "aarch64": "linux-arm64"}[platform.machine()]
 KUBERNETES, ETCD, KWOK = "server-{}.tar.gz", "etcd-{}.tar.gz", "kwok-{}"
@@ -63,8 +63,6 @@ class Releases:
 def releases(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Releases]:
     """Releases on this machine, in the place of the official ones."""
     releases = Releases()
-    # On a busy machine, even this server can need several seconds for its first answer.
-    monkeypatch.setattr(downloads, "_FIRST_ANSWER", 60.0)
 
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
@@ -74,11 +72,7 @@ def releases(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Releas
             self.send_response(200)
             self.send_header("Content-Length", str(len(content)))
             self.end_headers()
-            if self.command == "GET":
-                self.wfile.write(content)
-
-        def do_HEAD(self) -> None:
-            self.do_GET()
+            self.wfile.write(content)
 
         def log_message(self, format: str, *args: object) -> None:  # noqa: A002
             """Not onto the terminal of the tests."""
@@ -110,6 +104,7 @@ def test_releases_are_downloaded_and_nothing_is_built(
     assert (folder / "kube-apiserver").read_text("utf-8") == "server/bin/kube-apiserver"
     assert (folder / "kwok").stat().st_mode & 0o111
     assert not (fake_go_folder / "built").exists()
+    assert releases.asked == list(releases.files)
 
 
 def test_a_release_with_another_checksum_is_not_used(
@@ -125,19 +120,30 @@ def test_a_release_with_another_checksum_is_not_used(
     assert {each.name for each in folder.iterdir()} == {*CONTROL_PLANE.programs, "stages"}
 
 
-def test_a_server_that_does_not_answer_does_not_delay_the_build(
+def test_programs_are_built_if_the_server_does_not_answer(
     releases: Releases,
     tmp_path: Path,
     find_fake_go: FindGo,
     fake_go_folder: Path,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(downloads, "_FIRST_ANSWER", FIRST_ANSWER)
+    monkeypatch.setattr(downloads, "_TIMEOUT", httpx.Timeout(0.1))
     releases.answers.clear()
-    started = time.monotonic()
     build(root=tmp_path, find=find_fake_go)
-    # A slow network gets about five seconds, because a build takes many minutes.
-    assert 4 < time.monotonic() - started < FIRST_ANSWER + 10
+    assert (fake_go_folder / "built").exists()
+
+
+def test_programs_are_built_if_the_server_cannot_be_reached(
+    releases: Releases,
+    tmp_path: Path,
+    find_fake_go: FindGo,
+    fake_go_folder: Path,
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    nowhere = f"http://127.0.0.1:{free_port()}"
+    (CONTROL_PLANE.folder / "checksums").write_text(releases.checksums(nowhere), "utf-8")
+    build(root=tmp_path, find=find_fake_go)
+    assert "It could not be downloaded: " in capsys.readouterr().err
     assert (fake_go_folder / "built").exists()
 
 
