@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import codecs
 import json
 import os
 from collections.abc import AsyncIterator, Collection, Iterator, Sequence
@@ -18,7 +17,6 @@ from countersign.errors import StoreError
 from countersign.schema.resources import API_VERSION
 from countersign.stores.archive import PAGE, Archive, ended_at
 
-_UTF_16 = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
 _KIND = {"apiVersion": API_VERSION, "kind": "ApprovalRequest"}
 _BEGINNING = json.dumps(_KIND, separators=(",", ":")).removesuffix("}")
 """The prefix of every line."""
@@ -80,9 +78,9 @@ class FileArchive(Archive):
     def _read_versions(self, file: BufferedRandom) -> None:
         """Read all lines, and remove the last one if writing it was interrupted."""
         file.seek(0)
-        if file.peek(2).startswith(_UTF_16):
+        if not json.detect_encoding(file.peek()).startswith("utf-8"):
             raise StoreError(
-                f"{self._path} is in UTF-16, so nothing was added. Specify another file."
+                f"{self._path} is not in UTF-8, so nothing was added. Specify another file."
             )
         last = "\n"
         for line, request in self._lines(file, ", so nothing was added. Specify another file"):
@@ -125,8 +123,7 @@ class FileArchive(Archive):
         The request is None for a last line that a job has only begun to write. Any other line
         without a request raises ``StoreError``, whose message ends with ``consequence``.
         """
-        encoding = "utf-16" if file.peek(2).startswith(_UTF_16) else "utf-8-sig"
-        text = TextIOWrapper(file, encoding, newline="\n")
+        text = TextIOWrapper(file, json.detect_encoding(file.peek()), newline="\n")
         try:
             for number, line in enumerate(iter(lambda: text.readline(_MAX_LINE), ""), 1):
                 if line.endswith("\n") and not line.strip():  # An editor has added it.

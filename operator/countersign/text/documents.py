@@ -344,6 +344,9 @@ def _integer(text: str) -> int:
 
 def _unreadable(text: str, mark: yaml.Mark | None) -> DocumentError:
     """Return the error for a syntax error, whose cause can also be in the line before it."""
+    if "\0" in text:  # Windows PowerShell's >> appends UTF-16, whatever the file has so far.
+        line = text.count("\n", 0, text.index("\0")) + 1
+        return DocumentError(f"line {line} contains a NUL character; write all lines in UTF-8")
     if mark is None:
         return DocumentError("some character cannot be read; write plain YAML or JSON")
     near = "\n".join(text.splitlines()[max(mark.line - 1, 0) : mark.line + 1])

@@ -5,7 +5,7 @@ Errors never contain a part of the file, which may be secret.
 
 from __future__ import annotations
 
-import codecs
+import json
 from pathlib import Path
 from typing import BinaryIO
 
@@ -14,7 +14,6 @@ from countersign.errors import ConfigError
 FILE_LIMIT = 1 << 20
 MANIFEST_LIMIT = 65_536
 """The most characters of a manifest or a patch."""
-_UTF_16 = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
 
 
 def read_text(path: Path) -> str:
@@ -27,7 +26,7 @@ def read_text(path: Path) -> str:
 
 
 def read_stream(file: BinaryIO) -> str:
-    """Read UTF-8, or UTF-16 with its byte-order mark, as Windows saves it.
+    """Read UTF-8, UTF-16 as Windows saves it, or UTF-32, with or without a byte order mark.
 
     Raises ``ConfigError`` for any other encoding, which would have to be guessed, and for a text
     that is too long, before all of it is read.
@@ -36,12 +35,10 @@ def read_stream(file: BinaryIO) -> str:
     if len(data) > FILE_LIMIT:
         raise ConfigError("it is longer than 1 MiB")
     try:
-        text = data.decode("utf-16" if data.startswith(_UTF_16) else "utf-8-sig")
+        # YAML allows the same encodings as JSON, and tells them apart in the same way.
+        return data.decode(json.detect_encoding(data))
     except UnicodeDecodeError as error:
-        line = data[: error.start].count(b"\n") + 1
-        where = f"line {line} is"
-    else:
-        if "\0" not in text:
-            return text
-        where = "it is"
-    raise ConfigError(f"{where} not in UTF-8: save the file again with this encoding")
+        line = error.object[: error.start].decode(error.encoding).count("\n") + 1
+        raise ConfigError(
+            f"line {line} is not in {error.encoding.upper()}: save the file again in UTF-8"
+        ) from None

@@ -67,7 +67,7 @@ def test_a_line_whose_writing_was_interrupted_is_written_again(path: Path) -> No
     assert read(path) == [ended(each) for each in "abc"]
 
 
-@for_each("encoding", ["utf-8-sig", "utf-16"])
+@for_each("encoding", ["utf-8-sig", "utf-16", "utf-16-le"])
 def test_a_file_that_windows_has_saved_is_read(encoding: str, tmp_path: Path) -> None:
     path = tmp_path / encoding
     save(path, ended("a"), ended("b"))
@@ -125,7 +125,7 @@ def test_an_endless_line_is_rejected_without_reading_it_all(path: Path) -> None:
 
 
 def test_nothing_is_added_to_a_file_in_another_encoding(path: Path) -> None:
-    for content in (changed().encode("utf-16"), b"\xe9\n"):
+    for content in (changed().encode("utf-16"), changed().encode("utf-16-le"), b"\xe9\n"):
         path.write_bytes(content)
         with pytest.raises(StoreError, match=r"in UTF-.*, so nothing was added"):
             save(path, ended("b"))
