@@ -54,7 +54,7 @@ def test_every_imported_package_is_declared(folders: list[str], declared: list[s
     assert undeclared == []
 
 
-@pytest.mark.parametrize("name", ["kopf", "kubernetes", "typer"])
+@pytest.mark.parametrize("name", ["kopf", "kubernetes"])
 def test_a_package_whose_internals_we_use_is_bound_to_the_locked_minor_version(name: str) -> None:
     [bounds] = (r.specifier for r in map(Requirement, FOR_USERS) if r.name == name)
     locked = Version(LOCKED[name])

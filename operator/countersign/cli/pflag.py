@@ -44,7 +44,6 @@ class PflagCommand(TyperCommand):
 
     def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
         """Write the arguments in the way that typer knows, and parse them."""
-        _convert_quickly(self, ctx)
         ctx.meta[AFTER_DASHES] = args[args.index("--") + 1 :] if "--" in args else []
         options = _options(self, ctx)
         flags: dict[str | None, str] = {}
@@ -59,7 +58,6 @@ class PflagGroup(TyperGroup):
     """A program with such commands, whose options may also precede the command."""
 
     def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
-        _convert_quickly(self, ctx)
         if args and args[0].startswith("-") and args[0] not in _options(self, ctx):
             args = self._command_first(ctx, args)
         return super().parse_args(ctx, args)
@@ -94,25 +92,6 @@ def _check_dependencies(ctx: Any, options: dict[str, TyperOption]) -> None:
 def _is_given(ctx: Any, option: TyperOption) -> bool:
     source = ctx.get_parameter_source(str(option.name))
     return source is not None and source.name == "COMMANDLINE"
-
-
-def _convert_quickly(command: TyperCommand | TyperGroup, ctx: Any) -> None:
-    for each in command.get_params(ctx):
-        vars(each)["_runtime_param"] = _Conversion()
-
-
-class _Conversion:
-    """Converts the value of an option only if it does not have the right type yet.
-
-    Typer imports pydantic first, even for strings, which takes as long as the rest of a command.
-    """
-
-    def coerce(self, value: Any, param: Any, ctx: Any) -> Any:
-        annotation = param.type_descriptor.annotation
-        if value is None or (isinstance(annotation, type) and isinstance(value, annotation)):
-            return value
-        vars(param)["_runtime_param"] = None
-        return param.get_runtime_param().coerce(value, param, ctx)
 
 
 def _without_flags(

@@ -43,11 +43,11 @@ def test_commands_load_only_the_modules_that_they_need(
     monkeypatch.setenv("KUBECONFIG", str(tmp_path / "config"))
     done = run(
         "import sys; from countersign.cli.plugin.app import invoke;"
-        "slow = {'pydantic', 'yaml', 'aiohttp', 'kubernetes', 'structlog', 'rich.traceback', 'httpx',"
+        "slow = {'yaml', 'aiohttp', 'kubernetes', 'structlog', 'rich.traceback', 'httpx',"
         "  'countersign.operations.run_job',"
         "  'countersign.parsing.reading', 'countersign.policy.approval_policy'};"
         "print(int(invoke(['list'])), slow & set(sys.modules));"
-        "slow -= {'pydantic', 'yaml'};"
+        "slow -= {'yaml'};"
         "print(*(int(invoke([each, 'r'])) for each in ('show', 'wait')), slow & set(sys.modules));"
         "print(int(invoke(['approve', 'r'])), slow & set(sys.modules))"
     )
