@@ -87,6 +87,8 @@ STARTS = (
     "2026-02-30T18:00:00Z",
     "2026-12-24T18:00:00Z",
     "2026-12-24T18:00:00.5+08:00",
+    "2026-12-27T07:00:00+08:00",
+    "2026-12-26T20:00:00-08:00",
 )
 END = "2026-12-27T00:00:00Z"
 
@@ -110,6 +112,9 @@ END = "2026-12-27T00:00:00Z"
         {"require": {"autoApprove": AUTOMATIC, "deny": {"message": "No."}}},
         {"require": {"cooldown": "1d"}},
         {"require": {"cooldown": "0s"}},
+        {"require": {"cooldown": f"{'9' * 30}h"}},
+        {"require": {"checks": [{"name": "e", "query": "e", "atLeast": 0, "atMost": 0.5}]}},
+        {"require": {"checks": [{"name": "e", "query": "e", "atLeast": 1, "atMost": 0.5}]}},
         {"require": {"rateLimit": {"count": 1, "per": "169h"}}},
         {"require": {"from": [{"name": "SRE"}]}},
         {"require": {"from": ["sre"]}},

@@ -43,7 +43,7 @@ def test_commands_load_only_the_modules_that_they_need(
     monkeypatch.setenv("KUBECONFIG", str(tmp_path / "config"))
     done = run(
         "import sys; from countersign.cli.plugin.app import invoke;"
-        "slow = {'yaml', 'aiohttp', 'kubernetes', 'structlog', 'rich.traceback', 'httpx',"
+        "slow = {'celpy', 'yaml', 'aiohttp', 'kubernetes', 'structlog', 'rich.traceback', 'httpx',"
         "  'countersign.operations.run_job',"
         "  'countersign.parsing.reading', 'countersign.policy.approval_policy'};"
         "print(int(invoke(['list'])), slow & set(sys.modules));"

@@ -5,7 +5,6 @@ from __future__ import annotations
 import io
 import json
 import sys
-from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -15,10 +14,7 @@ from countersign.cli.plugin.app import invoke
 from countersign.cli.plugin.commands import completion
 from countersign.cli.plugin.exits import Exit
 from countersign.client.errors import ClientError
-from countersign.client.policy_test.crd_check import holds
 from countersign.client.policy_test.policy_files import policies_of
-from countersign.manifests.crds import object_schema
-from countersign.policy.approval_policy import ApprovalPolicy
 from tests.support.fakes.api_over_http import GROUP, StoringApi
 from tests.support.for_each import for_each
 from tests.support.objects.builders import item, plan_step
@@ -221,19 +217,6 @@ def test_policies_are_read_from_standard_input_also_as_kubectl_lists_them(
     monkeypatch.setattr(sys, "stdin", io.TextIOWrapper(io.BytesIO(text.encode())))
     found = json.loads(said(capsys, "-", "-o", "json"))
     assert [each["name"] for each in found["policies"]] == ["a", "b"]
-
-
-def test_every_rule_of_the_crd_is_understood() -> None:
-    def rules(schema: dict[str, Any]) -> list[str]:
-        below = [*schema.get("properties", {}).values(), schema.get("items")]
-        own = [each["rule"] for each in schema.get("x-kubernetes-validations", ())]
-        return own + [rule for each in below if each for rule in rules(each)]
-
-    found = rules(object_schema(ApprovalPolicy))
-    assert len(found) > 10
-    for rule in found:
-        with suppress(KeyError, TypeError, ValueError):  # It is about another kind of value.
-            holds(rule, {})
 
 
 # --- The command line -----------------------------------------------------------------------------

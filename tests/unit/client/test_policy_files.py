@@ -9,7 +9,10 @@ from typing import Any
 import pytest
 
 from countersign.client.errors import ClientError
+from countersign.client.policy_test.crd_check import Schema, holds
 from countersign.client.policy_test.policy_files import policies_of
+from countersign.manifests.crds import object_schema
+from countersign.policy.approval_policy import ApprovalPolicy
 from tests.support.for_each import for_each
 
 KIND = {"apiVersion": "countersign.dev/v1alpha1", "kind": "ApprovalPolicy"}
@@ -39,6 +42,10 @@ def frozen(start: str) -> dict[str, Any]:
     return {"require": {"freezeWindows": [window]}}
 
 
+def checking(**limits: float) -> dict[str, Any]:
+    return {"require": {"checks": [{"name": "errors", "query": "e", **limits}]}}
+
+
 @for_each(
     ("spec", "problem"),
     [
@@ -52,6 +59,9 @@ def frozen(start: str) -> dict[str, Any]:
         ({"require": {"signatures": True}}, "require.signatures: true is not of type integer."),
         ({"require": {"cooldown": "0s"}}, "cooldown must be greater than 0 and at most 168h."),
         ({"require": {"expiresAfter": "8785h"}}, "must be greater than 0 and at most 8784h."),
+        ({"require": {"expiresAfter": f"{'9' * 30}h"}}, "greater than 0 and at most 8784h."),
+        (checking(atLeast=0, atMost=0.5), ""),
+        (checking(atLeast=1, atMost=0.5), "atLeast must not be greater than atMost."),
         ({"require": {"suspend": True}}, ""),
         ({"require": {"cooldown": "1h\n"}}, r'cooldown: "1h\n" does not match ^'),
         ({"require": {"cooldown": "x" * 58}}, f'cooldown: "{"x" * 58}" does not match ^'),
@@ -65,6 +75,8 @@ def frozen(start: str) -> dict[str, Any]:
         ),
         ({"require": {"from": ["sre"]}}, 'require.from[0]: "sre" is not of type object.'),
         (frozen("2026-12-24T18:00:00+08:00"), ""),
+        (frozen("2026-12-27T07:00:00+08:00"), ""),
+        (frozen("2026-12-26T20:00:00-08:00"), "absolute: from must be earlier than to."),
         (frozen("2026-12-24"), 'from: "2026-12-24" is not a date-time such as 2026-12-24T18:00'),
         (frozen("2026-12-24T18:00:00"), "is not a date-time"),
         (frozen("2026-02-30T18:00:00Z"), "is not a date-time"),
@@ -83,6 +95,67 @@ def test_a_policy_is_checked_as_the_api_server_does(spec: dict[str, Any], proble
     said = rejection({**KIND, "metadata": {"name": "p"}, "spec": spec})
     assert problem in said
     assert bool(said) == bool(problem)
+
+
+WEEKLY = {"from": "22:00", "to": "24:00"}
+ABSOLUTE = {"from": "2026-12-27T07:00:00+08:00", "to": "2026-12-27T00:00:00Z"}
+WINDOWS = (
+    [{"weekly": WEEKLY}, {"absolute": ABSOLUTE}],
+    [{}, {"weekly": WEEKLY, "absolute": ABSOLUTE}],
+)
+OWN = {"ownRequests": {}}
+EXAMPLES: dict[str, tuple[list[Any], list[Any]]] = {
+    "": ([{"metadata": {"name": "p"}}], [{"metadata": {"name": "default"}}]),
+    "matchExpressions": (
+        [{"operator": "In", "values": ["a"]}, {"operator": "Exists"}],
+        [{"operator": "In"}, {"operator": "Exists", "values": ["a"]}],
+    ),
+    "require": (
+        [ONE, {"observeFor": "1m", "breakGlass": OWN, "rollbackOnFailure": True}],
+        [{}, {"deny": {}, "autoApprove": {}}, {"observeFor": "1m"}, {"breakGlass": OWN}],
+    ),
+    "from": ([{"users": ["a"]}, {"groups": ["a"]}], [{}, {"users": [], "groups": []}]),
+    "freezeWindows": WINDOWS,
+    "during": WINDOWS,
+    "weekly": ([WEEKLY], [WEEKLY | {"to": "22:00"}, {"from": "24:00", "to": "06:00"}]),
+    "absolute": ([ABSOLUTE], [ABSOLUTE | {"from": "2026-12-26T20:00:00-08:00"}]),
+    "rateLimit": ([{"per": "168h"}], [{"per": "0s"}, {"per": "168h1ms"}]),
+    "checks": ([{"atMost": 1}, {"atLeast": 0, "atMost": 0.5}], [{}, {"atLeast": 1, "atMost": 0.5}]),
+    "url": (
+        ["http://web.shop.svc:8080/cart", "HTTPS://[::1]/?q=購物"],
+        ["http://a:b@web", "http://web/$(name)", "http://web:65536", "http://web\n"],
+    ),
+    "expectStatus": ([200], [429]),
+    "breakGlass": ([{}, OWN | {"reviewWithin": "1h"}], [OWN]),
+    **dict.fromkeys(
+        (
+            *("expiresAfter", "cooldown", "observeFor", "initialDelay", "duration", "interval"),
+            *("timeout", "within", "reviewWithin"),
+        ),
+        (["1s", "0m1.5s", "1000ms"], ["8785h"]),
+    ),
+}
+"""For the name of each field with rules: values that satisfy all of them, and values that do not."""
+
+
+def rules_of(schema: Schema, field: str = "") -> Iterator[tuple[str, str, Schema]]:
+    """Each rule, between the name and the schema of its field."""
+    for each in schema.get("x-kubernetes-validations", ()):
+        yield field, each["rule"], schema
+    for name, below in schema.get("properties", {}).items():
+        yield from rules_of(below, name)
+    for key in ("items", "additionalProperties"):
+        if key in schema:
+            yield from rules_of(schema[key], field)
+
+
+@pytest.mark.slow
+@for_each(("field", "rule", "schema"), rules_of(object_schema(ApprovalPolicy)))
+def test_every_rule_of_the_crd_is_understood(field: str, rule: str, schema: Schema) -> None:
+    """It accepts the valid values and rejects an invalid one, and no evaluation raises an error."""
+    valid, invalid = EXAMPLES[field]
+    assert {holds(rule, each, schema) for each in valid} == {True}
+    assert False in {holds(rule, each, schema) for each in invalid}
 
 
 def mistyped(value: Any) -> Iterator[Any]:

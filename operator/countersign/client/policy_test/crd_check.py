@@ -1,24 +1,23 @@
 """Checks an object against the schema and the rules of its CRD, as the API server does.
 
-Users who may not write an object cannot ask the API server, not even for a dry run. The rules of
-our CRDs use a small part of CEL, which is evaluated here.
+Users who may not write an object cannot ask the API server, not even for a dry run. The CEL library
+is slow to load, so only ``policy test`` imports this module.
 """
 
 from __future__ import annotations
 
 import json
-import operator
 import re
 from collections.abc import Callable, Iterator, Mapping
-from datetime import datetime, timedelta
+from datetime import datetime
 from difflib import get_close_matches
 from functools import cache
-from typing import Any, cast
+from typing import Any
 
-from lark import Lark, Token, Tree
-from lark.visitors import Interpreter
+from celpy import Environment, Runner
+from celpy.adapter import json_to_cel
+from celpy.evaluation import CELEvalError
 
-from countersign.api.duration import parse_duration
 from countersign.text.untrusted import clip
 
 Schema = Mapping[str, Any]
@@ -48,38 +47,7 @@ _CHECKS: Mapping[str, tuple[Callable[[Any, Any], bool], str]] = {
 _TIME = re.compile(r"\d{4}-\d\d-\d\dT([01]\d|2[0-3]):\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)", re.ASCII)
 _SHOWN = 60
 """The most characters of a wrong value in a message."""
-_CEL = Lark(
-    r"""
-    ?start: either | either "?" start ":" start -> choose
-    ?either: both ("||" both)+ -> any_of | both
-    ?both: relation ("&&" relation)+ -> all_of | relation
-    ?relation: value COMPARISON value -> compare | value
-    ?value: "!" value -> negate | part
-    ?part: part "." NAME -> field | part ".size()" -> size | atom
-        | part ".matches(r" PATTERN ")" -> matches
-    ?atom: "has(" part "." NAME ")" -> has
-        | "duration(" start ")" -> duration
-        | "[" start ("," start)* "]" -> items
-        | TEXT -> text | NUMBER -> number | "self" -> itself | "(" start ")"
-    COMPARISON: /[=!<>]=|[<>]|in(?= )/
-    NAME: /[A-Za-z_]\w*/
-    TEXT: /'[^'\\]*'/
-    PATTERN: /'[^']*'/
-    NUMBER: /\d+/
-    %ignore " "
-    """,
-    parser="lalr",
-)
-_COMPARISONS: Mapping[str, Callable[[Any, Any], bool]] = {
-    "==": operator.eq,
-    "!=": operator.ne,
-    "<": operator.lt,
-    "<=": operator.le,
-    ">": operator.gt,
-    ">=": operator.ge,
-    "in": lambda each, several: each in several,
-}
-_parse = cache(_CEL.parse)
+_CEL = Environment()
 
 
 def problems_of(value: Any, schema: Schema, path: str = "") -> Iterator[str]:
@@ -138,7 +106,11 @@ def _of_duplicates(value: Any, schema: Schema, path: str) -> Iterator[str]:
 
 def _of_rules(value: Any, schema: Schema, path: str) -> Iterator[str]:
     for rule in schema.get("x-kubernetes-validations", ()):
-        if not holds(rule["rule"], value):
+        try:
+            is_valid = holds(rule["rule"], value, schema)
+        except CELEvalError:  # A duration can overflow. The API server rejects that too.
+            is_valid = False
+        if not is_valid:
             yield f"{path or 'metadata.name'}: {rule['message'].rstrip('.')}"
 
 
@@ -171,65 +143,29 @@ def _shown(value: Any) -> str:
     return text if len(text) <= _SHOWN else f"{text[:_SHOWN]}…"
 
 
-def holds(rule: str, value: Any) -> bool:
-    """Whether a rule of ``x-kubernetes-validations`` is true of a value.
+def holds(rule: str, value: Any, schema: Schema) -> bool:
+    """Whether a rule of ``x-kubernetes-validations`` is true of a value that fits the schema.
 
-    Raises ``LarkError`` for what our rules do not contain.
+    Raises ``CELEvalError`` if the rule cannot be evaluated for this value.
     """
-    return bool(_Evaluation(value).visit(_parse(rule)))
+    return bool(_program(rule).evaluate({"self": json_to_cel(_typed(value, schema))}))
 
 
-class _Evaluation(Interpreter[Token, Any]):
-    """Has a method for each kind of node, which evaluates only what CEL would."""
+@cache
+def _program(rule: str) -> Runner:
+    return _CEL.program(_CEL.compile(rule))
 
-    def __init__(self, itself: Any) -> None:
-        self._self = itself
 
-    def _of(self, node: Tree[Token], number: int = 0) -> Any:
-        return self.visit(cast("Tree[Token]", node.children[number]))
+def _typed(value: Any, schema: Schema) -> Any:
+    """A value with the types that the API server takes from the schema.
 
-    def choose(self, node: Tree[Token]) -> Any:
-        return self._of(node, 1 if self._of(node) else 2)
-
-    def any_of(self, node: Tree[Token]) -> bool:
-        return any(self._of(node, number) for number in range(len(node.children)))
-
-    def all_of(self, node: Tree[Token]) -> bool:
-        return all(self._of(node, number) for number in range(len(node.children)))
-
-    def compare(self, node: Tree[Token]) -> bool:
-        return _COMPARISONS[str(node.children[1])](self._of(node), self._of(node, 2))
-
-    def negate(self, node: Tree[Token]) -> bool:
-        return not self._of(node)
-
-    def field(self, node: Tree[Token]) -> Any:
-        return self._of(node)[str(node.children[1])]
-
-    def has(self, node: Tree[Token]) -> bool:
-        return str(node.children[1]) in self._of(node)
-
-    def size(self, node: Tree[Token]) -> int:
-        return len(self._of(node))
-
-    def matches(self, node: Tree[Token]) -> bool:
-        return re.search(str(node.children[1])[1:-1], self._of(node), re.ASCII) is not None
-
-    def duration(self, node: Tree[Token]) -> timedelta:
-        try:
-            return parse_duration(self._of(node))
-        except ValueError:  # It has the right form, but is longer than a year.
-            return timedelta.max
-
-    def items(self, node: Tree[Token]) -> list[Any]:
-        return self.visit_children(node)
-
-    def text(self, node: Tree[Token]) -> str:
-        return str(node.children[0])[1:-1]
-
-    def number(self, node: Tree[Token]) -> int:
-        return int(str(node.children[0]))
-
-    def itself(self, node: Tree[Token]) -> Any:
-        del node
-        return self._self
+    Otherwise 0 could not be compared with 0.5, and times in two zones would be compared as text.
+    """
+    if isinstance(value, dict):
+        known, others = schema.get("properties", {}), schema.get("additionalProperties", {})
+        return {name: _typed(each, known.get(name, others)) for name, each in value.items()}
+    if isinstance(value, list):
+        return [_typed(each, schema.get("items", {})) for each in value]
+    if schema.get("format") == "date-time":
+        return datetime.fromisoformat(value.upper())
+    return float(value) if schema.get("type") == "number" else value
