@@ -122,7 +122,7 @@ relay:
   # The `from` list of a NetworkPolicy, for example your Prometheus. If it is empty, no NetworkPolicy is created.
   allowFrom: []
 
-# A CronJob that moves old requests out of etcd (docs/guides/operating.md). Without it, nothing is ever deleted.
+# A CronJob that moves old requests out of etcd (docs/guides/operating.md). Without it, executed requests stay.
 archive:
   enabled: false
   # database (PostgreSQL), volume, or discard, which deletes listed commands without a copy and leaves all others.
