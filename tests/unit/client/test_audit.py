@@ -79,7 +79,7 @@ ROWS: tuple[tuple[dict[str, Any], str], ...] = (
         },
         (
             "2026-11-27T11:56:50Z|shop|scale-web||kubectl scale deployment/web --replicas=5|"
-            f"||||||unknown|Pending|||||{KNOWN.metadata.uid}||||||||||||||||None||||"
+            f"|||||||Pending|||||{KNOWN.metadata.uid}||||||||||||||||None||||"
         ),
     ),
 )

@@ -162,7 +162,7 @@ def _execution(request: ApprovalRequest) -> tuple[str | None, ...]:
     status = request.status
     return (
         format_seconds(status.attempts[0].started_at) if status.attempts else None,
-        _time(request.ended_at),
+        _time(request.ended_at) if request.phase.terminal else None,
         label_of(request),
         None if request.phase is Phase.SUCCEEDED else _why_not(request),
         ", ".join(request.undone_by) or revert_of(request) or request.later_request,
