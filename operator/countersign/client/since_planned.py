@@ -20,7 +20,7 @@ from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.kinds import built_in
 from countersign.errors import ApiError, RejectedError, StaleError
-from countersign.evidence.setbacks import compare, values_of
+from countersign.evidence.setbacks import compare, related, values_of
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.template_version import TemplateVersion
 from countersign.policy.requirements.undo import changed_since
@@ -84,7 +84,7 @@ async def _new_setback(client: Client, request: ApprovalRequest) -> str | None:
         items = [item async for page in pages for item in page]
     except ApiError:
         return None
-    others = filter(None, map(read_or_none, items))
+    others = filter(None, map(read_or_none, related(items, plan.steps)))
     found = compare(request, plan.steps, others, client.now()).setback
     is_known = found and plan.setback and plan.setback.request == found.request
     if found is None or found.is_outdated or is_known:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import date, datetime
 from http import HTTPStatus
 from typing import Literal
@@ -33,7 +33,9 @@ from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import listed, part
 from countersign.errors import ApiError
 from countersign.evidence.outcome import status_patch
+from countersign.evidence.setbacks import related
 from countersign.incidents.firing_label import FIRING, read_label
+from countersign.operations.model.plan import Plan
 from countersign.schema.models import Model
 from countersign.schema.resources import (
     API_VERSION,
@@ -49,6 +51,7 @@ _PLURALS: Mapping[type[Model], str] = {
     Incident: INCIDENT_PLURAL,
     Playbook: PLAYBOOK_PLURAL,
 }
+_REMEMBERED = ("fieldSelector", f"{MEMORY_STATE}=Active")
 
 
 class IncidentRepository:
@@ -115,8 +118,12 @@ class IncidentRepository:
 
     async def remembered_requests(self, namespace: str | None) -> list[ApprovalRequest]:
         """Return the requests with which new plans are compared, in one namespace or in all."""
-        selector = ("fieldSelector", f"{MEMORY_STATE}=Active")
-        return await self._list(ApprovalRequest, namespace, selector)
+        return await self._list(ApprovalRequest, namespace, _REMEMBERED)
+
+    async def remembered_for(self, namespace: str, plan: Plan) -> list[ApprovalRequest]:
+        """Return the remembered requests of a namespace that can matter to a plan."""
+        items = await self._items(ApprovalRequest, namespace, _REMEMBERED)
+        return _valid(ApprovalRequest, related(items, plan.steps))
 
     async def unobserved_requests(self, namespace: str | None) -> list[ApprovalRequest]:
         """Return the requests that still have the CRD's default status field."""
@@ -174,10 +181,13 @@ class IncidentRepository:
     async def _list[Readable: (ApprovalRequest, Incident, Playbook)](
         self, model: type[Readable], namespace: str | None, *query: tuple[str, str]
     ) -> list[Readable]:
-        path = _path(model, namespace)
-        answer = await self._connection.request(Call("GET", path.url, query=query))
-        found = (_parse(model, each) for each in answer.get("items") or [])
-        return [each for each in found if each is not None]
+        return _valid(model, await self._items(model, namespace, *query))
+
+    async def _items(
+        self, model: type[Model], namespace: str | None, *query: tuple[str, str]
+    ) -> list[JsonObject]:
+        call = Call("GET", _path(model, namespace).url, query=query)
+        return listed(await self._connection.request(call), "items")
 
     async def _read[Readable: (ApprovalRequest, Incident, Playbook)](
         self, model: type[Readable], namespace: str, name: str
@@ -202,6 +212,13 @@ class IncidentRepository:
         body = {"metadata": precondition(metadata), field: changes}
         answer = await self._connection.request(Call("PATCH", path.url, body, PatchType.MERGE))
         return read_as(model, model.__name__, answer)
+
+
+def _valid[Readable: (ApprovalRequest, Incident, Playbook)](
+    model: type[Readable], items: Iterable[JsonObject]
+) -> list[Readable]:
+    found = (_parse(model, each) for each in items)
+    return [each for each in found if each is not None]
 
 
 def _parse[Readable: (ApprovalRequest, Incident, Playbook)](

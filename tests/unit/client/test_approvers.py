@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
+
+from countersign.client import since_planned
 from countersign.client.approvers import (
     is_target_deleted,
     missing_role,
@@ -17,8 +20,9 @@ from countersign.cluster.connection import Call
 from tests.support.fakes.api_server import forbidden, not_found
 from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
-from tests.support.objects.builders import OTHER, item, pending, plan_step, signed_by
+from tests.support.objects.builders import OTHER, after, item, pending, plan_step, signed_by
 from tests.support.objects.rollout_history import KINDS, THREE, RolloutHistory, keeper, template
+from tests.support.objects.setbacks import HOUR, image, rolled_back, setting
 
 ALICE = Person("alice", ("sre", "system:authenticated"))
 NOT_WAITING = "it is not waiting for approval"
@@ -235,3 +239,29 @@ async def test_an_outdated_rollback_to_a_named_revision_is_planned_again() -> No
 @for_each("error", [forbidden(), not_found()])
 async def test_a_rollback_counts_as_current_if_its_revisions_cannot_be_read(error: Any) -> None:
     assert await notice_of_rollback("Deployment", None, template("web:4"), keepers=error) == ""
+
+
+async def test_approvers_learn_of_a_new_rollback_without_models_of_unrelated_requests(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    same = setting(image(2))
+    others = [rolled_back("monday", same), rolled_back("api", setting(image(2), name="api"))]
+    validated, read = [], since_planned.read_or_none
+
+    def counted(stored: Any) -> Any:
+        validated.append(stored["metadata"]["name"])
+        return read(stored)
+
+    def answer(call: Call) -> Any:
+        if call.path.endswith("/web"):
+            raise forbidden()
+        is_memory = "memory" in dict(call.query).get("fieldSelector", "")
+        return {"items": [other.to_json() for other in others if is_memory]}
+
+    client = Server(*[answer] * 4).client
+    monkeypatch.setattr(since_planned, "read_or_none", counted)
+    monkeypatch.setattr(client, "now", lambda: after(HOUR))
+    plan = {**item()["status"]["plan"], "steps": [same.to_json()]}
+    _, notice = await targets_and_notice(client, pending(status={"plan": plan}))
+    assert "monday" in (notice or "")
+    assert validated == ["monday"]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from countersign.evidence.setbacks import MEMORY, compare, memory_of
+from countersign.evidence.setbacks import MEMORY, compare, memory_of, related
 from countersign.i18n.language import ENGLISH
 from countersign.operations.model.change import HIDDEN, Change
 from countersign.operations.model.first_format import NEW_OBJECT
@@ -306,3 +306,33 @@ def test_replicas_outdate_a_plan_unless_it_is_scheduled():
     later = ran("up", step(), at=HOUR)
     assert warning([step()], later, proposed=0).startswith("Outdated: overwrites replicas = 5.")
     assert warning([step()], later, proposed=0, not_before=after(HOUR)) is None
+
+
+# --- Related requests -----------------------------------------------------------------------------
+
+
+def related_names(steps, *others):
+    return [item["metadata"]["name"] for item in related([o.to_json() for o in others], steps)]
+
+
+def test_requests_on_other_objects_are_not_related():
+    service = rolled_back("service", setting(*BAD, kind="Service"))
+    api = rolled_back("api", setting(*BAD, name="api"))
+    assert related_names([setting(*BAD)], service, RELEASE, api) == ["release-12"]
+
+
+def test_a_success_on_another_object_of_a_release_is_related():
+    mode = setting(Change(field="data.MODE", after="fast"), kind="ConfigMap")
+    release = rolled_back("release", setting(image(2)), mode)
+    success = ran("success", mode, at=HOUR, tries_again=True)
+    steps = [setting(image(2), variable("slow"))]
+    assert warning(steps, release) is None
+    assert warning(steps, release, success) is not None
+    assert related_names(steps, release, success) == ["release", "success"]
+
+
+def test_an_undo_is_related_even_if_it_has_another_target():
+    original = undone(ran("original", setting(*BAD)), by="undo")
+    undo = ran("undo", setting(*map(back, BAD), name="api"), undoes="original")
+    assert related_names([setting(*BAD)], original, undo) == ["original", "undo"]
+    assert related_names([setting(*BAD, name="api")], original, undo) == ["original", "undo"]

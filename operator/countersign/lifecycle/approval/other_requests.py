@@ -82,7 +82,7 @@ class OtherRequests:
         if not ((has_news or is_beyond_cache) and values_of(plan.steps)):
             return None
         try:
-            others = await self._requests.remembered_requests(request.metadata.namespace)
+            others = await self._requests.remembered_for(request.metadata.namespace, plan)
         except ApiError as error:
             if is_transient(error):
                 raise
@@ -99,7 +99,7 @@ class OtherRequests:
         namespace, proposed_at = request.metadata.namespace, request.metadata.creation_timestamp
         others = []
         if values_of(plan.steps):
-            others += await self._requests.remembered_requests(namespace)
+            others += await self._requests.remembered_for(namespace, plan)
         is_late = plan.revision > 1 or any(
             other.proposed_at is not None and other.proposed_at > proposed_at
             for other in _on_same_objects(request, plan, past)

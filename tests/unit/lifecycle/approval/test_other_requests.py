@@ -6,6 +6,7 @@ import pytest
 
 from countersign.api.phase import Phase
 from countersign.errors import ApiError
+from countersign.incidents import repository
 from countersign.lifecycle.followups.expiry import Expiry
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.notifications.channels.apprise import plain_text
@@ -30,7 +31,7 @@ class Harness(ReconcilerHarness):
         self.policies.circumstances = under(*policies)
         self.incident_repository.put(*others)
         self.lists, self.error = [], None
-        listing = self.incident_repository._list
+        listing = self.incident_repository._items
 
         async def counted(model, namespace, *query):
             self.lists.append((namespace, dict(query)["fieldSelector"]))
@@ -38,7 +39,7 @@ class Harness(ReconcilerHarness):
                 raise self.error
             return await listing(model, namespace, *query)
 
-        self.incident_repository._list = counted
+        self.incident_repository._items = counted
 
     def has_seen(self, other):
         """Another request has run, and the operator has watched it."""
@@ -146,3 +147,16 @@ async def test_an_expired_memory_leaves_the_list(days, state):
     assert stored.status.memory.state == state
     listed = await harness.incident_repository.remembered_requests("shop")
     assert bool(listed) == (state == "Active")
+
+
+async def test_a_plan_validates_no_request_on_other_objects(monkeypatch):
+    others = (rolled_back(f"api-{number}", setting(image(2), name="api")) for number in range(3))
+    harness, validated, parse = Harness(bad(), *others), [], repository._parse
+
+    def counted(model, item):
+        validated.append(item["metadata"]["name"])
+        return parse(model, item)
+
+    monkeypatch.setattr(repository, "_parse", counted)
+    assert (await harness.decided()).setback.request == "monday"
+    assert validated == ["monday"]
