@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator, Callable, Collection, Iterable
+from collections.abc import AsyncIterator, Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import TYPE_CHECKING
@@ -91,16 +91,20 @@ class Latest[Kept]:
 
     async def add(self, pages: AsyncIterator[list[JsonObject]], *, archived: bool = False) -> None:
         async for page in pages:
-            self.seen.update(item["metadata"]["uid"] for item in page)
-            for item in filter(self.selection.may_have, page):
-                if item["spec"].get("dryRun") and not self.selection.with_dry_runs:
-                    self.has_omitted_dry_runs = True
-                elif self.selection.with_listed_commands or not is_listed_command(item):
-                    self._add(item, archived=archived)
-                else:
-                    self.has_omitted_commands = True
-            if self.limit is not None:
-                self._found = dict(self._sorted()[: self.limit + 1])
+            self.add_page(page, archived=archived)
+
+    def add_page(self, page: Sequence[JsonObject], *, archived: bool = False) -> None:
+        self.seen.update(item["metadata"]["uid"] for item in page)
+        # The latest come first, so that those which they displace need no model.
+        for item in sorted(filter(self.selection.may_have, page), key=ended_at, reverse=True):
+            if item["spec"].get("dryRun") and not self.selection.with_dry_runs:
+                self.has_omitted_dry_runs = True
+            elif is_listed_command(item) and not self.selection.with_listed_commands:
+                self.has_omitted_commands = True
+            elif ended_at(item) >= self.start:
+                self._add(item, archived=archived)
+        if self.limit is not None:
+            self._found = dict(self._sorted()[: self.limit + 1])
 
     def _add(self, item: JsonObject, *, archived: bool) -> None:
         request = read_or_none(item)

@@ -9,17 +9,21 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
+from itertools import pairwise
+from typing import Any
 
 from countersign.api.approval_request_status import COMPLETED_ON, WITHOUT_COMMANDS
-from countersign.client.api import Client
+from countersign.client.api import Client, in_phases
+from countersign.client.records.history import Latest
 from countersign.client.transport.gather import gather
-from countersign.cluster.connection import Call
-from countersign.cluster.interface import JsonObject, ObjectPath
-from countersign.cluster.objects import listed, part
-from countersign.schema.resources import API_VERSION, PLURAL
+from countersign.cluster.interface import JsonObject
 
 RECENT_DAYS = 7
 """A request is recent while it is open, and for this many days after the day it finished."""
+_FEW = 50
+"""So many requests cost less to read than to look for day by day."""
+_DAYS_READ = (0, 1, 2, 4, 8, 16, 32)
+"""How many days ``add_latest`` has read after each round trip."""
 
 
 @dataclass(frozen=True)
@@ -65,13 +69,35 @@ async def newest(
     found = await _recent(client, namespace, wanted, number, in_parallel=False)
     if not found.is_cut:
         return found
-    others = ",".join(f"{COMPLETED_ON}!={each}" for each in ("", *_days(client)))
-    query = (("fieldSelector", others), ("limit", str(number)))
-    url = ObjectPath(API_VERSION, PLURAL, namespace).url
-    old = await client.connection.request(Call("GET", url, query=query))
-    if part(old, "metadata").get("continue"):
-        return found  # These are the first ones by name, not the newest.
-    return Recent(_newest([*found.items, *filter(wanted, listed(old, "items"))], number), False)
+    old = await client.all_if_few(namespace, number, _completed_except_on(_days(client)))
+    if old is None:
+        return found  # The API server would return the first ones by name, not the newest.
+    return Recent(_newest([*found.items, *filter(wanted, old)], number), False)
+
+
+async def add_latest(client: Client, namespace: str | None, latest: Latest[Any]) -> None:
+    """Add the requests of a namespace or of all (None), until no older one can be among them."""
+    phases = in_phases(latest.selection.phases)
+
+    async def add(fields: str = "") -> None:
+        await latest.add(client.pages(namespace, phases, fields))
+
+    if latest.limit is None:
+        return await add()
+    if (few := await client.all_if_few(namespace, _FEW, phases)) is not None:
+        return latest.add_page(few)
+    await add(f"{COMPLETED_ON}=")  # First, so that a request that finishes meanwhile is not missed.
+    days = _days(client, _DAYS_READ[-1])
+    for start, end in pairwise(_DAYS_READ):
+        await gather(*(add(f"{COMPLETED_ON}={day}") for day in days[start:end]))
+        # Every request that has not been read has ended before these days.
+        if latest.start.date() >= days[end - 1]:
+            return None
+        # Each list makes the API server look at all requests, so do not search long for a rare one.
+        expected = len(latest.found) * len(days) / end
+        if end > RECENT_DAYS and expected < latest.limit:
+            break
+    return await add(_completed_except_on(days[:end]))
 
 
 def merged(client: Client, lists: Collection[Recent], number: int) -> Recent:
@@ -110,10 +136,14 @@ async def _recent(
     return Recent(kept, is_cut=True)
 
 
-def _days(client: Client) -> list[date]:
-    """The recent days in UTC, today first."""
+def _completed_except_on(days: Iterable[date]) -> str:
+    return ",".join(f"{COMPLETED_ON}!={each}" for each in ("", *days))
+
+
+def _days(client: Client, number: int = RECENT_DAYS + 1) -> list[date]:
+    """The latest days in UTC, by default the recent ones, today first."""
     today = client.now().date()
-    return [today - timedelta(days=each) for each in range(RECENT_DAYS + 1)]
+    return [today - timedelta(days=each) for each in range(number)]
 
 
 def _newest(items: Iterable[JsonObject], number: int) -> list[JsonObject]:

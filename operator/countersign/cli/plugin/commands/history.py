@@ -208,9 +208,9 @@ async def _find(
     as_rows: bool = False,
 ) -> Latest[Any]:
     """The latest requests as JSON, or as rows of the table for auditors."""
-    from countersign.client.api import in_phases
     from countersign.client.namespaces import read_scope
     from countersign.client.records.archive_report import read_report
+    from countersign.client.records.recent import add_latest
     from countersign.client.records.unlisted import compare_with_knowledge_base
 
     phases = chosen_phases(choice.phase, ENDED)
@@ -230,7 +230,7 @@ async def _find(
         latest.covered = await read_scope(
             client,
             selection.namespace,
-            lambda name: latest.add(client.pages(name, in_phases(phases))),
+            lambda name: add_latest(client, name, latest),
             Screen().info,
         )
         # In this order, a request that is archived meanwhile is found at least once.
