@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from dataclasses import dataclass
-from functools import wraps
 from typing import Literal
 
 from countersign.api.approval_request_status import ApprovalRequestStatus
@@ -13,6 +11,7 @@ from countersign.api.outcome import OverwrittenStep
 from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.api.upgrade import derived_progress
 from countersign.operations.model.plan import PlanStep
+from countersign.schema.caching import once_per_model
 
 StepState = Literal[
     "Waiting",
@@ -80,29 +79,7 @@ class Step:
         )
 
 
-def _once_per_status[T](
-    derive: Callable[[ApprovalRequestStatus], T],
-) -> Callable[[ApprovalRequestStatus], T]:
-    """Decorate a function of a status so that it caches its result for the latest status.
-
-    A status cannot change, and building one result message asks for the same value often.
-    """
-    latest: list[tuple[ApprovalRequestStatus, T]] = []
-
-    @wraps(derive)
-    def derived(status: ApprovalRequestStatus) -> T:
-        """Return the cached value if this is the latest status, and otherwise compute it."""
-        for known, value in latest:
-            if known is status:
-                return value
-        value = derive(status)
-        latest[:] = [(status, value)]
-        return value
-
-    return derived
-
-
-@_once_per_status
+@once_per_model
 def steps_of(status: ApprovalRequestStatus) -> tuple[Step, ...]:
     """Return each step of the plan with its state; empty without a plan."""
     planned, progress = status.plan.steps if status.plan else (), progress_of(status)
@@ -162,7 +139,7 @@ def suspension_of(status: ApprovalRequestStatus) -> str | None:
     return executed.message if executed is not None and executed.reason == SUSPENDED else None
 
 
-@_once_per_status
+@once_per_model
 def progress_of(status: ApprovalRequestStatus) -> ExecutionProgress | None:
     """Return the record of a request's execution; None until that has started."""
     return status.progress or derived_progress(status)

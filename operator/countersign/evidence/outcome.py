@@ -21,6 +21,7 @@ from countersign.evidence.change_state import change_state_of, paused_again, ste
 from countersign.evidence.readings import Readings, readings_of
 from countersign.evidence.setbacks import memory_of
 from countersign.operations.impact.stops import only_stops_workloads
+from countersign.schema.caching import once_per_model
 
 
 def outcome_of(request: ApprovalRequest, now: datetime | None = None) -> RequestOutcome:
@@ -29,14 +30,25 @@ def outcome_of(request: ApprovalRequest, now: datetime | None = None) -> Request
     Pass ``now`` if you have just measured a running request. Otherwise, its outcome has the time at
     which the operator last wrote it.
     """
+    outcome = _stored_outcome(request)
+    is_measured = now is not None and _is_running(request)
+    return outcome.model_copy(update={"observed_at": now}) if is_measured else outcome
+
+
+def _is_running(request: ApprovalRequest) -> bool:
+    return request.progress is not None and not request.phase.terminal
+
+
+@once_per_model
+def _stored_outcome(request: ApprovalRequest) -> RequestOutcome:
     change, writer = change_state_of(request), None
     if change in (ChangeState.OVERWRITTEN, ChangeState.PARTIAL):
         writers = (step.request or step.manager for step in request.status.overwritten_steps)
         writer = next(filter(None, writers), None)
     readings, stored = readings_of(request), request.status.outcome
     observed_at = readings.at
-    if request.progress is not None and not request.phase.terminal:
-        observed_at = now or (stored.observed_at if stored else None)
+    if _is_running(request):
+        observed_at = stored.observed_at if stored else None
     is_marked = readings.health == Health.FAILING and _is_not_a_repair(request, readings)
     return RequestOutcome(
         health=readings.health,

@@ -32,6 +32,7 @@ from countersign.operations.impact.affected_workloads import (
     untouched_workloads,
 )
 from countersign.operations.model.plan import Plan
+from countersign.schema.caching import once_per_model
 
 __all__ = [
     "CheckReading",
@@ -70,6 +71,7 @@ class Readings:
     """What prevents an approver from ending the observation as a success."""
 
 
+@once_per_model
 def readings_of(request: ApprovalRequest) -> Readings:
     """Return the readings of a request from its stored status."""
     readings = readings_at_the_end(request)
@@ -77,6 +79,7 @@ def readings_of(request: ApprovalRequest) -> Readings:
     return _with_later_news(request, readings) if has_run and request.phase.terminal else readings
 
 
+@once_per_model
 def readings_at_the_end(request: ApprovalRequest) -> Readings:
     """Return the readings without what has happened since the request ended, if it has."""
     plan, progress = request.status.plan, request.progress

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 
 
 @dataclass(frozen=True)
@@ -20,7 +20,8 @@ class Phrase:
 
     def of(self, **values: object) -> Phrase:
         """Return the phrase with these values added."""
-        return replace(self, values={**self.values, **values})
+        # ``replace`` is far slower, and an export fills in twenty phrases for each request.
+        return type(self)(self.text, self.plural, values={**self.values, **values})
 
     @property
     def template(self) -> str:

@@ -231,6 +231,15 @@ class StepStatus:
 
 
 @dataclass(frozen=True)
+class ReportedStep:
+    """What a line about a step needs of its ``StepView``, whose rows take long to build."""
+
+    number: int
+    title: str
+    status: StepStatus | None
+
+
+@dataclass(frozen=True)
 class StepView:
     """The changes of one object: marked ones first, then removals.
 

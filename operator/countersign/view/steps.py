@@ -14,7 +14,7 @@ from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.view.changes.rows import is_routine, step_view
 from countersign.view.changes.shown import makes_way, shown_step
-from countersign.view.model import StepStatus, StepView
+from countersign.view.model import ReportedStep, StepStatus, StepView
 from countersign.view.rollback import rollback_limits
 from countersign.view.title import step_title
 from countersign.view.waits import step_waits, waits_before
@@ -46,7 +46,6 @@ def step_views(
     steps, progress, described = request.steps, request.progress, set()
     has_failed = progress is not None and progress.failure is not None
     rollbacks = rollback_limits(request)
-    own_verdicts = len(steps) == 1 or not request.is_single_action
     planned = [step.planned for step in steps]
     for step in steps:
         values = known.get(step.planned.target.uid or "", {})
@@ -59,21 +58,8 @@ def step_views(
         way = makes_way(planned, step.index)
         if way is not None:  # The later step shows what differs from the deleted content.
             view = replace(view, shorter=step_view(step.planned, language, {}))
-        # A command that has failed may have done only a part of its work.
-        is_unknown = (
-            step.state == "Failed"
-            and change_details_of(request).step_states[step.index] is ChangeState.UNKNOWN
-        )
-        shown = replace(step, applied=None) if is_unknown else step
         if len(steps) == 1 and step.planned.is_deletion and view.target in step.planned.deletes:
             view = replace(view, summary=view.target)  # The title and the net change have the rest.
-        status = step_status(shown, language, has_failed=has_failed, has_own_verdict=own_verdicts)
-        if status and is_unknown and (code := _exit_code(request, step)):
-            # It certainly ran, which "unknown whether applied" would seem to doubt.
-            note = Phrase("exit code {code}").of(code=code)
-            status = replace(
-                status, label=language.word(_BOTH.of(state=_LABELS["Failed"], note=note))
-            )
         has_notes = step.errors or step.planned.waits or step.planned.waits_before
         is_left_over = has_failed and step.applied is not False  # The result names its number.
         is_minor = is_routine(step.planned) or way == "Run"
@@ -85,7 +71,7 @@ def step_views(
             label=language.word(_LABEL.of(number=step.number)) if len(steps) > 1 else "",
             title=step_title(step.planned, language),
             has_rollback=bool(step.planned.rollback),
-            status=status and replace(status, other_errors=_other_errors(step, progress, language)),
+            status=_status_in(request, step, language),
             rollback=language.word(rollbacks[step.index]) if step.index in rollbacks else "",
             waits_before=waits_before(step.planned, language),
             waits=step_waits(step.planned, language),
@@ -94,6 +80,27 @@ def step_views(
             described.add(view.target)
         for change in step.planned.in_full:  # Later steps do not start from the present value.
             values.pop(change.field, None)
+
+
+def _status_in(request: ApprovalRequest, step: Step, language: Language) -> StepStatus | None:
+    """Like ``step_status``, with what only the whole request shows."""
+    progress = request.progress
+    # A command that has failed may have done only a part of its work.
+    is_unknown = (
+        step.state == "Failed"
+        and change_details_of(request).step_states[step.index] is ChangeState.UNKNOWN
+    )
+    status = step_status(
+        replace(step, applied=None) if is_unknown else step,
+        language,
+        has_failed=progress is not None and progress.failure is not None,
+        has_own_verdict=len(request.steps) == 1 or not request.is_single_action,
+    )
+    if status and is_unknown and (code := _exit_code(request, step)):
+        # It certainly ran, which "unknown whether applied" would seem to doubt.
+        note = Phrase("exit code {code}").of(code=code)
+        status = replace(status, label=language.word(_BOTH.of(state=_LABELS["Failed"], note=note)))
+    return status and replace(status, other_errors=_other_errors(step, progress, language))
 
 
 def _exit_code(request: ApprovalRequest, step: Step) -> int | None:
@@ -121,12 +128,17 @@ def _other_errors(
     return tuple(map(language.translate, filter(None, errors)))
 
 
-def reported_steps(request: ApprovalRequest, language: Language = ENGLISH) -> tuple[StepView, ...]:
-    """Return the steps to list in records and for programs; none for a single action."""
-    return () if request.is_single_action else tuple(step_views(request, language))
+def reported_steps(request: ApprovalRequest, language: Language = ENGLISH) -> list[ReportedStep]:
+    """Return the steps to list in records; none for a single action."""
+    return [
+        ReportedStep(
+            step.number, step_title(step.planned, language), _status_in(request, step, language)
+        )
+        for step in (() if request.is_single_action else request.steps)
+    ]
 
 
-def step_line(step: StepView, language: Language = ENGLISH) -> str:
+def step_line(step: StepView | ReportedStep, language: Language = ENGLISH) -> str:
     """Format a step: ``Step 2: Restart web``, or later ``Step 2 (Not run): Restart web``."""
     label = _LABEL.of(number=step.number)
     if step.status is None:

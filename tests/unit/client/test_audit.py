@@ -3,11 +3,16 @@
 from __future__ import annotations
 
 from typing import Any
+from unittest.mock import Mock
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.status_draft import StatusDraft
 from countersign.client.records import audit
+from countersign.evidence import readings
+from countersign.view import steps
+from countersign.view.changes import net
 from tests.support.for_each import for_each
+from tests.support.objects import setbacks
 from tests.support.objects.aftermath import afterward, answered_no
 from tests.support.objects.builders import item, pending, signed_by
 from tests.support.objects.patch_steps import env, patch, pod
@@ -230,3 +235,17 @@ def test_a_revert_during_the_execution_is_reported_like_a_later_one() -> None:
     progress["failure"] |= {"cause": "Reverted"}
     row = cells_of(afterward(request, progress=progress))
     assert (row["Taken back by"], row["Still applied"]) == ("It was changed back by flux", "")
+
+
+def test_a_row_computes_the_readings_and_the_lines_of_a_change_once(monkeypatch) -> None:
+    counted = {
+        "readings": (readings, "workload_readings"),
+        "lines": (net, "parts_of"),
+        "rows": (steps, "step_view"),
+    }
+    spies = {name: Mock(wraps=getattr(*place)) for name, place in counted.items()}
+    for name, place in counted.items():
+        monkeypatch.setattr(*place, spies[name])
+    audit.row(setbacks.rolled_back("release", setbacks.setting(setbacks.image(2))))
+    calls = {name: spy.call_count for name, spy in spies.items()}
+    assert calls == {"readings": 1, "lines": 1, "rows": 0}

@@ -44,7 +44,7 @@ if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
     from countersign.client.api import Client
     from countersign.operations.model.plan import PlanStep
-    from countersign.view.model import StepView
+    from countersign.view.model import ReportedStep
 
 COLUMNS = (
     "Proposed at",
@@ -246,7 +246,7 @@ def _cell(texts: Iterable[str]) -> str:
     return text if len(escape(text)) <= _CELL_LIMIT else clip_words(text, _CELL_LIMIT)
 
 
-def _for_audit(step: StepView, request: ApprovalRequest) -> StepView:
+def _for_audit(step: ReportedStep, request: ApprovalRequest) -> ReportedStep:
     """Label a step with the last known state of its change.
 
     An export is read long afterward, so it says "applied", and never "still applied".

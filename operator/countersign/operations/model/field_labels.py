@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from functools import lru_cache
 
 from countersign.i18n.phrase import Phrase
 
@@ -66,6 +67,7 @@ def short_path(path: str) -> str:
     return _SPEC.sub("", path[container.end() :] if container else path)
 
 
+@lru_cache(256)  # Each line of a change asks several times, and most paths are common.
 def label_of(path: str) -> Phrase | str | None:
     """Return the label of a well-known field, or its key if that is enough; None for others."""
     name = short_path(path)

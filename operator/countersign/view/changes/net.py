@@ -12,7 +12,7 @@ from dataclasses import replace
 from math import ceil
 from typing import NamedTuple
 
-from countersign.i18n.language import Language
+from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import dangers_of_step, severity
 from countersign.operations.impact.dangers import RULES
@@ -25,6 +25,7 @@ from countersign.operations.model.workloads import WORKLOADS
 from countersign.operations.objects.differences import EMPTIED, LAST_APPLIED
 from countersign.operations.objects.revisions import TEMPLATE_RECORDS
 from countersign.operations.objects.secrets import contains_secret
+from countersign.schema.caching import once_per_model
 from countersign.text.quoting import command_on_one_line
 from countersign.text.untrusted import clip
 from countersign.view.changes.causes import Role, changes_setting, role_of
@@ -211,6 +212,20 @@ def object_lines(
     steps: Sequence[PlanStep], language: Language, old_values: Mapping[str, str]
 ) -> list[NetLine]:
     """Return all lines for the steps that change one object, the most dangerous first."""
+    if len(steps) == 1 and language is ENGLISH and not old_values:
+        return list(_plain_lines(steps[0]))
+    return _object_lines(steps, language, old_values)
+
+
+@once_per_model
+def _plain_lines(step: PlanStep) -> Sequence[NetLine]:
+    """Cache the lines of one step, which its title needs too."""
+    return _object_lines([step], ENGLISH, {})
+
+
+def _object_lines(
+    steps: Sequence[PlanStep], language: Language, old_values: Mapping[str, str]
+) -> list[NetLine]:
     # The audit passes the steps as they are stored.
     steps = [shown_step(step) if again(step) else step for step in steps]
     lines = [

@@ -14,7 +14,7 @@ from countersign.i18n.language import ENGLISH
 from countersign.view.result.build import result_of
 from countersign.view.result.model import ResultView
 from countersign.view.sections import sections_of
-from countersign.view.steps import OldValues, reported_steps, step_line
+from countersign.view.steps import OldValues, step_line, step_views
 
 _MAY_LEAVE = "The operator continues to observe it if you leave."
 
@@ -80,7 +80,7 @@ class ProgressLog:
         self._needed = needed
 
     def _report_steps(self, request: ApprovalRequest) -> None:
-        steps = reported_steps(request)
+        steps = () if request.is_single_action else tuple(step_views(request))
         for step in steps if len(steps) > 1 else ():
             status = step.status
             if status is None or status.tone == "busy" or status.state == "Waiting":

@@ -1,0 +1,17 @@
+"""A cached result belongs to one model, and not to its copies."""
+
+from countersign.schema.caching import once_per_model
+from countersign.schema.models import Model
+
+
+class Counted(Model):
+    number: int
+
+
+def test_a_result_is_computed_once_for_a_model_and_again_for_its_copy():
+    asked = []
+    double = once_per_model(lambda model: asked.append(model.number) or 2 * model.number)
+    one = Counted(number=1)
+    two = one.model_copy(update={"number": 2})
+    assert [double(one), double(one), double(two), double(one)] == [2, 2, 4, 2]
+    assert asked == [1, 2, 1]
