@@ -127,6 +127,8 @@ def parts_of(changes: Iterable[Change]) -> Iterator[Part]:
     """Yield the parts that these changes add or remove. No change belongs to two of them."""
     left = list(changes)
     for kind in _KINDS:
+        if not left:  # Most objects of a release are unchanged.
+            return
         pattern, groups = re.compile(kind.path), dict[tuple[str, str], list[Change]]()
         for change in left:
             if match := pattern.match(change.field):

@@ -13,9 +13,11 @@ from countersign.operations.model.field_labels import CONTAINER
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.risk import POD_SPECS
 from countersign.operations.objects.images import split_image
+from countersign.schema.caching import once_per_model
 from countersign.view.changes.shown import again
 
 
+@once_per_model
 def new_version(step: PlanStep) -> str:
     """Return the new tag of an object's first container, if nothing in the step is a danger.
 
