@@ -145,13 +145,15 @@ class Client:
         phases: Collection[str] = (),
         newest: int | None = None,
         order: Callable[[JsonObject], Any] | None = None,
+        matches: Callable[[JsonObject], bool] = lambda _: True,
     ) -> list[JsonObject]:
         """The wanted requests of a namespace or of all (None), oldest first, or in another order.
 
         The API server filters by ``phases``. ``newest`` limits the number of requests; memory never
-        holds more than these and one page.
+        holds more than these and one page. Put a condition that needs a model into ``matches``.
         """
-        return await listing.newest(self.pages(namespace, in_phases(phases)), wanted, newest, order)
+        pages = self.pages(namespace, in_phases(phases))
+        return await listing.newest(pages, wanted, newest, order, matches)
 
     async def awaiting_users(
         self, namespace: str | None, wanted: Callable[[JsonObject], bool] = lambda _: True

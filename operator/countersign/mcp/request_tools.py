@@ -391,14 +391,14 @@ class RequestTools(Tools):
         lists are included only if you search for a text.
         """
 
-        def wanted(item: JsonObject) -> bool:
+        def matches(item: JsonObject) -> bool:
             request = read_or_none(item) if text or not is_listed_command(item) else None
             return request is not None and mentions(request, text)
 
         async with self.client(context) as client:
             where = namespace or client.namespace
             items = await client.requests(
-                where, wanted, phases=ENDED if finished else OPEN, newest=LIMIT + 1
+                where, phases=ENDED if finished else OPEN, newest=LIMIT + 1, matches=matches
             )
         rows = [answers.summary(read(item)) for item in reversed(items[-LIMIT:])]
         if len(items) > LIMIT:

@@ -85,16 +85,20 @@ async def history(user: User, chosen: Filter, number: int = 1) -> str:
         running.pop(item["metadata"]["uid"], None)  # It can be read twice if it ends meanwhile.
         if not chosen.may_want(item, now):
             return False
-        if chosen.needs_parsing and not ((own := read_or_none(item)) and chosen.wants(own)):
-            return False
-        if is_running := part(item, "status").get("phase") in MOVING:
+        is_running = part(item, "status").get("phase") in MOVING
+        if is_running and matches(item):
             running[item["metadata"]["uid"]] = item
         return not is_running
+
+    def matches(item: JsonObject) -> bool:
+        return not chosen.needs_parsing or bool((own := read_or_none(item)) and chosen.wants(own))
 
     async def read(namespace: str | None) -> recent.Recent:
         if chosen == Filter() and number == 1:
             return await recent.newest(user.client, namespace, wanted, most)
-        items = await user.client.requests(namespace, wanted, phases=chosen.phases, newest=most)
+        items = await user.client.requests(
+            namespace, wanted, phases=chosen.phases, newest=most, matches=matches
+        )
         return recent.Recent(items[::-1], is_cut=False)
 
     menu, permitted, archived, indexed = await gather(

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Awaitable, Callable
+from unittest.mock import Mock
 
 import pytest
 
+from countersign.server import history as history_page
 from countersign.server import request_page
 from countersign.server.filters import Filter
 from countersign.server.history import history
@@ -68,3 +70,13 @@ async def test_the_second_page_continues_where_the_first_ends() -> None:
     assert first == names(await history(api.alice, Filter(older="yes")))
     both = first + names(await history(api.alice, Filter(), 2))
     assert sorted(both) == sorted(api.requests)
+
+
+async def test_a_search_validates_only_the_matches_that_its_page_can_show(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    api, read = CountingApi(), Mock(wraps=history_page.read_or_none)
+    api.finish("old", 400, days=30)
+    monkeypatch.setattr(history_page, "read_or_none", read)
+    assert len(names(await history(api.alice, Filter(q="scale")))) == 50
+    assert read.call_count == 51 + 50  # To find them and whether there are more, and to show them.

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import AsyncIterator, Callable, Coroutine, Iterable
 from dataclasses import replace
 from difflib import get_close_matches
+from itertools import islice
 from typing import Any
 
 from countersign.client.errors import NotFoundError
@@ -49,16 +50,19 @@ async def newest(
     wanted: Callable[[JsonObject], bool],
     number: int | None,
     order: Callable[[JsonObject], Any] | None = None,
+    matches: Callable[[JsonObject], bool] = lambda _: True,
 ) -> list[JsonObject]:
     """The newest of the wanted objects, oldest first, or the last ones in another order.
 
-    Memory never holds more than these and one page.
+    ``wanted`` sees every object. ``matches`` is a further, slow condition, which is spared the
+    objects that newer ones displace. Memory never holds more than the result and one page.
     """
     kept: list[JsonObject] = []
     async for page in found:
-        kept += filter(wanted, page)
-        kept.sort(key=order or _created)
-        del kept[: -number if number else 0]
+        known = set(map(id, kept))
+        candidates = sorted([*kept, *filter(wanted, page)], key=order or _created)
+        matching = (item for item in reversed(candidates) if id(item) in known or matches(item))
+        kept = [*islice(matching, number or None)][::-1]
     return kept
 
 
