@@ -169,13 +169,6 @@ class Client:
         async for page in listing.pages(self.connection, selecting(_url(namespace), *fields)):
             yield page
 
-    async def all_if_few(
-        self, namespace: str | None, number: int, *fields: str
-    ) -> list[JsonObject] | None:
-        """All that ``pages`` would yield; None if there may be more than ``number``."""
-        call = selecting(_url(namespace), *fields)
-        return await listing.all_if_few(self.connection, call, number)
-
     async def version(self, namespace: str | None) -> str:
         """The present version of the list of requests, from which changes can be watched."""
         call = Call("GET", _url(namespace), query=(("limit", "1"),), accept=METADATA_ONLY)

@@ -51,7 +51,8 @@ class CountingApi:
         start = int(query.get("continue", 0))
         end = start + int(query.get("limit", len(selected)))
         self.fetched += len(selected[start:end])
-        more = {"continue": str(end)} if end < len(selected) else {}
+        left = len(selected[end:])
+        more = {"continue": str(end), "remainingItemCount": left} if left else {}
         return {"items": selected[start:end], "metadata": more}
 
 

@@ -26,10 +26,11 @@ def day(ago: int) -> datetime:
     return NOW - timedelta(days=ago)
 
 
-async def test_only_the_latest_requests_are_kept_and_older_ones_are_not_fetched() -> None:
-    async def page(*items: Any) -> AsyncIterator[list[Any]]:
-        yield list(items)
+async def page(*items: Any) -> AsyncIterator[list[Any]]:
+    yield list(items)
 
+
+async def test_only_the_latest_requests_are_kept_and_older_ones_are_not_fetched() -> None:
     selection = Selection(["Denied"], start=day(9), end=day(1))
     assert selection.may_have(ended(9))
     latest = Latest(selection, lambda kept, *_: kept["metadata"]["name"], limit=2)
@@ -40,11 +41,11 @@ async def test_only_the_latest_requests_are_kept_and_older_ones_are_not_fetched(
     assert latest.unreadable == 1
 
 
-def test_requests_that_later_ones_displace_get_no_model(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_displaced_requests_get_no_model(monkeypatch: pytest.MonkeyPatch) -> None:
     validated, read = [], history.read_or_none
     monkeypatch.setattr(history, "read_or_none", lambda each: validated.append(each) or read(each))
     latest = Latest(Selection(["Denied"], start=day(30), end=day(0)), lambda *_: None, limit=2)
-    latest.add_page([ended(days) for days in range(20, 0, -1)])
+    await latest.add(page(*map(ended, range(20, 0, -1))))
     assert len(validated) == 3
 
 
@@ -56,24 +57,26 @@ async def latest_names(api: CountingApi, limit: int | None, target: str | None =
     return latest.found
 
 
-async def test_the_history_fetches_as_much_with_1000_old_requests_as_with_60() -> None:
+@pytest.mark.slow
+async def test_the_history_fetches_as_much_with_1000_old_requests_as_with_500() -> None:
     fetched = set()
-    for count in (60, 1000):
+    for count in (500, 1000):
         api = CountingApi()
         api.finish("old", count, days=40)
         for days in range(12):
             api.finish(f"day-{days}", 1, days=days)
         assert await latest_names(api, 10) == [f"day-{days}-0" for days in range(10)]
         fetched.add(api.fetched)
-    assert fetched == {50 + 12}
+    assert fetched == {1 + 12}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("limit", [1, 2, 3, 5])
 async def test_the_history_is_in_the_order_of_the_ends_whenever_requests_became_complete(
     limit: int,
 ) -> None:
     api = CountingApi()
-    api.finish("old", 50, days=40)
+    api.finish("old", 500, days=40)
     api.finish("last-month", 1, days=35)
     api.finish("long-hold", 2, days=0, created=20)  # Without a condition, it has ended then.
     api.finish("recent", 1, days=3)
@@ -83,10 +86,11 @@ async def test_the_history_is_in_the_order_of_the_ends_whenever_requests_became_
     assert await latest_names(api, limit) == expected[:limit]
 
 
-async def test_a_short_history_is_one_list_and_a_rare_target_is_not_searched_for_long() -> None:
+@pytest.mark.slow
+async def test_a_short_history_is_read_at_once_and_a_rare_target_is_not_searched_for_long() -> None:
     api = CountingApi()
     api.finish("old", 3, days=40)
-    assert (len(await latest_names(api, 20)), api.lists) == (3, 1)
+    assert (len(await latest_names(api, 20)), api.lists) == (3, 2)
     api = CountingApi()
-    api.finish("old", 60, days=40)
-    assert (await latest_names(api, 20, "deployment/api"), api.lists) == ([], 11)
+    api.finish("old", 501, days=40)
+    assert (await latest_names(api, 20, "deployment/api"), api.lists) == ([], 12)

@@ -91,9 +91,9 @@ class Latest[Kept]:
 
     async def add(self, pages: AsyncIterator[list[JsonObject]], *, archived: bool = False) -> None:
         async for page in pages:
-            self.add_page(page, archived=archived)
+            self._add_page(page, archived=archived)
 
-    def add_page(self, page: Sequence[JsonObject], *, archived: bool = False) -> None:
+    def _add_page(self, page: Sequence[JsonObject], *, archived: bool) -> None:
         self.seen.update(item["metadata"]["uid"] for item in page)
         # The latest come first, so that those which they displace need no model.
         for item in sorted(filter(self.selection.may_have, page), key=ended_at, reverse=True):

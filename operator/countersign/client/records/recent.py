@@ -16,12 +16,16 @@ from countersign.api.approval_request_status import COMPLETED_ON, WITHOUT_COMMAN
 from countersign.client.api import Client, in_phases
 from countersign.client.records.history import Latest
 from countersign.client.transport.gather import gather
-from countersign.cluster.interface import JsonObject
+from countersign.cluster.connection import Call, count
+from countersign.cluster.interface import JsonObject, ObjectPath
+from countersign.cluster.objects import listed, part
+from countersign.schema.resources import API_VERSION, PLURAL
 
 RECENT_DAYS = 7
 """A request is recent while it is open, and for this many days after the day it finished."""
-_FEW = 50
-"""So many requests cost less to read than to look for day by day."""
+_FEW = 500
+"""So many requests are fewer bytes in one list than some days of them are in several, because the
+API server compresses only large responses."""
 _DAYS_READ = (0, 1, 2, 4, 8, 16, 32)
 """How many days ``add_latest`` has read after each round trip."""
 
@@ -69,10 +73,12 @@ async def newest(
     found = await _recent(client, namespace, wanted, number, in_parallel=False)
     if not found.is_cut:
         return found
-    old = await client.all_if_few(namespace, number, _completed_except_on(_days(client)))
-    if old is None:
-        return found  # The API server would return the first ones by name, not the newest.
-    return Recent(_newest([*found.items, *filter(wanted, old)], number), False)
+    query = (("fieldSelector", _completed_except_on(_days(client))), ("limit", str(number)))
+    url = ObjectPath(API_VERSION, PLURAL, namespace).url
+    old = await client.connection.request(Call("GET", url, query=query))
+    if part(old, "metadata").get("continue"):
+        return found  # These are the first ones by name, not the newest.
+    return Recent(_newest([*found.items, *filter(wanted, listed(old, "items"))], number), False)
 
 
 async def add_latest(client: Client, namespace: str | None, latest: Latest[Any]) -> None:
@@ -82,10 +88,8 @@ async def add_latest(client: Client, namespace: str | None, latest: Latest[Any])
     async def add(fields: str = "") -> None:
         await latest.add(client.pages(namespace, phases, fields))
 
-    if latest.limit is None:
+    if latest.limit is None or await _has_few(client, namespace):
         return await add()
-    if (few := await client.all_if_few(namespace, _FEW, phases)) is not None:
-        return latest.add_page(few)
     await add(f"{COMPLETED_ON}=")  # First, so that a request that finishes meanwhile is not missed.
     days = _days(client, _DAYS_READ[-1])
     for start, end in pairwise(_DAYS_READ):
@@ -98,6 +102,11 @@ async def add_latest(client: Client, namespace: str | None, latest: Latest[Any])
         if end > RECENT_DAYS and expected < latest.limit:
             break
     return await add(_completed_except_on(days[:end]))
+
+
+async def _has_few(client: Client, namespace: str | None) -> bool:
+    number = await count(client.connection, ObjectPath(API_VERSION, PLURAL, namespace))
+    return number is not None and number <= _FEW
 
 
 def merged(client: Client, lists: Collection[Recent], number: int) -> Recent:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator, Callable, Coroutine, Iterable
-from dataclasses import replace
 from difflib import get_close_matches
 from itertools import islice
 from typing import Any
@@ -29,20 +28,10 @@ async def pages(
 ) -> AsyncIterator[list[JsonObject]]:
     """The objects that a call lists, without ``managedFields`` unless they are asked for."""
     async for page in api.pages(connection, call):
-        yield listed(page, "items") if managed_fields else _without_managed_fields(page)
-
-
-async def all_if_few(connection: Connection, call: Call, number: int) -> list[JsonObject] | None:
-    """The objects that a call lists; None if there may be more than ``number``."""
-    page = await connection.request(replace(call, query=(*call.query, ("limit", str(number)))))
-    return None if part(page, "metadata").get("continue") else _without_managed_fields(page)
-
-
-def _without_managed_fields(page: JsonObject) -> list[JsonObject]:
-    items = listed(page, "items")
-    for item in items:  # Saves a quarter of the memory.
-        item["metadata"].pop("managedFields", None)
-    return items
+        items = listed(page, "items")
+        for item in items if not managed_fields else ():  # Saves a quarter of the memory.
+            item["metadata"].pop("managedFields", None)
+        yield items
 
 
 async def newest(
