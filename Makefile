@@ -175,6 +175,9 @@ bench-incidents: $(SYNCED) ## Repair incidents on real nodes, judged by traffic 
 bench-scale: $(SYNCED) ## Measure CPU time, bytes and memory with 200 and 2,000 pods, beside kubectl (ARGS="--size 1")
 	@$(RUN)/python -m benchmarks.scale $(ARGS)
 
+bench-interfaces: $(SYNCED) ## Measure the plugin, the web UI and the MCP tools with 300 and 3,000 requests, beside kubectl
+	@$(RUN)/python -m benchmarks.interfaces $(ARGS)
+
 bench-search: $(SYNCED) ## Measure quality and speed of the knowledge base's search in each store
 	@$(RUN)/python -m benchmarks.search
 
@@ -220,4 +223,4 @@ $(NPM): tests/browser/package.json tests/browser/package-lock.json | $(UV)
 	  --prefix $(@D) --loglevel=error --ignore-scripts --no-audit --no-fund
 	@touch $@
 
-.PHONY: help demo test test-rest test-full test-stored test-unit test-unit-slow test-chaos test-twin test-oldest test-argocd test-delivery test-alerts test-chart test-browser test-kind test-node test-image image site release-files release lint lint-workflows audit bench bench-incidents bench-scale bench-search cluster generate format lock clean
+.PHONY: help demo test test-rest test-full test-stored test-unit test-unit-slow test-chaos test-twin test-oldest test-argocd test-delivery test-alerts test-chart test-browser test-kind test-node test-image image site release-files release lint lint-workflows audit bench bench-incidents bench-scale bench-interfaces bench-search cluster generate format lock clean

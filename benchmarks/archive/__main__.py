@@ -7,7 +7,6 @@ last day is today, so an earlier day's archive runs with correspondingly longer 
 
 from __future__ import annotations
 
-import base64
 import csv
 import io
 import json
@@ -23,11 +22,10 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Annotated, Any
 
-import httpx
 import typer
 
+from benchmarks.etcd import Etcd
 from devcluster import Cluster, Options, start
-from devcluster.control_plane import ETCD_SOCKET
 
 JsonObject = dict[str, Any]
 CHANGES, COMMANDS, SCALE = 10, 100, 10
@@ -37,39 +35,6 @@ NAMESPACE = "bench"
 _HERE = f"--namespace={NAMESPACE}"
 _COMMAND = ("seq", "-s,", "1040")
 """It prints 4 KB."""
-_PREFIX = f"/registry/countersign.dev/approvalrequests/{NAMESPACE}/"
-
-
-class Etcd:
-    """The requests in the temporary cluster's etcd, through its JSON gateway."""
-
-    def __init__(self, cluster: Cluster) -> None:
-        transport = httpx.HTTPTransport(uds=str(cluster.state / ETCD_SOCKET))
-        self._client = httpx.Client(transport=transport, base_url="http://localhost", timeout=120)
-
-    def requests(self) -> dict[str, bytes]:
-        """Each request as it is stored, by its name."""
-        span = {"key": _encoded(_PREFIX), "range_end": _encoded(f"{_PREFIX[:-1]}0")}
-        return {
-            base64.b64decode(each["key"]).decode().removeprefix(_PREFIX): base64.b64decode(
-                each["value"]
-            )
-            for each in self._post("range", span).get("kvs", ())
-        }
-
-    def put(self, requests: dict[str, str]) -> None:
-        for name, text in requests.items():
-            self._post("put", {"key": _encoded(_PREFIX + name), "value": _encoded(text)})
-
-    def _post(self, method: str, body: JsonObject) -> JsonObject:
-        answer: JsonObject = (
-            self._client.post(f"/v3/kv/{method}", json=body).raise_for_status().json()
-        )
-        return answer
-
-
-def _encoded(text: str) -> str:
-    return base64.b64encode(text.encode()).decode()
 
 
 @dataclass
@@ -101,7 +66,8 @@ def main(
 ) -> None:
     """Print the size of the requests in etcd over time, and check the archive and the export."""
     with start(Options(commands=True)) as cluster, TemporaryDirectory() as folder:
-        etcd, file, today = Etcd(cluster), Path(folder) / "requests.jsonl", datetime.now(UTC).date()
+        etcd, file = Etcd(cluster, NAMESPACE), Path(folder) / "requests.jsonl"
+        today = datetime.now(UTC).date()
         load, kills = Load(etcd, *_originals(cluster, etcd)), 0
         print("day  requests     MB  MB at full load", flush=True)
         for day in range(1, days + 1):

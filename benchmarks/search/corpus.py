@@ -14,12 +14,21 @@ import yaml
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.incident import Incident
+from countersign.api.status import TimelineEvent
 from countersign.i18n.language import Language, Locale
 from countersign.incidents.knowledge import knowledge_entry
 from countersign.stores.records import KnowledgeEntry
 
 _CORPUS: dict[str, Any] = yaml.safe_load(Path(__file__).with_name("corpus.yaml").read_text("utf-8"))
 LANGUAGES = tuple(_CORPUS)
+EVENT = TimelineEvent(
+    type="exec",
+    status="success",
+    title="Step 1 of the execution",
+    actor="countersign",
+    actor_role="executor",
+    time=datetime.now(UTC),
+)
 _LANGUAGES = {"en": Language(), "zh": Language(Locale.ZH_TW)}
 _START = datetime(2026, 5, 1, tzinfo=UTC)
 _TEAMS = ("ares", "bora", "cleo", "dune", "echo", "faro", "gaia")
