@@ -1,7 +1,7 @@
 """``status.outcome``: whether production works, and whether the change is in place.
 
-``outcome_of`` in ``evidence/outcome.py`` computes it. The schema lists no values for these fields,
-so that a later release can add some without making requests unreadable for this one.
+``outcome_of`` in ``evidence/results/outcome.py`` computes it. The schema lists no values for these
+fields, so that a later release can add some without making requests unreadable for this one.
 """
 
 from __future__ import annotations

@@ -19,8 +19,8 @@ from countersign.client.proposals import undo_spec
 from countersign.client.proposing.undo_operations import caveats
 from countersign.client.targets import live_objects, old_values
 from countersign.client.transport.gather import gather
-from countersign.evidence.drift import Drift, drift
-from countersign.evidence.net_change import watched_steps
+from countersign.evidence.changes.drift import Drift, drift
+from countersign.evidence.changes.net_change import watched_steps
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.change import HIDDEN, Change

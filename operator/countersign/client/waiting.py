@@ -21,7 +21,7 @@ from countersign.client.goal import Goal
 from countersign.client.transport.decoding import read
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError, is_transient
-from countersign.evidence.outcome import outcome_of
+from countersign.evidence.results.outcome import outcome_of
 from countersign.schema.resources import DECIDING
 from countersign.text.suggestions import suggested
 from countersign.view.offers import CALL_OFF, KEEP, ROLL_BACK, STOP, offers

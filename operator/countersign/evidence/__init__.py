@@ -1,6 +1,6 @@
 """What the cluster shows of a change: whether it is in effect, and whether pods are healthy.
 
-This package is also called the judge. ``reader.py`` reads the targets and their pods. ``effect.py``
-says what has become of a changed object, and ``comparison.py`` how its pods are doing.
-``verdicts.py`` has what follows from both.
+This package is also called the judge. ``changes`` says what has become of a changed object,
+``pods`` how its pods are doing, and ``checks`` what URLs and controllers report. ``judging`` reads
+those during an execution, and decides. ``results`` derives the outcome from the stored status.
 """

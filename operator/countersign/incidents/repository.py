@@ -32,7 +32,7 @@ from countersign.cluster.connection import METADATA_ONLY, Call, Connection, page
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import listed, part
 from countersign.errors import ApiError
-from countersign.evidence.outcome import status_patch
+from countersign.evidence.results.outcome import status_patch
 from countersign.evidence.setbacks import related
 from countersign.incidents.firing_label import FIRING, read_label
 from countersign.operations.model.plan import Plan

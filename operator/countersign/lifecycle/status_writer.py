@@ -12,7 +12,7 @@ from countersign.api.status_updates import original_mark, precondition, read_as
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.errors import ApiError
-from countersign.evidence.outcome import status_patch
+from countersign.evidence.results.outcome import status_patch
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.policy.approval_policy import POLICY_PLURAL
 from countersign.schema.resources import API_VERSION, PLURAL

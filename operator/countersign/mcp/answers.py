@@ -18,7 +18,7 @@ from countersign.client.proposals import Proposal
 from countersign.client.targets.job_logs import JobLog
 from countersign.client.waiting import message_of
 from countersign.cluster.interface import OUTPUT_LIMIT
-from countersign.evidence.outcome import outcome_of
+from countersign.evidence.results.outcome import outcome_of
 from countersign.i18n.language import ENGLISH
 from countersign.mcp.denials import denial_message
 from countersign.operations.model.change import Change

@@ -18,7 +18,7 @@ from countersign.api.conditions import ConditionType
 from countersign.api.outcome import CHANGE_DESCRIPTION, HEALTH_DESCRIPTION
 from countersign.api.phase import MOVING, Phase
 from countersign.api.status import ApprovalMode
-from countersign.evidence.outcome import outcome_of
+from countersign.evidence.results.outcome import outcome_of
 from countersign.i18n.language import ENGLISH, Language
 from countersign.incidents.status import incident_name, is_automatic
 from countersign.notifications.request_updates import News, NewsKind, named_news

@@ -13,7 +13,7 @@ from itertools import dropwhile, pairwise
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.progress import StepProgress
 from countersign.api.workloads import MAX_READY_CHANGES, ReadyChange
-from countersign.evidence.readings import UrlReading, WorkloadReading, readings_of
+from countersign.evidence.results.readings import UrlReading, WorkloadReading, readings_of
 
 _SHOWN = 3
 _LABEL_WIDTH = 14

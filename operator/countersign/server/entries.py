@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.outcome import ChangeState, Health
 from countersign.api.status import ApprovalMode
-from countersign.evidence.outcome import outcome_of
+from countersign.evidence.results.outcome import outcome_of
 from countersign.server import words
 from countersign.server.result_card import symbol_of, worst_count
 from countersign.server.words import page_text

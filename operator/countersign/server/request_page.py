@@ -18,8 +18,8 @@ from countersign.client.transport.decoding import read_or_none
 from countersign.client.transport.gather import gather
 from countersign.client.waiting import is_unseen
 from countersign.cluster.interface import JsonObject
-from countersign.evidence.outcome import outcome_of
-from countersign.evidence.readings import readings_of
+from countersign.evidence.results.outcome import outcome_of
+from countersign.evidence.results.readings import readings_of
 from countersign.incidents.trust import playbook_trust
 from countersign.operations.model.roles import EXECUTOR
 from countersign.parsing.render import action_text, manifest_text

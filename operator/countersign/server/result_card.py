@@ -8,8 +8,8 @@ from math import ceil
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.outcome import Health
-from countersign.evidence.change_state import change_state_of
-from countersign.evidence.outcome import outcome_of
+from countersign.evidence.changes.change_state import change_state_of
+from countersign.evidence.results.outcome import outcome_of
 from countersign.view.result.model import Measure, ResultView
 from countersign.view.summary import Summary
 

@@ -16,7 +16,7 @@ from countersign.cluster.kinds import built_in
 from countersign.cluster.objects import part, selector_query
 from countersign.cluster.pods import Pod
 from countersign.errors import ApiError
-from countersign.evidence.symptoms import symptom
+from countersign.evidence.pods.symptoms import symptom
 from countersign.operations.model.target import ObjectReference
 from countersign.text.untrusted import clip
 

@@ -8,7 +8,7 @@ from datetime import timedelta
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.check_progress import CheckProgress, CheckReport
 from countersign.api.duration import format_duration
-from countersign.evidence.readings import readings_of
+from countersign.evidence.results.readings import readings_of
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.affected_workloads import (

@@ -9,8 +9,8 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
 from countersign.api.outcome import Health
 from countersign.api.phase import MOVING, Phase
-from countersign.evidence.outcome import outcome_of
-from countersign.evidence.readings import readings_of
+from countersign.evidence.results.outcome import outcome_of
+from countersign.evidence.results.readings import readings_of
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.text.suggestions import suggested

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.outcome import ChangeState, Health
-from countersign.evidence.outcome import outcome_of
+from countersign.evidence.results.outcome import outcome_of
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.view.model import Tone

@@ -13,7 +13,7 @@ from countersign.api.conditions import DRY_RUN, ConditionType
 from countersign.api.outcome import ChangeState
 from countersign.api.phase import Phase
 from countersign.api.progress import RollbackOutcome
-from countersign.evidence.outcome import outcome_of
+from countersign.evidence.results.outcome import outcome_of
 
 
 class Aftermath(Enum):

@@ -9,7 +9,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.outcome import ChangeState
 from countersign.api.progress import ExecutionProgress
 from countersign.api.step_states import Step, StepState
-from countersign.evidence.outcome import change_details_of
+from countersign.evidence.results.outcome import change_details_of
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.view.changes.rows import is_routine, step_view

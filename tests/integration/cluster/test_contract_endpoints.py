@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from countersign.cluster.pods import Pod
-from countersign.evidence.services import serving_pods
+from countersign.evidence.pods.services import serving_pods
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import is_ready, pod

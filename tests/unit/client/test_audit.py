@@ -8,7 +8,7 @@ from unittest.mock import Mock
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.status_draft import StatusDraft
 from countersign.client.records import audit
-from countersign.evidence import readings
+from countersign.evidence.results import readings
 from countersign.view import steps
 from countersign.view.changes import net
 from tests.support.for_each import for_each

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from countersign.api.url_progress import Round
-from countersign.evidence.blame import EarlyRound, blamed_rollout
+from countersign.evidence.pods.blame import EarlyRound, blamed_rollout
 from tests.support.for_each import for_each
 from tests.support.virtual_time import START
 

@@ -10,7 +10,7 @@ from math import inf
 
 import pytest
 
-from countersign.evidence.changed_workloads import (
+from countersign.evidence.pods.changed_workloads import (
     _digest,
     is_released,
     pod_spec_digest,

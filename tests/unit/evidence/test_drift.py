@@ -7,7 +7,7 @@ from copy import deepcopy
 import pytest
 
 from countersign.cluster.interface import JsonObject
-from countersign.evidence.drift import UID, Drift, drift
+from countersign.evidence.changes.drift import UID, Drift, drift
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import PlanStep
 from tests.support.harnesses.operation import OperationHarness, node, pod

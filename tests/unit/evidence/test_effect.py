@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from countersign.evidence.effect import effect_of
+from countersign.evidence.changes.effect import effect_of
 from countersign.operations.model.change import HIDDEN
 from tests.support.harnesses.timelines import Timeline, Workload, proposed
 from tests.support.virtual_time import in_virtual_time

@@ -7,7 +7,7 @@ from typing import Any
 from structlog.testing import capture_logs
 
 from countersign.cluster.interface import JsonObject, ObjectPath
-from countersign.evidence.blocking_pods import deletion_of_blocking_pods
+from countersign.evidence.pods.blocking_pods import deletion_of_blocking_pods
 from countersign.parsing.render import render
 from tests.support.fakes.api_server import EXECUTOR, FakeApiServer, forbidden
 from tests.support.for_each import for_each

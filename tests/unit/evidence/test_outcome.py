@@ -11,7 +11,7 @@ import pytest
 from countersign.api.approval_request import ApprovalRequest
 from countersign.client.goal import Goal
 from countersign.client.waiting import has_reached
-from countersign.evidence.outcome import outcome_of
+from countersign.evidence.results.outcome import outcome_of
 from countersign.incidents.knowledge import execution_record
 from countersign.notifications.message import message_of
 from countersign.notifications.text import payload

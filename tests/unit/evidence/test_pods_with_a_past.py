@@ -7,14 +7,14 @@ from datetime import timedelta
 import pytest
 
 from countersign.cluster.pods import Pod
-from countersign.evidence.pod_state import (
+from countersign.evidence.pods.pod_state import (
     fault_of,
     is_evidence,
     is_starting,
     last_crash,
     own_eviction,
 )
-from countersign.evidence.symptoms import reason_to_look_up, with_causes
+from countersign.evidence.pods.symptoms import reason_to_look_up, with_causes
 from countersign.view.state import label_of
 from tests.support.fakes.incident_pods import Run, stamp
 from tests.support.for_each import for_each

@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from countersign.evidence.waits import is_replacement
+from countersign.evidence.pods.waits import is_replacement
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import Target
 from countersign.schema.models import format_seconds

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from countersign.api.phase import Phase
-from countersign.evidence.drift import Drift, drift
+from countersign.evidence.changes.drift import Drift, drift
 from countersign.i18n.language import Language, Locale
 from countersign.operations.model.plan import PlanStep
 from countersign.view.request import view_of

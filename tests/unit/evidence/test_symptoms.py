@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from countersign.cluster.pods import Pod
-from countersign.evidence.symptoms import describe_event, describe_pod, symptom
+from countersign.evidence.pods.symptoms import describe_event, describe_pod, symptom
 from tests.support.for_each import for_each
 
 Json = dict[str, Any]

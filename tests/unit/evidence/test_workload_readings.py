@@ -1,6 +1,6 @@
 """A count from the end of a request, or later, replaces the health of a workload's reading."""
 
-from countersign.evidence.workload_readings import FinalPodCounts, WorkloadReading
+from countersign.evidence.results.workload_readings import FinalPodCounts, WorkloadReading
 from tests.support.for_each import for_each
 
 WEB = "Deployment shop/web"

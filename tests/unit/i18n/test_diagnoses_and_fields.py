@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from countersign.cluster.pods import Pod
-from countersign.evidence.symptoms import describe_pod
+from countersign.evidence.pods.symptoms import describe_pod
 from countersign.i18n.language import ENGLISH, Language, Locale
 from countersign.notifications.message import message_of
 from countersign.view.request import view_of

@@ -9,7 +9,7 @@ import pytest
 
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
-from countersign.evidence.outcome import status_patch
+from countersign.evidence.results.outcome import status_patch
 from tests.support.fakes.api_server import forbidden
 from tests.support.fakes.pages import pages
 from tests.support.harnesses.readiness import agreed_readiness

@@ -7,7 +7,7 @@ from datetime import timedelta
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.workloads import WorkloadRecord
 from countersign.cluster.interface import JsonObject
-from countersign.evidence.baseline import bounded
+from countersign.evidence.pods.baseline import bounded
 from countersign.server import request_page
 from countersign.server.charts import Charts, draw_charts
 from tests.support.harnesses.pages import user_who_sees

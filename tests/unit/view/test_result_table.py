@@ -9,7 +9,7 @@ import pytest
 from countersign.api.duration import format_duration
 from countersign.api.outcome import OverwrittenStep
 from countersign.client.records import audit
-from countersign.evidence.outcome import outcome_of
+from countersign.evidence.results.outcome import outcome_of
 from countersign.view.result.build import result_of
 from tests.support.harnesses.timelines import Behavior, Timeline, Workload, executed
 from tests.support.virtual_time import in_virtual_time

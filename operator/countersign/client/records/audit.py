@@ -23,8 +23,8 @@ from countersign.client.permitted import PermittedReader
 from countersign.cluster.interface import ObjectPath
 from countersign.cluster.leader_election import LEASE
 from countersign.cluster.objects import listed, part
-from countersign.evidence.change_state import step_state_of
-from countersign.evidence.outcome import outcome_of
+from countersign.evidence.changes.change_state import step_state_of
+from countersign.evidence.results.outcome import outcome_of
 from countersign.i18n.language import ENGLISH
 from countersign.incidents.status import incident_name
 from countersign.operations.objects.secrets import without_secrets

@@ -29,7 +29,7 @@ from countersign.client.releases.runs import (
     releases_of,
 )
 from countersign.client.waiting import has_reached, is_unseen
-from countersign.evidence.change_state import change_state_of, step_state_of
+from countersign.evidence.changes.change_state import change_state_of, step_state_of
 from countersign.operations.model.change import REPLICAS, Change, is_hidden
 from countersign.operations.model.plan import Plan, PlanStep, PresentHealth
 from countersign.operations.reverse.dependencies import is_created

@@ -29,7 +29,7 @@ from countersign.client.transport.gather import gather
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.metadata import is_leaving
 from countersign.cluster.objects import has_condition, part
-from countersign.evidence.change_state import change_state_of, step_state_of
+from countersign.evidence.changes.change_state import change_state_of, step_state_of
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.objects.gitops import deployer_after
 

@@ -13,9 +13,9 @@ from countersign.api.progress import ExecutionProgress
 from countersign.api.url_progress import Doubts, Round
 from countersign.cluster.interface import Cluster
 from countersign.cluster.metadata import Workload
-from countersign.evidence.baseline import Snapshot
-from countersign.evidence.blame import EarlyRound
-from countersign.evidence.urls import SERIES
+from countersign.evidence.checks.urls import SERIES
+from countersign.evidence.pods.baseline import Snapshot
+from countersign.evidence.pods.blame import EarlyRound
 from countersign.lifecycle.approval.stage import ApprovalStage
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.journal import Journal

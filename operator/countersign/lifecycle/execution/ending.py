@@ -9,8 +9,8 @@ from countersign.api.causes import Cause, Failure
 from countersign.api.outcome import Health
 from countersign.api.progress import ExecutionProgress
 from countersign.api.status import Attempt, ResultNote
-from countersign.evidence.leftovers import unverified_steps
-from countersign.evidence.urls import checked_urls
+from countersign.evidence.changes.leftovers import unverified_steps
+from countersign.evidence.checks.urls import checked_urls
 from countersign.lifecycle.execution import status
 from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.status import Ending

@@ -20,7 +20,7 @@ from countersign.api.causes import Cause, Problem
 from countersign.api.status import Attempt
 from countersign.cluster.interface import Cluster
 from countersign.errors import ApiError, CountersignError, StaleError, is_transient
-from countersign.evidence.outcome import outcome_of
+from countersign.evidence.results.outcome import outcome_of
 from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.approval.stage import ApprovalStage, HeldBackError
 from countersign.lifecycle.approval.transitions import Transition, event_draft

@@ -28,9 +28,13 @@ from countersign.api.status_updates import read_as
 from countersign.api.workloads import WorkloadRecord
 from countersign.cluster.interface import OUTPUT_LIMIT, ServiceAccount
 from countersign.errors import ApiError, CountersignError, is_transient
-from countersign.evidence.baseline import bounded, without_starting_pods
-from countersign.evidence.changed_workloads import changed_workloads, pod_spec_digest, with_arrivals
-from countersign.evidence.failure_symptom import symptom_of
+from countersign.evidence.pods.baseline import bounded, without_starting_pods
+from countersign.evidence.pods.changed_workloads import (
+    changed_workloads,
+    pod_spec_digest,
+    with_arrivals,
+)
+from countersign.evidence.results.failure_symptom import symptom_of
 from countersign.lifecycle.execution import status
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.status_writer import KubernetesStatusWriter

@@ -14,9 +14,9 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.causes import Problem
 from countersign.api.phase import MOVING
 from countersign.errors import ApiError, is_transient
-from countersign.evidence.changed_workloads import changed_workloads
-from countersign.evidence.net_change import watched_steps
-from countersign.evidence.reader import QuietWorkloads
+from countersign.evidence.changes.net_change import watched_steps
+from countersign.evidence.judging.reader import QuietWorkloads
+from countersign.evidence.pods.changed_workloads import changed_workloads
 from countersign.lifecycle.execution.actions import AwaitLaterRequests, StepRef
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal

@@ -12,8 +12,12 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.outcome import OverwrittenStep
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
-from countersign.evidence.effect import Effect
-from countersign.evidence.overwrites import has_lost_values, overwriting_request, overwritten_step
+from countersign.evidence.changes.effect import Effect
+from countersign.evidence.changes.overwrites import (
+    has_lost_values,
+    overwriting_request,
+    overwritten_step,
+)
 from countersign.lifecycle.ports import RequestReader
 from countersign.operations.bases.stamp import request_of, stamps_on
 from countersign.operations.model.plan import PlanStep

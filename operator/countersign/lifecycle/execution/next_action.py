@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from countersign.api.approval_request_spec import Verify as Verification
 from countersign.api.progress import ExecutionProgress
-from countersign.evidence.net_change import watched_steps
+from countersign.evidence.changes.net_change import watched_steps
 from countersign.lifecycle.execution.actions import (
     Abort,
     Action,

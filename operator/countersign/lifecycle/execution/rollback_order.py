@@ -15,8 +15,8 @@ from collections.abc import Iterator
 
 from countersign.api.progress import ExecutionProgress
 from countersign.cluster.metadata import Workload
-from countersign.evidence.changed_workloads import changed_workloads
-from countersign.evidence.leftovers import staying_steps
+from countersign.evidence.changes.leftovers import staying_steps
+from countersign.evidence.pods.changed_workloads import changed_workloads
 from countersign.lifecycle.execution.actions import (
     Abort,
     Action,

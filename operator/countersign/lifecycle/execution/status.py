@@ -19,9 +19,9 @@ from countersign.api.status import Attempt, OldValuesStatus, Result, ResultNote
 from countersign.api.status_draft import StatusDraft
 from countersign.api.workloads import FinalPodCounts
 from countersign.errors import is_transient
-from countersign.evidence.baseline import without_starting_pods
-from countersign.evidence.change_state import change_state_of
-from countersign.evidence.readings import readings_of
+from countersign.evidence.changes.change_state import change_state_of
+from countersign.evidence.pods.baseline import without_starting_pods
+from countersign.evidence.results.readings import readings_of
 from countersign.operations.model.plan import VALUE_LIMIT, Plan
 from countersign.text.untrusted import clip, clip_before
 

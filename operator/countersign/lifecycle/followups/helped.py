@@ -11,14 +11,10 @@ from countersign.api.helped import Helped, Proof
 from countersign.api.outcome import OverwrittenStep
 from countersign.api.tasks import TaskResult, TaskState
 from countersign.errors import ApiError, is_transient
-from countersign.evidence.baseline import bounded, without_starting_pods
-from countersign.evidence.changed_workloads import changed_workloads, with_arrivals
-from countersign.evidence.comparison import Period
-from countersign.evidence.neighbors import lost_neighbors, outage_message
-from countersign.evidence.net_change import watched_steps
-from countersign.evidence.reader import Evidence, QuietWorkloads
-from countersign.evidence.urls import checked_urls
-from countersign.evidence.verdicts import (
+from countersign.evidence.changes.net_change import watched_steps
+from countersign.evidence.checks.urls import checked_urls
+from countersign.evidence.judging.reader import Evidence, QuietWorkloads
+from countersign.evidence.judging.verdicts import (
     Finding,
     changed_later,
     conclusion,
@@ -26,6 +22,10 @@ from countersign.evidence.verdicts import (
     findings_of,
     with_urls,
 )
+from countersign.evidence.pods.baseline import bounded, without_starting_pods
+from countersign.evidence.pods.changed_workloads import changed_workloads, with_arrivals
+from countersign.evidence.pods.comparison import Period
+from countersign.evidence.pods.neighbors import lost_neighbors, outage_message
 from countersign.incidents.knowledge import finished_at
 from countersign.incidents.repair import ExecutedRequest
 from countersign.incidents.withdrawal import is_routine

@@ -21,7 +21,7 @@ from countersign.api.phase import MOVING
 from countersign.api.tasks import KNOWLEDGE, REVERT_CHECK, REVIEW, TaskResult, TaskState, pending
 from countersign.api.timeline import translated
 from countersign.errors import ApiError, CountersignError
-from countersign.evidence.verdicts import Finding
+from countersign.evidence.judging.verdicts import Finding
 from countersign.incidents.backends import Backends
 from countersign.incidents.repair import ExecutedRequest, retry_conflicts
 from countersign.incidents.shared_requests import shared_events

@@ -9,7 +9,7 @@ from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import part, selects
 from countersign.cluster.pods import Pod, selected_pods
 from countersign.errors import ApiError, is_transient
-from countersign.evidence.services import (
+from countersign.evidence.pods.services import (
     has_selector,
     reaches,
     serving_pods,

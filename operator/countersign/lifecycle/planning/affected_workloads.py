@@ -12,9 +12,9 @@ from countersign.cluster.metadata import Workload, name_of
 from countersign.cluster.objects import has_condition
 from countersign.cluster.pods import Pod, shared_selector
 from countersign.errors import ApiError, is_transient
-from countersign.evidence.baseline import Snapshot
-from countersign.evidence.blocking_pods import gets_template, waits_for_ready_pods
-from countersign.evidence.reader import Evidence
+from countersign.evidence.judging.reader import Evidence
+from countersign.evidence.pods.baseline import Snapshot
+from countersign.evidence.pods.blocking_pods import gets_template, waits_for_ready_pods
 from countersign.lifecycle.planning.affected_services import affected_services
 from countersign.lifecycle.planning.plan_builder import PlanBuilder
 from countersign.lifecycle.planning.rollback_plan import RollbackPlanner

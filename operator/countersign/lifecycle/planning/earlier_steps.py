@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from countersign.cluster.metadata import Workload
 from countersign.cluster.pods import Pod
 from countersign.errors import RejectedError
-from countersign.evidence.pod_state import exits
+from countersign.evidence.pods.pod_state import exits
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.operations.bases.patch_operation import DRY_RUN
 from countersign.operations.bases.simulation import unplannable

@@ -16,7 +16,7 @@ from countersign.cluster.interface import Api, Cluster
 from countersign.cluster.objects import part
 from countersign.cluster.pods import NOT_ENDED, Pod, list_pods
 from countersign.errors import ApiError, RejectedError, is_transient
-from countersign.evidence.change_state import step_state_of
+from countersign.evidence.changes.change_state import step_state_of
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.lifecycle.planning.stamped_requests import StampedRequests
 from countersign.operations.impact.blast_radius import affected_pods_of

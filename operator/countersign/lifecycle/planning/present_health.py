@@ -16,10 +16,10 @@ from countersign.cluster.metadata import Workload, is_leaving
 from countersign.cluster.objects import part, selects, strings
 from countersign.cluster.pods import selected_pods
 from countersign.errors import ApiError, RejectedError, is_transient
-from countersign.evidence.controllers import MissingPermissionError, health_of, read_report
-from countersign.evidence.reader import Evidence
-from countersign.evidence.services import has_selector
-from countersign.evidence.workload_readings import present_healths
+from countersign.evidence.checks.controllers import MissingPermissionError, health_of, read_report
+from countersign.evidence.judging.reader import Evidence
+from countersign.evidence.pods.services import has_selector
+from countersign.evidence.results.workload_readings import present_healths
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.operations.impact.affected_workloads import workload_of
 from countersign.operations.impact.controlled_objects import (

@@ -13,8 +13,8 @@ from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject
 from countersign.cluster.objects import listed, part
 from countersign.cluster.pods import NOT_ENDED, Pod, list_pods
 from countersign.errors import ApiError, RejectedError, StaleError, is_transient
-from countersign.evidence.drift import drift
-from countersign.evidence.pod_state import is_created_since
+from countersign.evidence.changes.drift import drift
+from countersign.evidence.pods.pod_state import is_created_since
 from countersign.operations.bases.stamp import is_stamped
 from countersign.operations.impact.data_loss import with_data_loss
 from countersign.operations.model.affected_pods import USED_BY_PODS

@@ -16,7 +16,7 @@ from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import part
 from countersign.cluster.pod_spec import references
 from countersign.errors import ApiError, RejectedError, is_transient
-from countersign.evidence.blocking_pods import waits_for_ready_pods
+from countersign.evidence.pods.blocking_pods import waits_for_ready_pods
 from countersign.lifecycle.planning.dependencies import Drafted, pod_spec_of
 from countersign.lifecycle.planning.dry_runs import explained
 from countersign.lifecycle.planning.earlier_steps import changing, replaced_pods

@@ -14,7 +14,7 @@ from countersign.api.duration import format_duration
 from countersign.cluster.interface import Api
 from countersign.cluster.objects import matches, parse_selector, part, strings
 from countersign.errors import ApiError, RejectedError, is_transient
-from countersign.evidence.waits import matching
+from countersign.evidence.pods.waits import matching
 from countersign.lifecycle.planning.dependencies import unavailable_workloads
 from countersign.lifecycle.planning.dry_runs import as_named
 from countersign.lifecycle.planning.plan_builder import PlanBuilder

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from countersign.api.causes import Cause, Failure
 from countersign.api.outcome import ChangeState, Health
-from countersign.evidence.readings import Pods
+from countersign.evidence.results.readings import Pods
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.operation import Polled
 from countersign.view.result.facts import Facts, short_name

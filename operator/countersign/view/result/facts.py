@@ -14,8 +14,8 @@ from countersign.api.outcome import ChangeState, RequestOutcome
 from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.api.workloads import Baseline, WorkloadRecord
 from countersign.cluster.metadata import Workload
-from countersign.evidence.outcome import ChangeDetails, change_details_of, outcome_of
-from countersign.evidence.readings import (
+from countersign.evidence.results.outcome import ChangeDetails, change_details_of, outcome_of
+from countersign.evidence.results.readings import (
     Pods,
     Readings,
     UrlReading,

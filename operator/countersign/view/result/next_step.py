@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from countersign.api.causes import Cause
 from countersign.api.outcome import ChangeState, Health
 from countersign.api.progress import RollbackOutcome
-from countersign.evidence.readings import UrlReading
+from countersign.evidence.results.readings import UrlReading
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.affected_workloads import untouched_workloads
 from countersign.operations.model.no_rollback import Obstacle

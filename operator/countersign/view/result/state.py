@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from countersign.api.outcome import ChangeState, Health
-from countersign.evidence.readings import Pods, UrlReading
+from countersign.evidence.results.readings import Pods, UrlReading
 from countersign.i18n.phrase import Phrase
 from countersign.view.result.change import incomplete_rollbacks, left_stopped
 from countersign.view.result.facts import Facts, short_name

@@ -9,7 +9,7 @@ from datetime import timedelta
 from countersign.api.duration import format_duration
 from countersign.api.url_progress import Round
 from countersign.cluster.metadata import Workload
-from countersign.evidence.readings import Pods, UrlReading
+from countersign.evidence.results.readings import Pods, UrlReading
 from countersign.i18n.phrase import Phrase
 from countersign.view.model import Tone
 from countersign.view.result.cause import reason_of

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from countersign.api.causes import CANCELLATIONS, Cause, response_to
-from countersign.evidence import reader
+from countersign.evidence.judging import reader
 from countersign.lifecycle.execution.rollback import recovery
 from countersign.operations.model.plan import SEQUENCE_FORMAT, Plan, PlanStep
 from countersign.operations.model.safeguards import Safeguards

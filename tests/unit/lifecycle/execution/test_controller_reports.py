@@ -11,7 +11,7 @@ import json
 import pytest
 
 from countersign.cluster.interface import ObjectPath, Resource
-from countersign.evidence.outcome import outcome_of
+from countersign.evidence.results.outcome import outcome_of
 from countersign.timing.stopping import Stop
 from countersign.view.request import view_of
 from tests.support.fakes.api_server.errors import forbidden

@@ -7,7 +7,7 @@ import json
 import pytest
 
 from countersign.cluster.interface import Resource
-from countersign.evidence.outcome import outcome_of
+from countersign.evidence.results.outcome import outcome_of
 from tests.support.cases.objects import apply
 from tests.support.harnesses.reconciler import ReconcilerHarness
 from tests.support.virtual_time import LoopClock, in_virtual_time

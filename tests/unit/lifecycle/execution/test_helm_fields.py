@@ -8,7 +8,7 @@ import pytest
 
 from countersign.api.progress import RollbackOutcome
 from countersign.errors import ApiError
-from countersign.evidence.effect import effect_of
+from countersign.evidence.changes.effect import effect_of
 from countersign.operations.bases.stamp import STAMP
 from tests.support.fakes.api_server import forbidden
 from tests.support.for_each import for_each

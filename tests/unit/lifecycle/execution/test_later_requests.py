@@ -8,8 +8,8 @@ import json
 import pytest
 
 from countersign.client.records import audit
-from countersign.evidence.effect import effect_of
-from countersign.evidence.overwrites import overwriting_request
+from countersign.evidence.changes.effect import effect_of
+from countersign.evidence.changes.overwrites import overwriting_request
 from countersign.i18n.language import Language, Locale
 from countersign.incidents.repository import IncidentRepository
 from countersign.notifications.message import message_of

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from countersign.api.progress import ExecutionProgress, Failure, Recovery, StepProgress
-from countersign.evidence.leftovers import steps_still_needed
+from countersign.evidence.changes.leftovers import steps_still_needed
 from countersign.lifecycle.execution.actions import Apply, Finish, Recover, StepRef, Verify
 from countersign.lifecycle.execution.rollback_order import next_of_rollback, recovering
 from countersign.operations.model.change import Change

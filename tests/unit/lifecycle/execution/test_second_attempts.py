@@ -11,7 +11,7 @@ import pytest
 from countersign.cli.plugin.output.progress import ProgressLog
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.goal import Goal
-from countersign.evidence.readings import readings_of
+from countersign.evidence.results.readings import readings_of
 from countersign.i18n.language import Language, Locale
 from countersign.view.result.message import result_text
 from tests.support.fakes.api_server import unavailable

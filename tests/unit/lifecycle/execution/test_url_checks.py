@@ -14,7 +14,7 @@ import pytest
 
 from countersign.api.url_progress import Round, UrlProgress
 from countersign.cli.plugin.output.tables import Table
-from countersign.evidence.urls import result_of as judged
+from countersign.evidence.checks.urls import result_of as judged
 from countersign.i18n.language import Language, Locale
 from countersign.mcp.answers import details
 from countersign.notifications.message import message_of

@@ -7,7 +7,7 @@ import itertools
 import pytest
 
 from countersign.api.url_progress import Round
-from countersign.evidence.urls import is_unsteady
+from countersign.evidence.checks.urls import is_unsteady
 from tests.support.fakes.incident_pods import Behavior
 from tests.support.harnesses.incidents import ROLLED_BACK, UNVERIFIED
 from tests.support.harnesses.timelines import NEW_IMAGE, Timeline, Workload, result_of

@@ -225,7 +225,7 @@ async def test_a_wait_outlasts_an_outage_of_the_api_server(monkeypatch):
         raise unavailable()
 
     with monkeypatch.context() as outage:
-        outage.setattr("countersign.evidence.waits.matching", fail)
+        outage.setattr("countersign.evidence.pods.waits.matching", fail)
         await runbook.pass_time(70)
     runbook.report()
     await runbook.pass_time(3)
@@ -268,7 +268,7 @@ async def test_objects_that_cannot_be_read_leave_the_outcome_unknown(monkeypatch
     def deny(*_):
         raise forbidden()
 
-    monkeypatch.setattr("countersign.evidence.waits.matching", deny)
+    monkeypatch.setattr("countersign.evidence.pods.waits.matching", deny)
     await runbook.pass_time(3)
     assert runbook.request.progress.failure.reason == "OutcomeUnknown"
     assert (runbook.phase, runbook.label, runbook.replicas) == (Phase.FAILED, "a", 3)
@@ -327,7 +327,7 @@ async def test_an_outage_extends_a_wait_by_at_most_a_minute(monkeypatch):
     def fail(*_):
         raise unavailable()
 
-    monkeypatch.setattr("countersign.evidence.waits.matching", fail)
+    monkeypatch.setattr("countersign.evidence.pods.waits.matching", fail)
     await runbook.pass_time(125)
     assert (runbook.phase, runbook.condition("Verified")) == (Phase.FAILED, "False/OutcomeUnknown")
 

@@ -145,7 +145,7 @@ async def wait_for(
     from countersign.api.outcome import Health
     from countersign.cli.plugin.output.progress import ProgressLog
     from countersign.client import waiting
-    from countersign.evidence.outcome import outcome_of
+    from countersign.evidence.results.outcome import outcome_of
 
     request = read(item)
     log = ProgressLog(screen, request, goal, shown_plans)
@@ -287,7 +287,7 @@ def _has_failed_in_a_job(request: ApprovalRequest) -> bool:
 
 def _why_not_healthy(request: ApprovalRequest) -> str:
     from countersign.api.outcome import ChangeState, Health
-    from countersign.evidence.outcome import outcome_of
+    from countersign.evidence.results.outcome import outcome_of
 
     outcome = outcome_of(request)
     is_in_place = outcome.change in (ChangeState.APPLIED, ChangeState.NONE)

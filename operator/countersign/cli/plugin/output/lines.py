@@ -116,7 +116,7 @@ def phase(request: ApprovalRequest) -> Span:
 
 def outcome_cells(request: ApprovalRequest) -> Row:
     """The cells of the columns HEALTH and CHANGE."""
-    from countersign.evidence.outcome import outcome_of
+    from countersign.evidence.results.outcome import outcome_of
     from countersign.view.outcome import tone_of
 
     outcome = outcome_of(request)

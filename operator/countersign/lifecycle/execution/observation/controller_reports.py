@@ -12,7 +12,7 @@ from countersign.api.controller_report import REPORT_LIMIT, ControllerReport
 from countersign.api.outcome import Health
 from countersign.cluster.metadata import is_leaving
 from countersign.errors import ApiError, RejectedError, is_transient
-from countersign.evidence.controllers import (
+from countersign.evidence.checks.controllers import (
     MissingPermissionError,
     controlled_steps,
     health_of,

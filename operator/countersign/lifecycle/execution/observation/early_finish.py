@@ -7,8 +7,8 @@ from datetime import timedelta
 
 from countersign.api.duration import format_duration
 from countersign.errors import ApiError
-from countersign.evidence.readings import readings_of
-from countersign.evidence.urls import CheckedUrl, checked_urls
+from countersign.evidence.checks.urls import CheckedUrl, checked_urls
+from countersign.evidence.results.readings import readings_of
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.observation.poll_targets import TargetPoll

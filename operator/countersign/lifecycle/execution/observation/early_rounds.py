@@ -1,6 +1,6 @@
 """Requests the URLs during a rollout, so that a bad release can stop before it reaches all pods.
 
-``evidence/blame.py`` decides whether the new pods explain a failing page.
+``evidence/pods/blame.py`` decides whether the new pods explain a failing page.
 docs/reference/verdicts.md has the same conditions.
 """
 
@@ -14,15 +14,15 @@ from countersign.api.approval_request_spec import DEFAULT_TIMEOUT
 from countersign.api.causes import Cause, Problem
 from countersign.api.progress import RolloutReach
 from countersign.errors import ApiError
-from countersign.evidence.baseline import Snapshot
-from countersign.evidence.blame import (
+from countersign.evidence.checks.urls import SERIES
+from countersign.evidence.pods.baseline import Snapshot
+from countersign.evidence.pods.blame import (
     MOST_FAILURES_IN_BASELINE,
     EarlyRound,
     blamed_rollout,
     share_of_new_pods,
 )
-from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads
-from countersign.evidence.urls import SERIES
+from countersign.evidence.pods.changed_workloads import ChangedWorkload, changed_workloads
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import EarlySeries, Execution
 from countersign.lifecycle.execution.observation.health_watch import new_evidence

@@ -10,10 +10,14 @@ from datetime import datetime, timedelta
 from countersign.api.causes import Cause, Problem
 from countersign.cluster.interface import Cluster
 from countersign.cluster.metadata import Workload
-from countersign.evidence.baseline import stay_up_time, with_starting_pods, without_trouble
-from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads, due_after
-from countersign.evidence.comparison import Period
-from countersign.evidence.reader import Evidence, QuietWorkloads
+from countersign.evidence.judging.reader import Evidence, QuietWorkloads
+from countersign.evidence.pods.baseline import stay_up_time, with_starting_pods, without_trouble
+from countersign.evidence.pods.changed_workloads import (
+    ChangedWorkload,
+    changed_workloads,
+    due_after,
+)
+from countersign.evidence.pods.comparison import Period
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal
 from countersign.operations.model.operation import Polled

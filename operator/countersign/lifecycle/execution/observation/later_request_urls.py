@@ -11,8 +11,8 @@ from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.causes import Problem
-from countersign.evidence.reader import Evidence
-from countersign.evidence.urls import can_become_worse
+from countersign.evidence.checks.urls import can_become_worse
+from countersign.evidence.judging.reader import Evidence
 from countersign.lifecycle.execution.context import Execution, UrlSeries
 from countersign.lifecycle.execution.observation.url_watch import (
     UrlWatch,

@@ -9,11 +9,11 @@ from typing import Any
 from countersign.api.causes import Cause, Problem
 from countersign.api.check_progress import CheckProgress
 from countersign.api.duration import format_duration
-from countersign.evidence.changed_workloads import changed_workloads
-from countersign.evidence.leftovers import command_may_still_run, stopped_workloads
-from countersign.evidence.pod_state import STEADY
-from countersign.evidence.reader import QuietWorkloads
-from countersign.evidence.verdicts import STILL_IN_EFFECT, When, conclusion, nothing_serves
+from countersign.evidence.changes.leftovers import command_may_still_run, stopped_workloads
+from countersign.evidence.judging.reader import QuietWorkloads
+from countersign.evidence.judging.verdicts import STILL_IN_EFFECT, When, conclusion, nothing_serves
+from countersign.evidence.pods.changed_workloads import changed_workloads
+from countersign.evidence.pods.pod_state import STEADY
 from countersign.lifecycle.execution.actions import Observe, StepRef
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal

@@ -10,12 +10,12 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.causes import Cause, Problem
 from countersign.api.progress import LaterRequestWait
 from countersign.cluster.interface import JsonObject
-from countersign.evidence.changed_workloads import pod_spec_digest
-from countersign.evidence.effect import Effect
-from countersign.evidence.failure_cause import problem_of
-from countersign.evidence.net_change import watched_steps
-from countersign.evidence.overwrites import changes_only
-from countersign.evidence.reader import Evidence
+from countersign.evidence.changes.effect import Effect
+from countersign.evidence.changes.net_change import watched_steps
+from countersign.evidence.changes.overwrites import changes_only
+from countersign.evidence.judging.failure_cause import problem_of
+from countersign.evidence.judging.reader import Evidence
+from countersign.evidence.pods.changed_workloads import pod_spec_digest
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal

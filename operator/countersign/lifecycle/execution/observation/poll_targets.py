@@ -10,13 +10,9 @@ from datetime import datetime, timedelta
 
 from countersign.api.causes import Cause, Problem, Symptom
 from countersign.errors import ApiError
-from countersign.evidence.baseline import with_snapshot, with_starting_pods, without_trouble
-from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads
-from countersign.evidence.neighbors import lost_neighbors, outage_message
-from countersign.evidence.net_change import watched_steps
-from countersign.evidence.pod_state import STEADY
-from countersign.evidence.reader import Evidence, QuietWorkloads
-from countersign.evidence.verdicts import (
+from countersign.evidence.changes.net_change import watched_steps
+from countersign.evidence.judging.reader import Evidence, QuietWorkloads
+from countersign.evidence.judging.verdicts import (
     Finding,
     When,
     changed_later,
@@ -26,6 +22,10 @@ from countersign.evidence.verdicts import (
     verifies,
     with_advice,
 )
+from countersign.evidence.pods.baseline import with_snapshot, with_starting_pods, without_trouble
+from countersign.evidence.pods.changed_workloads import ChangedWorkload, changed_workloads
+from countersign.evidence.pods.neighbors import lost_neighbors, outage_message
+from countersign.evidence.pods.pod_state import STEADY
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from countersign.api.url_progress import Round, UrlProgress
-from countersign.evidence.urls import SERIES, is_bad_round, is_unsteady
+from countersign.evidence.checks.urls import SERIES, is_bad_round, is_unsteady
 from countersign.lifecycle.execution.context import UrlSeries
 from countersign.network.url_rounds import Answers
 

@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 
 from countersign.api.url_progress import Round, UrlProgress
-from countersign.evidence.urls import SERIES, is_bad_round
+from countersign.evidence.checks.urls import SERIES, is_bad_round
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.observation.url_answers import baseline_of
 from countersign.lifecycle.execution.watch.decision import Done

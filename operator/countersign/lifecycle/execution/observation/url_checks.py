@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from datetime import datetime, timedelta
 
 from countersign.api.causes import Problem
-from countersign.evidence.readings import readings_of
+from countersign.evidence.results.readings import readings_of
 from countersign.lifecycle.execution.context import Execution, TrailingWaits
 from countersign.lifecycle.execution.observation.poll_targets import poll_targets
 from countersign.lifecycle.execution.observation.url_watch import (

@@ -10,8 +10,8 @@ from typing import Any
 
 from countersign.api.causes import Cause, Problem
 from countersign.api.url_progress import Round, UrlProgress
-from countersign.evidence.leftovers import command_may_still_run, stopped_workloads
-from countersign.evidence.urls import (
+from countersign.evidence.changes.leftovers import command_may_still_run, stopped_workloads
+from countersign.evidence.checks.urls import (
     CheckedUrl,
     has_just_relapsed,
     is_bad_round,

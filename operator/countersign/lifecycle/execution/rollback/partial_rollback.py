@@ -1,7 +1,7 @@
 """Decides, between a failure and its rollback, which steps to spare because they have helped.
 
-This file gathers the evidence, and ``evidence/spared_steps.py`` has the rules for the pods. Only
-plans with ``may_spare_steps`` get here. Decision 26 lists what a requester can gain by it.
+This file gathers the evidence, and ``evidence/judging/spared_steps.py`` has the rules for the
+pods. Only plans with ``may_spare_steps`` get here. Decision 26 lists what a requester gains by it.
 """
 
 from __future__ import annotations
@@ -15,12 +15,12 @@ from countersign.api.progress import Improvement
 from countersign.api.url_progress import UrlProgress
 from countersign.cluster.metadata import Workload
 from countersign.errors import ApiError, RejectedError
-from countersign.evidence.changed_workloads import changed_workloads
-from countersign.evidence.leftovers import command_may_still_run
-from countersign.evidence.pod_state import STEADY
-from countersign.evidence.spared_steps import SparedSteps
-from countersign.evidence.urls import checked_urls, proving_urls, was_down
-from countersign.evidence.waits import awaited_workloads
+from countersign.evidence.changes.leftovers import command_may_still_run
+from countersign.evidence.checks.urls import checked_urls, proving_urls, was_down
+from countersign.evidence.judging.spared_steps import SparedSteps
+from countersign.evidence.pods.changed_workloads import changed_workloads
+from countersign.evidence.pods.pod_state import STEADY
+from countersign.evidence.pods.waits import awaited_workloads
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.observation.health_watch import (

@@ -11,11 +11,16 @@ from countersign.api.workloads import Baseline, WorkloadRecord
 from countersign.cluster.metadata import Workload
 from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError, is_transient
-from countersign.evidence.baseline import Snapshot, stay_up_time, with_snapshot, without_trouble
-from countersign.evidence.blocking_pods import blocking_pods, deletion_of
-from countersign.evidence.changed_workloads import changed_workloads, scales_down
-from countersign.evidence.pod_state import is_created_since
-from countersign.evidence.recovery import (
+from countersign.evidence.pods.baseline import (
+    Snapshot,
+    stay_up_time,
+    with_snapshot,
+    without_trouble,
+)
+from countersign.evidence.pods.blocking_pods import blocking_pods, deletion_of
+from countersign.evidence.pods.changed_workloads import changed_workloads, scales_down
+from countersign.evidence.pods.pod_state import is_created_since
+from countersign.evidence.pods.recovery import (
     has_old_fault,
     is_as_before,
     outdated_pods,
@@ -25,7 +30,7 @@ from countersign.evidence.recovery import (
     recovery_of,
     service_recovery,
 )
-from countersign.evidence.services import ServiceSnapshot
+from countersign.evidence.pods.services import ServiceSnapshot
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.observation.health_watch import new_evidence
 from countersign.lifecycle.execution.rollback_order import recovering

@@ -22,13 +22,17 @@ from countersign.errors import (
     RejectedError,
     StaleError,
 )
-from countersign.evidence.baseline import without_starting_pods
-from countersign.evidence.changed_workloads import has_outgrown, with_arrivals
-from countersign.evidence.diagnosis.failed_job import has_succeeded, may_be_running, with_failed_job
-from countersign.evidence.effect import Effect
-from countersign.evidence.reader import Evidence
-from countersign.evidence.step_position import StepPosition, position_of
-from countersign.evidence.verification import Verifier
+from countersign.evidence.changes.effect import Effect
+from countersign.evidence.changes.step_position import StepPosition, position_of
+from countersign.evidence.judging.reader import Evidence
+from countersign.evidence.judging.verification import Verifier
+from countersign.evidence.pods.baseline import without_starting_pods
+from countersign.evidence.pods.changed_workloads import has_outgrown, with_arrivals
+from countersign.evidence.pods.diagnosis.failed_job import (
+    has_succeeded,
+    may_be_running,
+    with_failed_job,
+)
 from countersign.lifecycle.execution import messages
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import Execution

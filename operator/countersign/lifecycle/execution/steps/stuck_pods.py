@@ -14,8 +14,8 @@ from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import part
 from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError
-from countersign.evidence.blocking_pods import blocking_pods
-from countersign.evidence.pod_state import is_starting
+from countersign.evidence.pods.blocking_pods import blocking_pods
+from countersign.evidence.pods.pod_state import is_starting
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal

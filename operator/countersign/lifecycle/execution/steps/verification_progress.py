@@ -8,7 +8,7 @@ from datetime import timedelta
 import structlog
 
 from countersign.api.causes import Cause, Problem
-from countersign.evidence.verification import Verifier
+from countersign.evidence.judging.verification import Verifier
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal, TakenOverError

@@ -12,7 +12,7 @@ from functools import partial
 from countersign.api.causes import Cause, Problem
 from countersign.api.duration import format_duration
 from countersign.errors import ApiError, RejectedError, is_transient
-from countersign.evidence.waits import why_waiting
+from countersign.evidence.pods.waits import why_waiting
 from countersign.lifecycle.execution import messages
 from countersign.lifecycle.execution.actions import Check, Pause, StepRef
 from countersign.lifecycle.execution.context import Execution

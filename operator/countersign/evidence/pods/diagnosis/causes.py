@@ -17,9 +17,9 @@ from countersign.cluster.metadata import Workload, name_of
 from countersign.cluster.objects import listed, part
 from countersign.cluster.pods import Pod, list_pods
 from countersign.errors import ApiError, RejectedError
-from countersign.evidence.pod_state import is_created_since
-from countersign.evidence.reader import pods_of
-from countersign.evidence.symptoms import (
+from countersign.evidence.judging.reader import pods_of
+from countersign.evidence.pods.pod_state import is_created_since
+from countersign.evidence.pods.symptoms import (
     cannot_start,
     describe_event,
     describe_pod,

@@ -10,8 +10,8 @@ from countersign.api.conditions import ConditionType
 from countersign.api.outcome import ChangeState
 from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.api.step_states import Step
-from countersign.evidence.drift import compared_fields
-from countersign.evidence.net_change import net_steps
+from countersign.evidence.changes.drift import compared_fields
+from countersign.evidence.changes.net_change import net_steps
 
 _REVERSED = (ChangeState.OVERWRITTEN, ChangeState.UNDONE, ChangeState.ROLLED_BACK)
 """If no step is in place anymore, the first of these that any step has describes the request."""

@@ -10,15 +10,15 @@ from countersign.api.progress import ExecutionProgress
 from countersign.api.workloads import Baseline
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.pods import Pod
-from countersign.evidence.baseline import Snapshot, usual_startup
-from countersign.evidence.changed_workloads import ChangedWorkload
-from countersign.evidence.pod_state import (
+from countersign.evidence.pods.baseline import Snapshot, usual_startup
+from countersign.evidence.pods.changed_workloads import ChangedWorkload
+from countersign.evidence.pods.pod_state import (
     CRASH_LOOP_RESTARTS,
     crashes,
     is_created_since,
     is_starting,
 )
-from countersign.evidence.services import ServiceSnapshot
+from countersign.evidence.pods.services import ServiceSnapshot
 from countersign.operations.model.change import touches
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan

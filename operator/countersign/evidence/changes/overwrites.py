@@ -14,8 +14,8 @@ from countersign.api.outcome import WRITER_LIMIT, OverwrittenStep
 from countersign.api.phase import MOVING
 from countersign.api.step_states import Step
 from countersign.cluster.interface import FIELD_MANAGER, JsonObject
-from countersign.evidence.drift import confirmed_fields
-from countersign.evidence.effect import Effect, State
+from countersign.evidence.changes.drift import confirmed_fields
+from countersign.evidence.changes.effect import Effect, State
 from countersign.operations.bases.stamp import request_of, stamps_on
 from countersign.operations.model.change import keys_of
 from countersign.operations.model.plan import PlanStep

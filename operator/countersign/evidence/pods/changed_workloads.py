@@ -12,10 +12,10 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import listed, part
 from countersign.cluster.pods import Pod
-from countersign.evidence.baseline import Snapshot
-from countersign.evidence.drift import drift
-from countersign.evidence.net_change import net_steps
-from countersign.evidence.pod_state import is_created_since
+from countersign.evidence.changes.drift import drift
+from countersign.evidence.changes.net_change import net_steps
+from countersign.evidence.pods.baseline import Snapshot
+from countersign.evidence.pods.pod_state import is_created_since
 from countersign.operations.impact.affected_workloads import (
     affected_by,
     all_affected,

@@ -14,11 +14,11 @@ from countersign.api.workloads import Baseline, Gain, PodCounts, WorkloadRecord
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part, selects
 from countersign.cluster.pods import Pod
-from countersign.evidence import pod_state
-from countersign.evidence.baseline import Snapshot, with_snapshot, with_starting_pods
-from countersign.evidence.changed_workloads import ChangedWorkload
-from countersign.evidence.comparison import Comparison, Period, Result
-from countersign.evidence.pod_state import is_created_since
+from countersign.evidence.pods import pod_state
+from countersign.evidence.pods.baseline import Snapshot, with_snapshot, with_starting_pods
+from countersign.evidence.pods.changed_workloads import ChangedWorkload
+from countersign.evidence.pods.comparison import Comparison, Period, Result
+from countersign.evidence.pods.pod_state import is_created_since
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.workloads import Endpoints
 

@@ -18,8 +18,8 @@ from countersign.api.approval_request_spec import DEFAULT_TIMEOUT
 from countersign.api.duration import format_duration
 from countersign.api.workloads import Baseline, Gain, WorkloadRecord
 from countersign.cluster.pods import Pod
-from countersign.evidence import pod_state
-from countersign.evidence.baseline import (
+from countersign.evidence.pods import pod_state
+from countersign.evidence.pods.baseline import (
     Snapshot,
     stay_up_time,
     usual_startup,
@@ -27,8 +27,8 @@ from countersign.evidence.baseline import (
     with_starting_pods,
     without_trouble,
 )
-from countersign.evidence.changed_workloads import ChangedWorkload, is_released
-from countersign.evidence.pod_state import (
+from countersign.evidence.pods.changed_workloads import ChangedWorkload, is_released
+from countersign.evidence.pods.pod_state import (
     CRASH_LOOP_RESTARTS,
     STEADY,
     Crash,

@@ -8,8 +8,8 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.metadata import controller_of
 from countersign.cluster.objects import listed, part
 from countersign.errors import ApiError, is_transient
-from countersign.evidence.baseline import Snapshot
-from countersign.evidence.neighbors import Neighbor
+from countersign.evidence.pods.baseline import Snapshot
+from countersign.evidence.pods.neighbors import Neighbor
 from countersign.operations.impact.argo_rollout_pods import using_template
 from countersign.operations.objects.images import repository_of
 

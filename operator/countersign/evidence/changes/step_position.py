@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 from countersign.api.progress import ExecutionProgress
 from countersign.api.workloads import WorkloadRecord
-from countersign.evidence.net_change import net_steps
+from countersign.evidence.changes.net_change import net_steps
 from countersign.operations.model.plan import Plan, PlanStep
 
 

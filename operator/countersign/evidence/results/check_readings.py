@@ -12,8 +12,8 @@ from countersign.api.check_progress import CheckProgress
 from countersign.api.controller_report import ControllerReport
 from countersign.api.outcome import Health
 from countersign.api.progress import ExecutionProgress
-from countersign.evidence.controllers import controlled_steps
-from countersign.evidence.urls import CheckedUrl, checked_urls
+from countersign.evidence.checks.controllers import controlled_steps
+from countersign.evidence.checks.urls import CheckedUrl, checked_urls
 from countersign.operations.model.checks import PlannedCheck
 from countersign.operations.model.plan import Plan
 

@@ -10,9 +10,9 @@ from countersign.api.workloads import Gain
 from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import part
 from countersign.cluster.pod_spec import references
-from countersign.evidence.changed_workloads import ChangedWorkload
-from countersign.evidence.pod_state import is_created_since
-from countersign.evidence.reader import Evidence
+from countersign.evidence.judging.reader import Evidence
+from countersign.evidence.pods.changed_workloads import ChangedWorkload
+from countersign.evidence.pods.pod_state import is_created_since
 from countersign.operations.impact.affected_workloads import workload_of
 from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.plan import Plan

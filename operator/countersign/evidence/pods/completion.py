@@ -10,10 +10,10 @@ from countersign.api.workloads import Baseline
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import number, part
 from countersign.cluster.pods import Pod
-from countersign.evidence import pod_state
-from countersign.evidence.baseline import Snapshot, usual_startup
-from countersign.evidence.changed_workloads import selects_nodes
-from countersign.evidence.pod_state import is_created_since
+from countersign.evidence.pods import pod_state
+from countersign.evidence.pods.baseline import Snapshot, usual_startup
+from countersign.evidence.pods.changed_workloads import selects_nodes
+from countersign.evidence.pods.pod_state import is_created_since
 from countersign.operations.impact.affected_workloads import workload_of
 from countersign.operations.model.change import touches
 from countersign.operations.model.outcome import Progress

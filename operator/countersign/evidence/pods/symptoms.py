@@ -16,7 +16,7 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import part
 from countersign.cluster.pods import Container, Exit, Pod, Problem, runtime_cause
 from countersign.errors import ApiError
-from countersign.evidence import pod_state
+from countersign.evidence.pods import pod_state
 from countersign.operations.model.workloads import CRASH_LOOP
 from countersign.operations.objects.secrets import without_secrets
 from countersign.schema.models import format_seconds

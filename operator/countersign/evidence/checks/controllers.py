@@ -20,8 +20,8 @@ from countersign.cluster.metadata import Workload, is_leaving, name_of
 from countersign.cluster.objects import listed, number, part
 from countersign.cluster.pods import selected_pods
 from countersign.errors import ApiError, CountersignError
-from countersign.evidence.baseline import Snapshot
-from countersign.evidence.built_in_reports import failure_of_cron_job, missing_backends
+from countersign.evidence.checks.built_in_reports import failure_of_cron_job, missing_backends
+from countersign.evidence.pods.baseline import Snapshot
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.flux import FLUX_KINDS, flux_health
 from countersign.operations.impact.controlled_objects import (

@@ -12,8 +12,8 @@ from countersign.cluster.metadata import Workload, is_leaving, name_of, owner_of
 from countersign.cluster.objects import listed, number, part
 from countersign.cluster.pods import Pod
 from countersign.errors import ApiError
-from countersign.evidence.changed_workloads import scales_down
-from countersign.evidence.pod_state import is_created_since
+from countersign.evidence.pods.changed_workloads import scales_down
+from countersign.evidence.pods.pod_state import is_created_since
 from countersign.operations.impact.affected_workloads import workload_of
 from countersign.operations.model.affected_pods import POD_CONTROLLERS
 from countersign.operations.model.plan import PlanStep

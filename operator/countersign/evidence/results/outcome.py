@@ -16,9 +16,9 @@ from countersign.api.outcome import ChangeState, Health, RequestOutcome
 from countersign.api.readiness import needs_readiness, with_readiness
 from countersign.api.status_updates import status_changes
 from countersign.cluster.interface import JsonObject
-from countersign.evidence import leftovers
-from countersign.evidence.change_state import change_state_of, paused_again, step_state_of
-from countersign.evidence.readings import Readings, readings_of
+from countersign.evidence.changes import leftovers
+from countersign.evidence.changes.change_state import change_state_of, paused_again, step_state_of
+from countersign.evidence.results.readings import Readings, readings_of
 from countersign.evidence.setbacks import memory_of
 from countersign.operations.impact.stops import only_stops_workloads
 from countersign.schema.caching import once_per_model

@@ -16,16 +16,16 @@ from countersign.api.conditions import ConditionType
 from countersign.api.outcome import Health
 from countersign.api.phase import Phase
 from countersign.api.progress import ExecutionProgress
-from countersign.evidence.changed_workloads import changed_workloads, with_arrivals
-from countersign.evidence.check_readings import (
+from countersign.evidence.judging.verdicts import UNHEALTHY
+from countersign.evidence.pods.changed_workloads import changed_workloads, with_arrivals
+from countersign.evidence.results.check_readings import (
     CheckReader,
     CheckReading,
     ControllerReading,
     UrlReading,
 )
-from countersign.evidence.failure_symptom import symptom_of_pods, symptom_of_url
-from countersign.evidence.verdicts import UNHEALTHY
-from countersign.evidence.workload_readings import Pods, WorkloadReading, workload_readings
+from countersign.evidence.results.failure_symptom import symptom_of_pods, symptom_of_url
+from countersign.evidence.results.workload_readings import Pods, WorkloadReading, workload_readings
 from countersign.operations.impact.affected_workloads import (
     all_affected,
     existing_workloads,

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from countersign.api.causes import Cause, Problem, Symptom
 from countersign.api.progress import ExecutionProgress
 from countersign.api.workloads import WorkloadRecord
-from countersign.evidence.urls import CheckedUrl, checked_urls
+from countersign.evidence.checks.urls import CheckedUrl, checked_urls
 from countersign.operations.impact.affected_workloads import affected_by, workload_of
 from countersign.operations.model.plan import Plan
 

@@ -25,9 +25,9 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import has_condition, listed, part
 from countersign.cluster.pods import Pod
-from countersign.evidence import pod_state
-from countersign.evidence.missing_pods import with_missing_pods
-from countersign.evidence.pod_state import STEADY, Crash
+from countersign.evidence.pods import pod_state
+from countersign.evidence.pods.missing_pods import with_missing_pods
+from countersign.evidence.pods.pod_state import STEADY, Crash
 from countersign.operations.model.change import digest_of_changes
 from countersign.operations.model.plan import MAX_NAMES
 from countersign.operations.model.workloads import CANNOT_CREATE

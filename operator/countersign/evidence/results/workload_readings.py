@@ -16,10 +16,10 @@ from countersign.api.phase import Phase
 from countersign.api.progress import ExecutionProgress, Recovery
 from countersign.api.workloads import Baseline, FinalPodCounts, ReadyChange, WorkloadRecord
 from countersign.cluster.metadata import Workload
-from countersign.evidence.baseline import stay_up_time, with_starting_pods
-from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads
-from countersign.evidence.comparison import needed_pods
-from countersign.evidence.leftovers import stopped_workloads
+from countersign.evidence.changes.leftovers import stopped_workloads
+from countersign.evidence.pods.baseline import stay_up_time, with_starting_pods
+from countersign.evidence.pods.changed_workloads import ChangedWorkload, changed_workloads
+from countersign.evidence.pods.comparison import needed_pods
 from countersign.operations.impact.affected_workloads import existing_workloads, untouched_workloads
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.workloads import NOT_READY

@@ -9,15 +9,20 @@ from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import part
 from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, is_transient
-from countersign.evidence.baseline import Snapshot
-from countersign.evidence.changed_workloads import due_after, scales_down
-from countersign.evidence.comparison import Period
-from countersign.evidence.completion import maturity_of, relocation_of, removal_of, replacement_of
-from countersign.evidence.pod_state import STEADY
-from countersign.evidence.reader import Evidence, leaving_pods, pods_of
-from countersign.evidence.services import ServiceSnapshot, service_progress
-from countersign.evidence.step_position import StepPosition
-from countersign.evidence.waits import matching
+from countersign.evidence.changes.step_position import StepPosition
+from countersign.evidence.judging.reader import Evidence, leaving_pods, pods_of
+from countersign.evidence.pods.baseline import Snapshot
+from countersign.evidence.pods.changed_workloads import due_after, scales_down
+from countersign.evidence.pods.comparison import Period
+from countersign.evidence.pods.completion import (
+    maturity_of,
+    relocation_of,
+    removal_of,
+    replacement_of,
+)
+from countersign.evidence.pods.pod_state import STEADY
+from countersign.evidence.pods.services import ServiceSnapshot, service_progress
+from countersign.evidence.pods.waits import matching
 from countersign.operations.impact.affected_workloads import affected_by, all_affected, workload_of
 from countersign.operations.model.change import touches
 from countersign.operations.model.outcome import Progress

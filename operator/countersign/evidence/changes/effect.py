@@ -9,7 +9,7 @@ from typing import Literal
 from countersign.cluster.interface import FIELD_MANAGER, JsonObject
 from countersign.cluster.metadata import controller_of
 from countersign.cluster.objects import number, part
-from countersign.evidence.drift import Drift, How, compared_fields, drift
+from countersign.evidence.changes.drift import Drift, How, compared_fields, drift
 from countersign.operations.bases.stamp import stamps_on
 from countersign.operations.holds.exclusions import cannot_last
 from countersign.operations.holds.marks import record_on

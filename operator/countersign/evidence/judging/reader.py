@@ -15,20 +15,20 @@ from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import part
 from countersign.cluster.pods import Pod, list_pods, selected_pods
 from countersign.errors import ApiError, RejectedError, is_transient
-from countersign.evidence.baseline import Snapshot, baseline_of
-from countersign.evidence.canaries import is_template
-from countersign.evidence.changed_workloads import (
+from countersign.evidence.changes.effect import Effect, effect_of
+from countersign.evidence.pods.baseline import Snapshot, baseline_of
+from countersign.evidence.pods.canaries import is_template
+from countersign.evidence.pods.changed_workloads import (
     ChangedWorkload,
     is_followed_drain,
     pod_spec_digest,
 )
-from countersign.evidence.comparison import Comparison, Period, compare
-from countersign.evidence.effect import Effect, effect_of
-from countersign.evidence.neighbors import Neighbor, idle_neighbors, list_neighbors
-from countersign.evidence.pod_state import STEADY, is_after, is_created_since
-from countersign.evidence.services import ServiceSnapshot, compare_service
-from countersign.evidence.symptoms import events_about, reason_to_look_up, with_causes
-from countersign.evidence.waits import matching
+from countersign.evidence.pods.comparison import Comparison, Period, compare
+from countersign.evidence.pods.neighbors import Neighbor, idle_neighbors, list_neighbors
+from countersign.evidence.pods.pod_state import STEADY, is_after, is_created_since
+from countersign.evidence.pods.services import ServiceSnapshot, compare_service
+from countersign.evidence.pods.symptoms import events_about, reason_to_look_up, with_causes
+from countersign.evidence.pods.waits import matching
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.impact.affected_workloads import existing_workloads, untouched_workloads
 from countersign.operations.model.plan import MAX_NAMES, Plan, PlanStep

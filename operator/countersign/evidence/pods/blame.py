@@ -11,8 +11,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from countersign.api.url_progress import Round
-from countersign.evidence.baseline import Snapshot
-from countersign.evidence.changed_workloads import ChangedWorkload
+from countersign.evidence.pods.baseline import Snapshot
+from countersign.evidence.pods.changed_workloads import ChangedWorkload
 
 MOST_FAILURES_IN_BASELINE = 2
 """With more background errors than this, three rounds cannot tell which pods fail."""

@@ -13,10 +13,10 @@ from typing import Literal, NamedTuple
 
 from countersign.api.helped import Answer, Proof
 from countersign.cluster.interface import FIELD_MANAGER
-from countersign.evidence.changed_workloads import ChangedWorkload
-from countersign.evidence.comparison import Comparison, Result
-from countersign.evidence.effect import Effect, State
-from countersign.evidence.urls import CheckedUrl, counts_of, proving_urls
+from countersign.evidence.changes.effect import Effect, State
+from countersign.evidence.checks.urls import CheckedUrl, counts_of, proving_urls
+from countersign.evidence.pods.changed_workloads import ChangedWorkload
+from countersign.evidence.pods.comparison import Comparison, Result
 from countersign.operations.model.change import is_hidden
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep

@@ -1,0 +1,1 @@
+"""Whether the changes of a request are in place, and what has replaced them."""

@@ -1,0 +1,1 @@
+"""What URLs and other controllers report of a change."""

@@ -1,0 +1,1 @@
+"""Reads the cluster during an execution, and decides whether a step is verified or fails."""

@@ -1,0 +1,1 @@
+"""How pods and their workloads are doing, compared with the time before a change."""

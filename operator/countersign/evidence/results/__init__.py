@@ -1,0 +1,1 @@
+"""What a request has measured, and its outcome, from its stored status."""
