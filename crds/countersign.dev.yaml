@@ -4388,7 +4388,7 @@ spec:
                     maxLength: 1024
                   setback:
                     type: object
-                    description: Set if the plan brings back what was taken back, or is outdated. autoApprove
+                    description: Set if the plan brings back what was reversed, or is outdated. autoApprove
                       then does not apply. Not part of the digest.
                     properties:
                       reason:
@@ -4403,7 +4403,7 @@ spec:
                         maxLength: 253
                       at:
                         type: string
-                        description: When the values were taken back, or the later request set them.
+                        description: When the values were reversed, or the later request set them.
                         format: date-time
                       target:
                         type: string
@@ -4480,8 +4480,8 @@ spec:
                     - change
                   triesAgain:
                     type: boolean
-                    description: True if the plan sets any value that was taken back. Its success ends
-                      the warnings about those values. Not part of the digest.
+                    description: True if the plan sets any value that was reversed. Its success ends the
+                      warnings about those values. Not part of the digest.
                   warnings:
                     type: array
                     description: Warnings for approvers, for example that an autoscaler will overwrite
@@ -7146,8 +7146,8 @@ spec:
                 - until
               memory:
                 type: object
-                description: Set if values of the request were taken back, if it took back others, or
-                  if it has succeeded with such values. New plans of its namespace are compared with it.
+                description: Set if values of the request were reversed, if it reversed others, or if
+                  it has succeeded with such values. New plans of its namespace are compared with it.
                 properties:
                   state:
                     type: string

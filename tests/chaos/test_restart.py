@@ -14,9 +14,9 @@ from urllib.parse import parse_qs, urlsplit
 import pytest
 
 from countersign.api.approval_request_status import (
-    MEMORY_STATE,
     OBSERVED_GENERATION,
     OLD_VALUES_STATE,
+    SETBACK_STATE,
     TEMPORARY,
     WITHOUT_COMMANDS,
 )
@@ -44,7 +44,7 @@ LONG_AGO = {"status": {"completedOn": "2026-01-01"}}
 
 
 def is_for_expiry(asked) -> bool:
-    fields = (OLD_VALUES_STATE, MEMORY_STATE, OBSERVED_GENERATION, TEMPORARY)
+    fields = (OLD_VALUES_STATE, SETBACK_STATE, OBSERVED_GENERATION, TEMPORARY)
     return any(field in asked.uri for field in fields)
 
 

@@ -4220,9 +4220,9 @@ spec:
                 - seconds
                 type: object
               memory:
-                description: Set if values of the request were taken back, if it took
-                  back others, or if it has succeeded with such values. New plans
-                  of its namespace are compared with it.
+                description: Set if values of the request were reversed, if it reversed
+                  others, or if it has succeeded with such values. New plans of its
+                  namespace are compared with it.
                 properties:
                   state:
                     description: Expired once that time has passed.
@@ -4827,13 +4827,13 @@ spec:
                         type: boolean
                     type: object
                   setback:
-                    description: Set if the plan brings back what was taken back,
-                      or is outdated. autoApprove then does not apply. Not part of
-                      the digest.
+                    description: Set if the plan brings back what was reversed, or
+                      is outdated. autoApprove then does not apply. Not part of the
+                      digest.
                     properties:
                       at:
-                        description: When the values were taken back, or the later
-                          request set them.
+                        description: When the values were reversed, or the later request
+                          set them.
                         format: date-time
                         type: string
                       cause:
@@ -6515,7 +6515,7 @@ spec:
                     maxLength: 1024
                     type: string
                   triesAgain:
-                    description: True if the plan sets any value that was taken back.
+                    description: True if the plan sets any value that was reversed.
                       Its success ends the warnings about those values. Not part of
                       the digest.
                     type: boolean

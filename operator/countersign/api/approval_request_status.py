@@ -23,12 +23,12 @@ from countersign.api.status import (
     IgnoredSignature,
     KnowledgeReference,
     Lifetime,
-    Memory,
     MissingSignatures,
     OldValuesStatus,
     OwnApproval,
     PolicyReference,
     Result,
+    SetbackPeriod,
     TimelineEvent,
     UndoneStep,
 )
@@ -41,7 +41,7 @@ from countersign.schema.models import LeanModel, Model, Time, rule, schema
 
 MAX_BLOCKS = 16
 OLD_VALUES_STATE = "status.oldValues.state"
-MEMORY_STATE = "status.memory.state"
+SETBACK_STATE = "status.memory.state"
 TEMPORARY = "status.temporary"
 OBSERVED_GENERATION = "status.observedGeneration"
 UNOBSERVED = -1
@@ -342,9 +342,9 @@ class ApprovalRequestStatus(Model):
         description="When the copies of old values expire. Absent until the request has "
         "ended, and if they do not expire.",
     )
-    memory: Memory | None = Field(
+    memory: SetbackPeriod | None = Field(
         default=None,
-        description="Set if values of the request were taken back, if it took back others, or if "
+        description="Set if values of the request were reversed, if it reversed others, or if "
         "it has succeeded with such values. New plans of its namespace are compared with it.",
     )
     temporary: Literal["DryRun", "Password"] | None = Field(

@@ -245,7 +245,7 @@ class OldValuesStatus(Model):
     )
 
 
-class Memory(Model):
+class SetbackPeriod(Model):
     """For how long new plans are compared with a request."""
 
     state: Literal["Active", "Expired"] = Field(description="Expired once that time has passed.")

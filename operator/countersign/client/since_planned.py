@@ -8,7 +8,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.approval_request_status import MEMORY_STATE
+from countersign.api.approval_request_status import SETBACK_STATE
 from countersign.api.phase import Phase
 from countersign.client.api import Client
 from countersign.client.proposals import denied_like
@@ -80,7 +80,7 @@ async def _new_setback(client: Client, request: ApprovalRequest) -> str | None:
     if plan is None or not values_of(plan.steps):
         return None
     try:
-        pages = client.pages(request.metadata.namespace, f"{MEMORY_STATE}=Active")
+        pages = client.pages(request.metadata.namespace, f"{SETBACK_STATE}=Active")
         items = [item async for page in pages for item in page]
     except ApiError:
         return None

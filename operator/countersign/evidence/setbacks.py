@@ -1,4 +1,4 @@
-"""Finds out whether a plan brings back what was taken back, or is outdated.
+"""Finds out whether a plan brings back what was reversed, or is outdated.
 
 docs/contributing/rules/setbacks.md has the reasons for these rules.
 """
@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.causes import CANCELLATIONS, Cause
-from countersign.api.status import Memory
+from countersign.api.status import SetbackPeriod
 from countersign.api.step_states import Step
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part
@@ -34,8 +34,8 @@ from countersign.operations.objects.secrets import without_secrets
 from countersign.schema.resources import KIND
 from countersign.text.untrusted import clip, one_line
 
-MEMORY = timedelta(days=8)
-"""A weekly job still meets what was taken back after its last run."""
+SETBACK_PERIOD = timedelta(days=8)
+"""A weekly job still meets what was reversed after its last run."""
 _SCALE = (REPLICAS, SCALED_REPLICAS)
 _TEMPORARY = (
     *_SCALE,
@@ -64,7 +64,7 @@ type _JobContent = frozenset[tuple[str, str | None]]
 
 
 @dataclass(frozen=True)
-class _TakenBack:
+class _PastSetback:
     """Values that were removed together, with the fields of the warning about them."""
 
     values: frozenset[Value]
@@ -81,7 +81,7 @@ class _TakenBack:
 
 @dataclass(frozen=True)
 class Comparison:
-    """``tries_again`` is whether the plan sets any value that was taken back, even unwarned."""
+    """``tries_again`` is whether the plan sets any value that was reversed, even unwarned."""
 
     setback: Setback | None = None
     tries_again: bool = False
@@ -100,12 +100,12 @@ def compare(
         for other in others
         if other.metadata.namespace == own.namespace and other.metadata.uid != own.uid
     }
-    values, remembered = values_of(steps), _still_taken_back(neighbors, now)
-    for taken in remembered:
-        if returning := _returning(steps, frozenset(values), taken):
+    values, current = values_of(steps), _current_setbacks(neighbors, now)
+    for past in current:
+        if returning := _returning(steps, frozenset(values), past):
             common = {value: change for value, change in values.items() if value in returning}
-            return Comparison(_warning(common, taken.at, taken.facts), tries_again=True)
-    tries_again = any(not taken.values.isdisjoint(values) for taken in remembered)
+            return Comparison(_warning(common, past.at, past.facts), tries_again=True)
+    tries_again = any(not past.values.isdisjoint(values) for past in current)
     return Comparison(_outdated(request, steps, neighbors.values()), tries_again)
 
 
@@ -114,7 +114,7 @@ def related(items: Sequence[JsonObject], steps: Iterable[PlanStep]) -> list[Json
 
     This needs no models, which take far longer to validate than most plans take to make. Besides
     the requests on the same objects, it keeps those that share an object or an undo with them: a
-    success on another object of a release shortens the list of what was taken back.
+    success on another object of a release shortens the list of what was reversed.
     """
     planned = {(step.target.kind, step.target.name) for step in steps}
     subjects = list(map(_subjects, items))
@@ -130,16 +130,18 @@ def _subjects(item: JsonObject) -> set[tuple[str, str]]:
     return objects | {(KIND, name) for name in names if name}
 
 
-def memory_of(request: ApprovalRequest) -> Memory | None:
+def setback_period_of(request: ApprovalRequest) -> SetbackPeriod | None:
     """Return until when plans have to be compared with a request; None if they need not be."""
-    times = [taken.at for taken in _taken_back(request, {})]
+    times = [past.at for past in _setbacks_of(request, {})]
     plan = request.status.plan
     if plan is not None and plan.tries_again and _has_worked(request):
         times += filter(None, [request.status.approved_at])
     if not times:
         return None
-    until, stored = max(times).replace(microsecond=0) + MEMORY, request.status.memory
-    return stored if stored and stored.until == until else Memory(state="Active", until=until)
+    until, stored = max(times).replace(microsecond=0) + SETBACK_PERIOD, request.status.memory
+    return (
+        stored if stored and stored.until == until else SetbackPeriod(state="Active", until=until)
+    )
 
 
 # --- Values ---------------------------------------------------------------------------------------
@@ -189,27 +191,27 @@ def _value(step: PlanStep, change: Change) -> Value:
     return Value(step.target.key, keys_of(change.field), unquoted(change.after))
 
 
-# --- What was taken back --------------------------------------------------------------------------
+# --- What was reversed --------------------------------------------------------------------------
 
 
-def _still_taken_back(requests: Mapping[str, ApprovalRequest], now: datetime) -> list[_TakenBack]:
-    """Return what was taken back recently and has not worked since, the latest first."""
+def _current_setbacks(requests: Mapping[str, ApprovalRequest], now: datetime) -> list[_PastSetback]:
+    """Return what was reversed recently and has not worked since, the latest first."""
     successes = [
         (request.status.approved_at, request.metadata.name, values_of(_applied(request)).keys())
         for request in requests.values()
         if request.status.approved_at and request.status.memory and _has_worked(request)
     ]
-    remembered = []
+    current = []
     for request in requests.values():
-        for taken in _taken_back(request, requests):
+        for past in _setbacks_of(request, requests):
             proven = (
                 values
                 for approved_at, name, values in successes
-                if approved_at >= taken.at and name != taken.facts["request"]
+                if approved_at >= past.at and name != past.facts["request"]
             )
-            if (left := taken.values.difference(*proven)) and now < taken.at + MEMORY:
-                remembered.append(replace(taken, values=left))
-    return sorted(remembered, key=lambda taken: taken.at, reverse=True)
+            if (left := past.values.difference(*proven)) and now < past.at + SETBACK_PERIOD:
+                current.append(replace(past, values=left))
+    return sorted(current, key=lambda past: past.at, reverse=True)
 
 
 def _has_worked(request: ApprovalRequest) -> bool:
@@ -226,15 +228,15 @@ def _steps_in_effect(request: ApprovalRequest) -> list[Step]:
     return [step for step in request.steps if step.index in in_effect and step.state != "Undone"]
 
 
-def _taken_back(
+def _setbacks_of(
     request: ApprovalRequest, others: Mapping[str, ApprovalRequest]
-) -> Iterator[_TakenBack]:
-    """Yield what a request's record shows to have been taken back, from it or by it."""
+) -> Iterator[_PastSetback]:
+    """Yield what a request's record shows to have been reversed, from it or by it."""
     found = (_rolled_back(request), _undone(request, others), _reversed_by(request, others))
-    return (taken for taken in found if taken is not None and taken.values)
+    return (past for past in found if past is not None and past.values)
 
 
-def _rolled_back(request: ApprovalRequest) -> _TakenBack | None:
+def _rolled_back(request: ApprovalRequest) -> _PastSetback | None:
     values, times = set[Value](), []
     for step in request.steps:
         if (entry := step.rollback) is None or not entry.changed:
@@ -253,7 +255,7 @@ def _rolled_back(request: ApprovalRequest) -> _TakenBack | None:
     failure = request.progress.failure if request.progress else None
     failed = (step.planned for step in request.steps if failure and step.index == failure.step)
     job = next((_content_of(step) for step in failed if step.creates_job), None)
-    return _TakenBack(frozenset(values), max(times), facts | _cause_of_rollback(request), job)
+    return _PastSetback(frozenset(values), max(times), facts | _cause_of_rollback(request), job)
 
 
 def _content_of(job: PlanStep) -> _JobContent:
@@ -281,19 +283,19 @@ def _cause_of_rollback(request: ApprovalRequest) -> dict[str, str | None]:
     return {"cause": failure.cause, "subject": (symptom and symptom.workload) or step}
 
 
-def _undone(request: ApprovalRequest, others: Mapping[str, ApprovalRequest]) -> _TakenBack | None:
+def _undone(request: ApprovalRequest, others: Mapping[str, ApprovalRequest]) -> _PastSetback | None:
     """Return the undone values of a request. Its own plan has those that its undo's plan hides."""
     records = [(record.at, record.by) for record in request.status.undone_steps if record.at]
     if not records:
         return None
     at, name = max(records)
     values = values_of(step.planned for step in request.steps if step.state == "Undone")
-    return _TakenBack(frozenset(values), at, _undo_facts(request.metadata.name, name, others))
+    return _PastSetback(frozenset(values), at, _undo_facts(request.metadata.name, name, others))
 
 
 def _reversed_by(
     request: ApprovalRequest, others: Mapping[str, ApprovalRequest]
-) -> _TakenBack | None:
+) -> _PastSetback | None:
     """Return what an undo or a ``rollout undo`` has removed, even if it is still running."""
     name, original = request.metadata.name, request.spec.undoes
     if original is not None and original in others and name in others[original].undone_by:
@@ -310,7 +312,7 @@ def _reversed_by(
     if original:
         facts = _undo_facts(original, name, {name: request})
     values = _replaced_values(step.planned for step in steps)
-    return _TakenBack(frozenset(values), max(times), facts)
+    return _PastSetback(frozenset(values), max(times), facts)
 
 
 def _undo_facts(
@@ -334,42 +336,42 @@ def _comment(text: str | None) -> str | None:
 
 
 def _returning(
-    steps: Sequence[PlanStep], values: frozenset[Value], taken: _TakenBack
+    steps: Sequence[PlanStep], values: frozenset[Value], past: _PastSetback
 ) -> frozenset[Value]:
-    """Return the values that come back: all that were taken back, or nothing but some of them."""
-    if _is_corrected(steps, values, taken):
+    """Return the values that come back: all that were reversed, or nothing but some of them."""
+    if _is_corrected(steps, values, past):
         return frozenset()
-    if taken.values <= values or taken.values >= values:
-        return taken.values & values
+    if past.values <= values or past.values >= values:
+        return past.values & values
     templates: dict[tuple[str, str], set[Value]] = {}
-    for value in sorted(taken.values | values, key=lambda value: value.target):
+    for value in sorted(past.values | values, key=lambda value: value.target):
         if value.keys[:2] in _TEMPLATES:
             templates.setdefault(value.target, set()).add(value)
-    shared = {value for value in taken.values | values if value.target not in templates}
+    shared = {value for value in past.values | values if value.target not in templates}
     revisions = {step.target.key for step in steps if step.operation.restores_revision}
     for target, template in templates.items():
         # A new version of another workload corrects nothing in this one. A revision has only one
         # workload's part of a release.
         compared = template if target in revisions else template | shared
-        before, now = taken.values & compared, values & compared
+        before, now = past.values & compared, values & compared
         is_same = before <= now or (before >= now and target not in revisions)
-        if is_same and template & before & now and (target in revisions or taken.blames(target)):
+        if is_same and template & before & now and (target in revisions or past.blames(target)):
             return before & now
     return frozenset()
 
 
-def _is_corrected(steps: Sequence[PlanStep], values: frozenset[Value], taken: _TakenBack) -> bool:
+def _is_corrected(steps: Sequence[PlanStep], values: frozenset[Value], past: _PastSetback) -> bool:
     """Whether a plan no longer has what a rollback has named as its cause.
 
     That is a Job, which it replaces by another. Or it is a workload, which it leaves alone together
     with all that the workload may read.
     """
-    if taken.failed_job is not None:
+    if past.failed_job is not None:
         jobs = {_content_of(step) for step in steps if step.creates_job}
-        return bool(jobs) and taken.failed_job not in jobs
-    workloads = {value.target for value in taken.values if value.keys[:2] in _TEMPLATES}
-    others = {target for target in workloads if not taken.blames(target)}
-    return others != workloads and all(value.target in others for value in values & taken.values)
+        return bool(jobs) and past.failed_job not in jobs
+    workloads = {value.target for value in past.values if value.keys[:2] in _TEMPLATES}
+    others = {target for target in workloads if not past.blames(target)}
+    return others != workloads and all(value.target in others for value in values & past.values)
 
 
 def _outdated(

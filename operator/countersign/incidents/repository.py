@@ -12,9 +12,9 @@ from pydantic import ValidationError
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import (
     COMPLETED_ON,
-    MEMORY_STATE,
     OBSERVED_GENERATION,
     OLD_VALUES_STATE,
+    SETBACK_STATE,
     UNOBSERVED,
     ApprovalRequestStatus,
 )
@@ -51,7 +51,7 @@ _PLURALS: Mapping[type[Model], str] = {
     Incident: INCIDENT_PLURAL,
     Playbook: PLAYBOOK_PLURAL,
 }
-_REMEMBERED = ("fieldSelector", f"{MEMORY_STATE}=Active")
+_WITH_SETBACKS = ("fieldSelector", f"{SETBACK_STATE}=Active")
 
 
 class IncidentRepository:
@@ -116,13 +116,13 @@ class IncidentRepository:
         selector = ("fieldSelector", f"{OLD_VALUES_STATE}=Kept")
         return await self._list(ApprovalRequest, namespace, selector)
 
-    async def remembered_requests(self, namespace: str | None) -> list[ApprovalRequest]:
+    async def requests_with_setbacks(self, namespace: str | None) -> list[ApprovalRequest]:
         """Return the requests with which new plans are compared, in one namespace or in all."""
-        return await self._list(ApprovalRequest, namespace, _REMEMBERED)
+        return await self._list(ApprovalRequest, namespace, _WITH_SETBACKS)
 
-    async def remembered_for(self, namespace: str, plan: Plan) -> list[ApprovalRequest]:
-        """Return the remembered requests of a namespace that can matter to a plan."""
-        items = await self._items(ApprovalRequest, namespace, _REMEMBERED)
+    async def setbacks_for(self, namespace: str, plan: Plan) -> list[ApprovalRequest]:
+        """Return the requests with setbacks that can matter to a plan."""
+        items = await self._items(ApprovalRequest, namespace, _WITH_SETBACKS)
         return _valid(ApprovalRequest, related(items, plan.steps))
 
     async def unobserved_requests(self, namespace: str | None) -> list[ApprovalRequest]:

@@ -42,8 +42,8 @@ class RequestReader(Protocol):
     async def completed_requests(self, namespace: str, day: date) -> list[ApprovalRequest]:
         """List the requests that became complete on a day, in UTC."""
 
-    async def remembered_for(self, namespace: str, plan: Plan) -> list[ApprovalRequest]:
-        """List the remembered requests with which a plan has to be compared."""
+    async def setbacks_for(self, namespace: str, plan: Plan) -> list[ApprovalRequest]:
+        """List the requests with setbacks with which a plan has to be compared."""
 
     async def request_names(self, namespace: str) -> dict[str, str]:
         """Return the names of all requests, by their UIDs."""

@@ -16,9 +16,9 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import (
     COMPLETED_ON,
     LISTED_COMMAND,
-    MEMORY_STATE,
     OBSERVED_GENERATION,
     OLD_VALUES_STATE,
+    SETBACK_STATE,
     TEMPORARY,
     UNOBSERVED,
 )
@@ -129,7 +129,7 @@ def all_crds() -> list[JsonObject]:
                 f".{COMPLETED_ON}",
                 f".{OLD_VALUES_STATE}",
                 f".{LISTED_COMMAND}",
-                f".{MEMORY_STATE}",
+                f".{SETBACK_STATE}",
                 f".{OBSERVED_GENERATION}",
                 f".{TEMPORARY}",
             ],

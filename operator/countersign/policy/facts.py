@@ -221,7 +221,7 @@ class PastApproval:
     changed: frozenset[TargetRef] = frozenset()
     """The targets that it has changed, or may have. A file leaves most of its objects alone."""
     proposed_at: datetime | None = None
-    is_remembered: bool = False
+    has_setback: bool = False
     """Whether it has ``status.memory``, so that a plan from before it may need a warning."""
 
     def has_changed(self, url: Page, since: datetime) -> bool:
@@ -281,7 +281,7 @@ def past_approval(
         failed=_has_changed_nothing(request),
         changed=_changed_targets(request, known.facts),
         proposed_at=request.metadata.creation_timestamp,
-        is_remembered=request.status.memory is not None,
+        has_setback=request.status.memory is not None,
         waited_for=wait.running if wait else (),
         guarded_urls=_guarded_urls(plan, progress) if is_guarding and progress else (),
     )

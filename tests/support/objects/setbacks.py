@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.status import UndoneStep
-from countersign.evidence.setbacks import memory_of
+from countersign.evidence.setbacks import setback_period_of
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import OPERATIONS
 from countersign.operations.model.plan import SEQUENCE_FORMAT, PlanStep
@@ -94,4 +94,4 @@ def undone(original: ApprovalRequest, by: str, at: float = 0) -> ApprovalRequest
 
 
 def remembered(of: ApprovalRequest) -> ApprovalRequest:
-    return of.with_status(of.status.model_copy(update={"memory": memory_of(of)}))
+    return of.with_status(of.status.model_copy(update={"memory": setback_period_of(of)}))

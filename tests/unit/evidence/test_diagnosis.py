@@ -12,8 +12,8 @@ from structlog.testing import capture_logs
 from countersign.cluster.interface import Api, ObjectPath
 from countersign.cluster.kinds import Resource
 from countersign.errors import ApiError, RejectedError
-from countersign.evidence.pods.diagnosis import causes
-from countersign.evidence.pods.diagnosis.causes import REASONS_LIMIT, diagnose
+from countersign.evidence.judging.diagnosis import causes
+from countersign.evidence.judging.diagnosis.causes import REASONS_LIMIT, diagnose
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import ObjectReference, PlanStep
 from tests.support.fakes.api_server.selectors import fields_match

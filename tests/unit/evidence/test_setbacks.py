@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from countersign.evidence.setbacks import MEMORY, compare, memory_of, related
+from countersign.evidence.setbacks import SETBACK_PERIOD, compare, related, setback_period_of
 from countersign.i18n.language import ENGLISH
 from countersign.operations.model.change import HIDDEN, Change
 from countersign.operations.model.first_format import NEW_OBJECT
@@ -94,7 +94,7 @@ def test_a_number_matches_whether_or_not_the_operation_quotes_it():
 @pytest.mark.parametrize(("days", "is_warned"), [(6, True), (7.9, True), (8, False)])
 def test_the_memory_lasts_eight_days(days, is_warned):
     assert bool(warning([setting(*BAD)], RELEASE, at=days * DAY)) == is_warned
-    assert RELEASE.status.memory.until == after(0) + MEMORY
+    assert RELEASE.status.memory.until == after(0) + SETBACK_PERIOD
 
 
 def test_only_what_a_rollback_has_really_removed_counts():
@@ -102,7 +102,7 @@ def test_only_what_a_rollback_has_really_removed_counts():
     assert warning([setting(image(2))], partly) is None
     assert warning([setting(variable("fast"))], partly).startswith("Brings back env MODE = fast.")
     kept = ran("kept", setting(*BAD), phase="Failed")
-    assert (memory_of(kept), warning([setting(*BAD)], kept)) == (None, None)
+    assert (setback_period_of(kept), warning([setting(*BAD)], kept)) == (None, None)
 
 
 def test_a_rollback_counts_before_its_request_has_ended():

@@ -16,6 +16,8 @@ from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError
 from countersign.evidence.changes.effect import IN_EFFECT, Effect, effect_of
 from countersign.evidence.changes.step_position import StepPosition
+from countersign.evidence.judging.diagnosis.causes import diagnose
+from countersign.evidence.judging.diagnosis.next_step import continuation, deleting_pods
 from countersign.evidence.judging.indirect_effects import IndirectEffects
 from countersign.evidence.judging.reader import Evidence
 from countersign.evidence.judging.verdicts import progress_of, with_advice
@@ -24,8 +26,6 @@ from countersign.evidence.pods.blocking_pods import deletion_of_blocking_pods
 from countersign.evidence.pods.changed_workloads import is_released, selects_nodes
 from countersign.evidence.pods.comparison import Period, needed_pods
 from countersign.evidence.pods.completion import completion_of, interruption_of, updated_pods
-from countersign.evidence.pods.diagnosis.causes import diagnose
-from countersign.evidence.pods.diagnosis.next_step import continuation, deleting_pods
 from countersign.evidence.pods.pod_state import CRASH_LOOP_RESTARTS, crashes
 from countersign.operations.bases.pod_test import PodTest
 from countersign.operations.impact.affected_workloads import unchanged_workloads, workload_of

@@ -19,7 +19,7 @@ from countersign.cluster.interface import JsonObject
 from countersign.evidence.changes import leftovers
 from countersign.evidence.changes.change_state import change_state_of, paused_again, step_state_of
 from countersign.evidence.results.readings import Readings, readings_of
-from countersign.evidence.setbacks import memory_of
+from countersign.evidence.setbacks import setback_period_of
 from countersign.operations.impact.stops import only_stops_workloads
 from countersign.schema.caching import once_per_model
 
@@ -104,7 +104,7 @@ def status_patch(
 ) -> JsonObject:
     """Return the merge patch that writes a request's next status, and what follows from it.
 
-    That is its outcome, its memory, and the conditions of its readiness.
+    That is its outcome, the period of its setback, and the conditions of its readiness.
     """
     before, written = request.status, request.with_status(status)
     outcome, conditions = outcome_of(written, now), status.conditions
@@ -122,7 +122,7 @@ def status_patch(
     # A plain plan ends without a precondition, so the stored status can be newer than ``request``.
     # The nulls remove what such a write has added.
     patch["outcome"] = outcome.model_dump(mode="json", by_alias=True)
-    if (memory := memory_of(written)) is not None:
+    if (memory := setback_period_of(written)) is not None:
         patch["memory"] = memory.to_json()
     if not status.overwritten_steps:
         patch["overwrittenSteps"] = None

@@ -10,7 +10,13 @@ import structlog
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Cluster
 from countersign.errors import ApiError, RejectedError, is_transient
-from countersign.evidence.setbacks import MEMORY, compare, lasting_changes, shortened, values_of
+from countersign.evidence.setbacks import (
+    SETBACK_PERIOD,
+    compare,
+    lasting_changes,
+    shortened,
+    values_of,
+)
 from countersign.lifecycle.planning.warning_order import with_notices
 from countersign.lifecycle.ports import RequestReader
 from countersign.operations.model.plan import VALUE_LIMIT, Plan, PlanStep
@@ -75,14 +81,14 @@ class OtherRequests:
         """
         planned_at = plan.planned_at.replace(microsecond=0)
         has_news = any(
-            other.is_remembered and (other.running or other.last_active >= planned_at)
+            other.has_setback and (other.running or other.last_active >= planned_at)
             for other in _on_same_objects(request, plan, past)
         )
         is_beyond_cache = now - planned_at > FLAPPING_WITHIN
         if not ((has_news or is_beyond_cache) and values_of(plan.steps)):
             return None
         try:
-            others = await self._requests.remembered_for(request.metadata.namespace, plan)
+            others = await self._requests.setbacks_for(request.metadata.namespace, plan)
         except ApiError as error:
             if is_transient(error):
                 raise
@@ -95,11 +101,11 @@ class OtherRequests:
     async def _list(
         self, request: ApprovalRequest, plan: Plan, past: Collection[PastApproval], now: datetime
     ) -> list[ApprovalRequest]:
-        """List the remembered requests, and if one can have overtaken this, all that ran since."""
+        """List the requests with setbacks, and all later ones if one can have overtaken this."""
         namespace, proposed_at = request.metadata.namespace, request.metadata.creation_timestamp
         others = []
         if values_of(plan.steps):
-            others += await self._requests.remembered_for(namespace, plan)
+            others += await self._requests.setbacks_for(namespace, plan)
         is_late = plan.revision > 1 or any(
             other.proposed_at is not None and other.proposed_at > proposed_at
             for other in _on_same_objects(request, plan, past)
@@ -107,7 +113,7 @@ class OtherRequests:
         if is_late and any(any(lasting_changes(step)) for step in plan.steps):
             # In this order, no request is missed that becomes complete in the meantime.
             others += await self._requests.incomplete_requests(namespace)
-            first = max(proposed_at, now - MEMORY).date()
+            first = max(proposed_at, now - SETBACK_PERIOD).date()
             for days in range((now.date() - first).days + 1):
                 day = first + timedelta(days)
                 others += await self._requests.completed_requests(namespace, day)

@@ -1,4 +1,4 @@
-"""Ends what a request leaves for some days: the saved values of ConfigMaps, and its memory.
+"""Ends what a request leaves for some days: the saved values of ConfigMaps, and its setback.
 
 This is not a follow-up task, because a pending task would leave the request incomplete for days.
 """
@@ -61,7 +61,7 @@ class Expiry:
         repository = self._backends.repository
         jobs = (
             (repository.keeping_old_values, self.expire),
-            (repository.remembered_requests, self._forget),
+            (repository.requests_with_setbacks, self._forget),
         )
         for namespace, (select, end) in product(self._namespaces, jobs):
             try:
@@ -71,7 +71,7 @@ class Expiry:
                 log.warning("failed to look for what has expired", error=str(error))
 
     async def _forget(self, request: ApprovalRequest) -> None:
-        """Take a request out of the list that each plan makes, once its memory has expired."""
+        """Take a request out of the list that each plan makes, once its setback has expired."""
         memory = request.status.memory
         if memory is not None and self._backends.clock.now() >= memory.until:
             expired = memory.model_copy(update={"state": "Expired"})

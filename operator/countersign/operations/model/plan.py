@@ -497,12 +497,12 @@ class Plan(Model):
     )
     setback: Setback | None = Field(
         default=None,
-        description="Set if the plan brings back what was taken back, or is outdated. autoApprove "
+        description="Set if the plan brings back what was reversed, or is outdated. autoApprove "
         "then does not apply. Not part of the digest.",
     )
     tries_again: bool | None = Field(
         default=None,
-        description="True if the plan sets any value that was taken back. Its success ends the "
+        description="True if the plan sets any value that was reversed. Its success ends the "
         "warnings about those values. Not part of the digest.",
     )
     warnings: tuple[str, ...] = Field(

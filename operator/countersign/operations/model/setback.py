@@ -23,14 +23,14 @@ class SetbackReason(StrEnum):
 
 
 class OtherRevision(Model):
-    """The latest earlier revision that is not known to have been taken back."""
+    """The latest earlier revision that is not known to have been reversed."""
 
     number: int = Field(description="Its number, for --to-revision.", ge=1)
     image: Change | None = Field(default=None, description="How it would change an image.")
 
 
 class Setback(Model):
-    """A plan brings back what was taken back, or overwrites a request that was proposed later."""
+    """A plan brings back what was reversed, or overwrites a request that was proposed later."""
 
     reason: str = Field(
         description="RolledBack, Undone or Returned (by a rollout undo) if the plan brings values "
@@ -42,7 +42,7 @@ class Setback(Model):
         "the rollout undo, or that was proposed later.",
         max_length=253,
     )
-    at: Time = Field(description="When the values were taken back, or the later request set them.")
+    at: Time = Field(description="When the values were reversed, or the later request set them.")
     target: str = Field(description="For example, Deployment shop/web.", max_length=400)
     change: Change = Field(
         description="One of the plan's changes that bring values back, or one of the later "

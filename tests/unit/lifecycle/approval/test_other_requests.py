@@ -145,7 +145,7 @@ async def test_an_expired_memory_leaves_the_list(days, state):
     await Expiry(harness.backends, writer).sweep()
     stored = await harness.incident_repository.request("shop", old.metadata.name)
     assert stored.status.memory.state == state
-    listed = await harness.incident_repository.remembered_requests("shop")
+    listed = await harness.incident_repository.requests_with_setbacks("shop")
     assert bool(listed) == (state == "Active")
 
 

@@ -18,7 +18,7 @@ from countersign.errors import (
     StaleError,
     is_transient,
 )
-from countersign.evidence.pods.diagnosis.next_step import continuation
+from countersign.evidence.judging.diagnosis.next_step import continuation
 from countersign.lifecycle.api_errors import explanation
 from countersign.lifecycle.execution import messages
 from countersign.lifecycle.execution.observation.other_writers import read_if_replaced

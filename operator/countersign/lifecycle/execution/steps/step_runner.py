@@ -24,15 +24,15 @@ from countersign.errors import (
 )
 from countersign.evidence.changes.effect import Effect
 from countersign.evidence.changes.step_position import StepPosition, position_of
-from countersign.evidence.judging.reader import Evidence
-from countersign.evidence.judging.verification import Verifier
-from countersign.evidence.pods.baseline import without_starting_pods
-from countersign.evidence.pods.changed_workloads import has_outgrown, with_arrivals
-from countersign.evidence.pods.diagnosis.failed_job import (
+from countersign.evidence.judging.diagnosis.failed_job import (
     has_succeeded,
     may_be_running,
     with_failed_job,
 )
+from countersign.evidence.judging.reader import Evidence
+from countersign.evidence.judging.verification import Verifier
+from countersign.evidence.pods.baseline import without_starting_pods
+from countersign.evidence.pods.changed_workloads import has_outgrown, with_arrivals
 from countersign.lifecycle.execution import messages
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import Execution

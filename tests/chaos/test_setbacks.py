@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
 
-from countersign.api.approval_request_status import MEMORY_STATE
+from countersign.api.approval_request_status import SETBACK_STATE
 from tests.support.cluster.audit_trail import now
 from tests.support.cluster.team import Team
 
@@ -31,11 +31,11 @@ def test_the_warning_survives_a_restart_and_ten_other_requests(cluster, start_op
     start_operator("second", env={"COUNTERSIGN_SWEEP_SECONDS": "3600"})
     team.propose("scale", action="kubectl scale deployment/web --replicas=2")
     team.planned("scale")
-    assert not [asked for asked in audit.by_operator(since=moment) if MEMORY_STATE in asked.uri]
+    assert not [asked for asked in audit.by_operator(since=moment) if SETBACK_STATE in asked.uri]
 
     moment = now()
     team.propose("sunday", action=RELEASE)
     assert team.planned("sunday")["plan"]["setback"]["request"] == "night"
     asked = audit.for_requests_in(team.namespace, since=moment)
     [listed] = [a for a in asked if (a.verb, a.resource) == ("list", "approvalrequests")]
-    assert MEMORY_STATE in listed.uri
+    assert SETBACK_STATE in listed.uri
