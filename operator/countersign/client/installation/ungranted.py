@@ -25,20 +25,20 @@ _OF_CONTROLLERS = frozenset(
 
 
 async def ungranted_kinds(client: Client, namespace: str) -> tuple[str, ...] | None:
-    """Return names for ``--allow-kind``; None if the user cannot read the roles.
+    """Return names for ``--allow-kind``; None if the roles or the kinds cannot be read.
 
     Kinds that the user cannot list are left out, and so are those that should not be granted.
-    Raises ``ApiError``.
     """
     reader = PermittedReader(client)
     grants = Grants(reader)
-    await grants.read_ahead([namespace])
+    try:
+        _, others = await gather(grants.read_ahead([namespace]), served(client.connection))
+    except ApiError:  # This is only advice, so it must not fail a setup that has been applied.
+        return None
     if reader.unseen:
         return None
     core = (resource for resource in BUILT_IN if not resource.group)
-    preferred = {
-        each.full_name: each for each in reversed((*core, *await served(client.connection)))
-    }
+    preferred = {each.full_name: each for each in reversed((*core, *others))}
     lacking = [
         resource
         for resource in preferred.values()
