@@ -137,7 +137,7 @@ async def test_every_page_shows_the_namespaces_that_the_user_can_read(teams: Tea
             assert f"the namespaces that you can read: {teams.names}." in page
             assert teams.other.namespace not in page
         assert "Approve" in await request(user, f"{teams.shop.namespace}/fix")
-        assert "You may not read ApprovalPolicies." in await rules(user)
+        assert "You cannot read policies" in await rules(user)
         assert len((await spreadsheet(user, Filter(outcome="denied"))).text.splitlines()) == 1
 
 
