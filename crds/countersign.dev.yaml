@@ -8204,19 +8204,24 @@ spec:
                                   type: string
                                   description: A built-in kind, such as Ingress, or a custom kind with
                                     its API group, such as VirtualService.networking.istio.io.
-                                  pattern: ^[A-Z][A-Za-z0-9]*(\.[a-z0-9.-]+)?$
                                   maxLength: 317
+                                  x-kubernetes-validations:
+                                  - message: Write the kind as in a manifest, such as Ingress or ScaledObject.keda.sh.
+                                    rule: self.matches(r'^[A-Z][A-Za-z0-9]*(\.[a-z0-9.-]+)?$')
                                 fields:
                                   type: array
-                                  description: Paths of single fields, as plans show them. [*] stands
-                                    for any entry of a list, as in spec.http[*].route[*].weight, and cannot
-                                    be the last key.
+                                  description: Whole paths of single fields, from spec or metadata on.
+                                    [*] stands for any entry of a list, as in spec.http[*].route[*].weight,
+                                    and cannot be the last key.
                                   minItems: 1
                                   maxItems: 16
                                   items:
                                     type: string
-                                    pattern: ^[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+|\[[^\]]+\])*(\.[A-Za-z0-9_-]+|\[[^\]*]+\])$
                                     maxLength: 256
+                                    x-kubernetes-validations:
+                                    - message: Write the whole path of one field, such as spec.rules[*].weight.
+                                        It cannot end in [*].
+                                      rule: self.matches(r'^[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+|\[[^\]]+\])*(\.[A-Za-z0-9_-]+|\[[^\]*]+\])$')
                               required:
                               - kind
                               - fields

@@ -175,3 +175,18 @@ def test_status_and_setup_name_the_kinds_that_no_request_can_change(shop):
     later.kubectl("create", "-f-", input=json.dumps(named("ScaledObject")))
     assert "in namespace later: scaledobjects.keda.sh. " in run(later, "setup", "--allow=objects")
     assert "No request can" not in run(later, "setup", "--allow-kind=scaledobjects.keda.sh")
+
+
+def test_policy_test_lists_what_an_entry_would_have_covered(shop, tmp_path):
+    propose(shop, "alone", "kubectl scale deployment/web --replicas=4")
+    olga(shop, "approve", "alone", "--break-glass", "-m", "It is slow.", "-y")
+    shop.ended("alone")
+    propose(shop, "note", "kubectl annotate service web note=slow")
+    olga(shop, "cancel", "note")
+    shop.ended("note")
+    [policy] = Caller(shop.cluster).every("ApprovalPolicy", "")
+    entry = {"kind": "Service", "fields": ["metadata.annotations.note"]}
+    policy["spec"]["require"]["breakGlass"]["ownRequests"]["also"] = [entry]
+    (file := tmp_path / "policy.json").write_text(json.dumps(policy), "utf-8")
+    said = People(shop).run("admin", "policy", "test", str(file))
+    assert "shop/note" in said.out.partition("could approve alone:")[2], said

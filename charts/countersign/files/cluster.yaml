@@ -475,14 +475,18 @@ spec:
                                 change with their own approval.
                               properties:
                                 fields:
-                                  description: Paths of single fields, as plans show
-                                    them. [*] stands for any entry of a list, as in
-                                    spec.http[*].route[*].weight, and cannot be the
-                                    last key.
+                                  description: Whole paths of single fields, from
+                                    spec or metadata on. [*] stands for any entry
+                                    of a list, as in spec.http[*].route[*].weight,
+                                    and cannot be the last key.
                                   items:
                                     maxLength: 256
-                                    pattern: ^[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+|\[[^\]]+\])*(\.[A-Za-z0-9_-]+|\[[^\]*]+\])$
                                     type: string
+                                    x-kubernetes-validations:
+                                    - message: Write the whole path of one field,
+                                        such as spec.rules[*].weight. It cannot end
+                                        in [*].
+                                      rule: self.matches(r'^[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+|\[[^\]]+\])*(\.[A-Za-z0-9_-]+|\[[^\]*]+\])$')
                                   maxItems: 16
                                   minItems: 1
                                   type: array
@@ -490,8 +494,11 @@ spec:
                                   description: A built-in kind, such as Ingress, or
                                     a custom kind with its API group, such as VirtualService.networking.istio.io.
                                   maxLength: 317
-                                  pattern: ^[A-Z][A-Za-z0-9]*(\.[a-z0-9.-]+)?$
                                   type: string
+                                  x-kubernetes-validations:
+                                  - message: Write the kind as in a manifest, such
+                                      as Ingress or ScaledObject.keda.sh.
+                                    rule: self.matches(r'^[A-Z][A-Za-z0-9]*(\.[a-z0-9.-]+)?$')
                               required:
                               - kind
                               - fields

@@ -78,7 +78,8 @@ def _postponement_by_timeout(plan: Plan, safeguards: Safeguards, verify: Verify)
     """Return how much longer than by default a stuck step can keep URLs from being requested."""
     if not safeguards.url_checks or _is_watched_throughout(plan, safeguards):
         return timedelta()
-    return max(timedelta(), max(map(verify.timeout_of, plan.steps)) - DEFAULT_TIMEOUT)
+    longest = max(map(verify.timeout_of, plan.steps), default=DEFAULT_TIMEOUT)  # A replay has none.
+    return max(timedelta(), longest - DEFAULT_TIMEOUT)
 
 
 def _is_watched_throughout(plan: Plan, safeguards: Safeguards) -> bool:

@@ -128,8 +128,11 @@ def _approvers(require: PolicyRequire, language: Language) -> Iterator[_Rule]:
         yield [allowed.of(names=language.listed(require.chat_operations))]
     elif require.chat_operations is not None:
         yield [Phrase("No operation that can run code can be approved in chat.")]
-    if require.break_glass is not None:
-        yield _emergency(require.break_glass, language)
+    if (rules := require.break_glass) is not None:
+        yield _emergency(rules, language)
+        further = Phrase("Own requests can also change these fields of the kind {kind}: {names}.")
+        for entry in rules.own_requests.also if rules.own_requests else ():
+            yield [further.of(kind=entry.kind, names=language.listed(entry.fields))]
 
 
 def _emergency(rules: BreakGlassConditions, language: Language) -> _Rule:
@@ -137,14 +140,9 @@ def _emergency(rules: BreakGlassConditions, language: Language) -> _Rule:
         "In an emergency, a member of {groups} with the break-glass role can approve alone."
     )
     own = Phrase("That includes their own requests, up to {risk}.")
-    further = Phrase("Those can also change these fields of the kind {kind}: {names}.")
     return [
         alone.of(groups=language.listed(rules.groups)),
         own.of(risk=_RISKS[rules.own_requests.risk_at_most]) if rules.own_requests else None,
-        *(
-            further.of(kind=entry.kind, names=language.listed(entry.fields))
-            for entry in (rules.own_requests.also if rules.own_requests else ())
-        ),
         _timed(Phrase("Another approver has to review it within {time}."), rules.review_within),
     ]
 

@@ -125,6 +125,8 @@ EXAMPLES: dict[str, tuple[list[Any], list[Any]]] = {
         ["http://web.shop.svc:8080/cart", "HTTPS://[::1]/?q=購物"],
         ["http://a:b@web", "http://web/$(name)", "http://web:65536", "http://web\n"],
     ),
+    "kind": (["Ingress", "ScaledObject.keda.sh"], ["service", "Ingress "]),
+    "fields": (["spec.http[*].weight", "metadata.labels[a.io/b]"], ["spec", "spec.http[*]"]),
     "expectStatus": ([200], [429]),
     "breakGlass": ([{}, OWN | {"reviewWithin": "1h"}], [OWN]),
     **dict.fromkeys(

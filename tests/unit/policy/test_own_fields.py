@@ -171,3 +171,8 @@ async def test_every_policy_needs_the_entry():
 def test_an_entry_without_an_effect_is_warned_of(kind, warning):
     [text] = likely_mistakes(allowing({"kind": kind, "fields": ["spec.a"]}, OF_INGRESS, OF_ROUTE))
     assert warning in text
+
+
+def test_a_field_without_its_start_is_warned_of():
+    [text] = likely_mistakes(allowing({"kind": "Service", "fields": ["selector.app"]}))
+    assert text.endswith("Did you mean spec.selector.app?")

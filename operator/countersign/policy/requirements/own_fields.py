@@ -10,7 +10,7 @@ from pydantic import Field
 from countersign.cluster.kinds import built_in
 from countersign.operations.model.change import Change, is_path, keys_of
 from countersign.operations.model.target import ObjectReference
-from countersign.schema.models import LeanModel
+from countersign.schema.models import LeanModel, rule, schema
 
 MAX_ENTRIES = 16
 MAX_FIELD_LENGTH = 256
@@ -18,6 +18,14 @@ _ANY_ENTRY = "*"
 _KEY = r"\.[A-Za-z0-9_-]+"
 FIELD = rf"^[A-Za-z0-9_-]+({_KEY}|\[[^\]]+\])*({_KEY}|\[[^\]*]+\])$"
 """A wildcard at the end would cover all annotations, of which some run code in a controller."""
+_IS_KIND = rule(
+    r"self.matches(r'^[A-Z][A-Za-z0-9]*(\.[a-z0-9.-]+)?$')",
+    "Write the kind as in a manifest, such as Ingress or ScaledObject.keda.sh.",
+)
+_IS_FIELD = rule(
+    f"self.matches(r'{FIELD}')",
+    "Write the whole path of one field, such as spec.rules[*].weight. It cannot end in [*].",
+)
 _POSITION = re.compile(r"\[[0-9]+\](?=.)")
 
 
@@ -27,16 +35,17 @@ class OwnFields(LeanModel):
     kind: str = Field(
         description="A built-in kind, such as Ingress, or a custom kind with its API group, such "
         "as VirtualService.networking.istio.io.",
-        pattern=r"^[A-Z][A-Za-z0-9]*(\.[a-z0-9.-]+)?$",
         max_length=317,
+        json_schema_extra=schema(validations=[_IS_KIND]),
     )
     fields: tuple[str, ...] = Field(
-        description="Paths of single fields, as plans show them. [*] stands for any entry of a "
-        "list, as in spec.http[*].route[*].weight, and cannot be the last key.",
+        description="Whole paths of single fields, from spec or metadata on. [*] stands for any "
+        "entry of a list, as in spec.http[*].route[*].weight, and cannot be the last key.",
         min_length=1,
         max_length=MAX_ENTRIES,
         json_schema_extra={
-            "items": {"type": "string", "pattern": FIELD, "maxLength": MAX_FIELD_LENGTH}
+            "items": {"type": "string", "maxLength": MAX_FIELD_LENGTH}
+            | schema(validations=[_IS_FIELD])
         },
     )
 
