@@ -6,6 +6,7 @@ import json
 import re
 
 from pydantic import Field
+from pydantic.config import JsonDict
 
 from countersign.cluster.kinds import built_in
 from countersign.operations.model.change import Change, is_path, keys_of
@@ -13,7 +14,6 @@ from countersign.operations.model.target import ObjectReference
 from countersign.schema.models import LeanModel, rule, schema
 
 MAX_ENTRIES = 16
-MAX_FIELD_LENGTH = 256
 _ANY_ENTRY = "*"
 _KEY = r"\.[A-Za-z0-9_-]+"
 FIELD = rf"^[A-Za-z0-9_-]+({_KEY}|\[[^\]]+\])*({_KEY}|\[[^\]*]+\])$"
@@ -26,6 +26,7 @@ _IS_FIELD = rule(
     f"self.matches(r'{FIELD}')",
     "Write the whole path of one field, such as spec.rules[*].weight. It cannot end in [*].",
 )
+_FIELD_SCHEMA: JsonDict = {"type": "string", "maxLength": 256, **schema(validations=[_IS_FIELD])}
 _POSITION = re.compile(r"\[[0-9]+\](?=.)")
 
 
@@ -43,10 +44,7 @@ class OwnFields(LeanModel):
         "entry of a list, as in spec.http[*].route[*].weight, and cannot be the last key.",
         min_length=1,
         max_length=MAX_ENTRIES,
-        json_schema_extra={
-            "items": {"type": "string", "maxLength": MAX_FIELD_LENGTH}
-            | schema(validations=[_IS_FIELD])
-        },
+        json_schema_extra={"items": _FIELD_SCHEMA},
     )
 
     @classmethod
