@@ -173,7 +173,8 @@ def test_an_autoscaler_may_take_the_replicas_that_the_files_leave_to_it(default_
     scaler["spec"]["scaleTargetRef"]["name"] = "web"
     team.create(scaler)
     del web["spec"]["replicas"]
-    said = run_pipeline(team, tmp_path, web)
+    # An observation of a second could end while the autoscaler's new pod is starting.
+    said = run_pipeline(team, tmp_path, web, extra=["--observe-for=10s"])
     assert (said.status, team.get("Deployment", "web")["spec"]["replicas"]) == (0, 2), said
 
 

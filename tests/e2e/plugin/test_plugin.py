@@ -450,7 +450,8 @@ def test_the_commands_cost_few_requests(people: People, audit: AuditTrail) -> No
         ("dave", "list", "--to-sign"): 2,  # No request is left that needs an access review.
         ("dave", "withdraw", "r"): 3,
         ("dave", "list", "--to-sign", "-o", "name"): 4,  # Also whether it can still run.
-        ("dave", "history"): 4,  # The requests, the archive's report, and new and old knowledge.
+        # The number of requests, the requests, the archive's report, and new and old knowledge.
+        ("dave", "history"): 5,
         # Whether another user proposes the same or it was denied today, the request, and a watch
         # until it is planned.
         ("bob", "propose", RESTART, "--name", "s"): 4,
@@ -481,8 +482,13 @@ def test_of_many_requests_the_api_server_sends_those_that_are_wanted(
         since = now()
         said = people.run("dave", *command, "-o", "json")
         assert [each["metadata"]["name"] for each in said.json["items"]] == [name]
-        listed = once_logged(1, partial(audit.by_user, "dave", since=since))
-        [asked] = [each for each in listed if each.verb == "list" and "/configmaps" not in each.uri]
+
+        def lists(since=since):
+            """Leave out the list of one request, with which `history` counts them."""
+            found = (each for each in audit.by_user("dave", since=since) if each.verb == "list")
+            return [each for each in found if not re.search(r"/configmaps|limit=1\b", each.uri)]
+
+        [asked] = once_logged(1, lists)
         # A finished request can still need a review, until it is complete.
         field = "completedOn" if "--to-sign" in command else "phase"
         assert f"fieldSelector=status.{field}" in asked.uri

@@ -5,9 +5,10 @@ from __future__ import annotations
 import json
 import re
 import subprocess
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
+from typing import Any
 
 from tests.support.cluster.plugin import People, Said
 from tests.support.cluster.team import JsonObject, Team
@@ -24,10 +25,10 @@ def guide_command(expires: str = "1h") -> list[str]:
 
 
 def run_pipeline(
-    team: Team, folder: Path, *objects: JsonObject, approves: bool = True, expires: str = "1h"
+    team: Team, folder: Path, *objects: JsonObject, approves: bool = True, **options: Any
 ) -> Said:
     """Release the objects as the user `agent`. Approvers approve what the run proposes."""
-    with started_pipeline(team, folder, *objects, expires=expires) as run:
+    with started_pipeline(team, folder, *objects, **options) as run:
         if approves:
             answer_until_end(team, run, team.approve)
         return ended(run)
@@ -50,7 +51,7 @@ def answer_until_end(
 
 @contextmanager
 def started_pipeline(
-    team: Team, folder: Path, *objects: JsonObject, expires: str = "1h"
+    team: Team, folder: Path, *objects: JsonObject, expires: str = "1h", extra: Sequence[str] = ()
 ) -> Iterator[subprocess.Popen[str]]:
     """Add the objects to the release's files, and run the command until the block ends."""
     (folder / "release").mkdir(exist_ok=True)
@@ -61,7 +62,7 @@ def started_pipeline(
     kubeconfig["contexts"][0]["context"]["namespace"] = team.namespace
     (folder / "kubeconfig").write_text(json.dumps(kubeconfig))
     with subprocess.Popen(
-        guide_command(expires),
+        [*guide_command(expires), *extra],
         cwd=folder,
         env=People(team, folder / "kubeconfig").env,
         text=True,
