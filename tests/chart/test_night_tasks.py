@@ -174,7 +174,9 @@ def test_status_and_setup_name_the_kinds_that_no_request_can_change(shop):
     shop.cluster.kubectl("create", "namespace", "later")
     later.kubectl("create", "-f-", input=json.dumps(named("ScaledObject")))
     assert "in namespace later: scaledobjects.keda.sh. " in run(later, "setup", "--allow=objects")
-    assert "No request can" not in run(later, "setup", "--allow-kind=scaledobjects.keda.sh")
+    assert "cannot change these kinds" not in run(
+        later, "setup", "--allow-kind=scaledobjects.keda.sh"
+    )
 
 
 def test_policy_test_lists_what_an_entry_would_have_covered(shop, tmp_path):

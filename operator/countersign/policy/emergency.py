@@ -22,7 +22,6 @@ from countersign.policy.freshness import REVOKED
 from countersign.policy.own_changes import missing_entries, why_not_covered
 from countersign.policy.requirements.break_glass import BreakGlassConditions
 from countersign.policy.requirements.exemptions import against_copies
-from countersign.policy.requirements.own_fields import OwnFields
 from countersign.policy.safeguard_gaps import gap_in_rollback
 from countersign.text.untrusted import clip
 
@@ -159,15 +158,14 @@ class Emergency:
     def _against_steps(self, *, with_advice: bool = False) -> Iterator[str]:
         """Each policy has to cover each step with its own entries."""
         for policy in self.policies:
-            rules = policy.require.break_glass
-            also = rules.own_requests.also if rules and rules.own_requests else ()
             for number, step in enumerate(self.plan.steps, start=1):
-                if why := why_not_covered(step, also):
+                if why := why_not_covered(step, policy.require.own_fields):
                     text = f"step {number} needs an approver, because {why}"
-                    yield self._with_advice(text, policy, also) if with_advice else text
+                    yield self._with_advice(text, policy) if with_advice else text
 
-    def _with_advice(self, text: str, policy: ParsedPolicy, also: Sequence[OwnFields]) -> str:
-        entries = ", ".join(entry.as_yaml for entry in missing_entries(self.plan.steps, also))
+    def _with_advice(self, text: str, policy: ParsedPolicy) -> str:
+        missing = missing_entries(self.plan.steps, policy.require.own_fields)
+        entries = ", ".join(entry.as_yaml for entry in missing)
         advised = (
             f"{text}. To allow that, an administrator can add {entries} to ownRequests.also in "
             f"policy {policy.name}"

@@ -48,11 +48,10 @@ def _programs_with_spaces(policy: ParsedPolicy) -> Iterator[str]:
 
 
 def _useless_entries(policy: ParsedPolicy) -> Iterator[str]:
-    rules = policy.require.break_glass
-    for entry in rules.own_requests.also if rules and rules.own_requests else ():
+    for entry in policy.require.own_fields:
         for field in entry.fields:
             if not field.startswith(("spec.", "metadata.")):  # Summaries leave that out.
-                yield f"ownRequests.also: {field} lacks its start. Did you mean spec.{field}?"
+                yield f"ownRequests.also: {field} may lack its start. Did you mean spec.{field}?"
         if not can_have_entry(entry.kind):
             yield f"ownRequests.also: no entry covers {entry.kind}, so this one has no effect."
         elif "." not in entry.kind and built_in(entry.kind, None) is None:

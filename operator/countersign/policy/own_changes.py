@@ -20,7 +20,7 @@ from countersign.operations.model.risk import Risk
 from countersign.operations.model.template_version import TEMPLATE_GENERATION
 from countersign.operations.objects.differences import EMPTIED, LAST_APPLIED
 from countersign.operations.objects.revisions import AUTOPILOT_RECORDS
-from countersign.policy.requirements.own_fields import OwnFields, kind_of
+from countersign.policy.requirements.own_fields import MAX_ENTRIES, OwnFields, kind_of
 from countersign.text.untrusted import clip
 
 _WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
@@ -150,12 +150,19 @@ def missing_entries(steps: Sequence[PlanStep], also: Sequence[OwnFields]) -> lis
         unnamed = [c for c in changes if not any(own.includes(step.target, c) for own in also)]
         if unnamed and why_not_covered(step, also):
             missing.append(OwnFields.naming(step.target, unnamed))
+    # A patch can have thousands of fields, and each would be compared with all the others.
+    if sum(len(entry.fields) for entry in missing) > MAX_ENTRIES:
+        return []
     is_enough = not any(why_not_covered(step, (*also, *missing)) for step in steps)
     return list({entry.as_yaml: entry for entry in missing}.values()) if is_enough else []
 
 
 def can_have_entry(kind: str) -> bool:
-    """An annotation of a service account can grant a role in a cloud."""
+    """Whether a policy can add fields of a kind.
+
+    It cannot for Secrets and their sources, or for a service account, whose annotation can grant a
+    role in a cloud.
+    """
     name = kind.partition(".")[0]
     return "Secret" not in name and name != "ServiceAccount"
 

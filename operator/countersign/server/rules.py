@@ -77,13 +77,13 @@ async def rules(user: User, chosen: str | None = None) -> str:
         namespaces=menu.namespaces or sorted(labels.known),
         is_missing=labels.complete and namespace not in labels.known,
         is_readable=policies is not None,
-        rules=[_rule(policy, applies[policy.name]) for policy in policies or ()],
+        rules=[_rule(policy, applies=applies[policy.name]) for policy in policies or ()],
         freezes=[found for policy in applying for found in _freezes(policy, now)],
         protected=protected,
     )
 
 
-def _rule(policy: ParsedPolicy, applies: bool | None) -> Rule:  # noqa: FBT001 - it has three values
+def _rule(policy: ParsedPolicy, *, applies: bool | None) -> Rule:
     sentences, stops = rules_of(policy, words.current()), bool(policy.require.suspend)
     return Rule(policy.name, _about(policy), sentences, policy.problem, stops, applies)
 

@@ -131,7 +131,7 @@ def _approvers(require: PolicyRequire, language: Language) -> Iterator[_Rule]:
     if (rules := require.break_glass) is not None:
         yield _emergency(rules, language)
         further = Phrase("Own requests can also change these fields of the kind {kind}: {names}.")
-        for entry in rules.own_requests.also if rules.own_requests else ():
+        for entry in require.own_fields:
             yield [further.of(kind=entry.kind, names=language.listed(entry.fields))]
 
 

@@ -51,7 +51,7 @@ def test_a_healthy_installation_is_reported_in_a_few_lines(people: People) -> No
     assert (said.status, said.err) == (Exit.DONE, "")
     facts, _, advice = said.out.partition("\n\n")
     well, versions, approvers, accounts, requests, size, archive, knowledge = facts.splitlines()
-    assert not advice or advice.startswith("No request can change these kinds")
+    assert advice.startswith("Requests that run as countersign-executor cannot change these kinds")
     assert " MiB of requests in the cluster at " in size
     assert requests.endswith(f" stored in namespace {people.team.namespace}")
     assert archive.split() == ["Archive", "not", "scheduled"]

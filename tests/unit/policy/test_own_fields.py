@@ -11,6 +11,7 @@ import yaml
 from countersign.cluster.kinds import Resource
 from countersign.i18n.language import Language, Locale
 from countersign.policy.mistakes import likely_mistakes
+from countersign.policy.requirements import own_fields
 from tests.support.for_each import for_each
 from tests.support.harnesses.break_glass import RULES, objection, team
 from tests.support.harnesses.operation import pod
@@ -176,3 +177,11 @@ def test_an_entry_without_an_effect_is_warned_of(kind, warning):
 def test_a_field_without_its_start_is_warned_of():
     [text] = likely_mistakes(allowing({"kind": "Service", "fields": ["selector.app"]}))
     assert text.endswith("Did you mean spec.selector.app?")
+
+
+async def test_the_advice_for_a_patch_with_many_fields_does_not_compare_each_with_each(monkeypatch):
+    comparisons, names = [], own_fields._names
+    monkeypatch.setattr(own_fields, "_names", lambda *pair: comparisons.append(1) or names(*pair))
+    action = patch("route/web", **{f"key{number}": 1 for number in range(300)})
+    assert "can add" not in await why_not(action, allowing(OF_ROUTE))
+    assert len(comparisons) < 20 * 300

@@ -128,10 +128,17 @@ async def test_a_signature_is_for_the_plan_that_was_shown(
     ]
 
 
+async def test_a_form_that_has_said_that_it_may_start_the_request_stays_valid() -> None:
+    api = api_with()
+    status, _ = await press(api, "approve", shown=f"{UID} {DIGEST} unknown")
+    assert (status, api.calls[-1].method) == (303, "PATCH")
+
+
 @for_each(
     ("form", "problem"),
     [
         ({"shown": f"{UID} {OTHER} immediately"}, "the plan has changed since it was shown"),
+        ({"shown": f"{UID} {OTHER} unknown"}, "the plan has changed since it was shown"),
         ({"shown": f"another {DIGEST} immediately"}, "because the request was deleted and created"),
         ({"shown": f"{UID} {DIGEST} after approval"}, "the request has changed."),
     ],

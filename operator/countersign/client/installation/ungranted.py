@@ -50,9 +50,9 @@ async def ungranted_kinds(client: Client, namespace: str) -> tuple[str, ...] | N
 
 def ungranted_notice(namespace: str, kinds: tuple[str, ...]) -> str:
     return (
-        f"No request can change these kinds, which exist in namespace {namespace}: "
-        f"{', '.join(kinds)}. If a repair may need one, add it with setup --allow-kind, or to the "
-        "chart value allowKinds."
+        f"Requests that run as {EXECUTOR} cannot change these kinds, which exist in namespace "
+        f"{namespace}: {', '.join(kinds)}. If a repair may need one, add it with setup "
+        "--allow-kind, or to the chart value allowKinds."
     )
 
 

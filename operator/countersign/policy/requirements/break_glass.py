@@ -76,6 +76,12 @@ class BreakGlass(Requirement):
         "replace the quorum in an emergency. The approver also needs the break-glass verb.",
     )
 
+    @property
+    def own_fields(self) -> tuple[OwnFields, ...]:
+        """The entries of ``breakGlass.ownRequests.also``."""
+        own = self.break_glass.own_requests if self.break_glass else None
+        return own.also if own else ()
+
     def against_break_glass(self, signature: Signature) -> str | None:
         """Why a signature is not sufficient alone ("has no breakGlass"); None if it is."""
         if self.break_glass is None:
