@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import itertools
 import re
 import shlex
 from collections.abc import Iterator
@@ -187,29 +186,21 @@ def test_an_upgrade_restores_protection_and_then_the_binding_cannot_be_deleted(
     assert night.protection() == before
 
 
-def test_the_operator_reports_lowered_protection_only_if_it_was_running(night: Night) -> None:
-    def reasons(namespace: str) -> list[str]:
-        events = night.admin.every("Event", namespace)
+def test_the_operator_reports_protection_that_was_lowered_while_it_was_down(night: Night) -> None:
+    def reasons() -> list[str]:
+        events = night.admin.every("Event", "shop")
         return [each["reason"] for each in events if each["regarding"]["kind"] == "Namespace"]
 
-    night.cluster.kubectl("create", "namespace", "marker")
-    night.run("kubectl label namespace marker countersign.dev/protection=refuse")
-    numbers = itertools.count()
-
-    def reports_a_new_writer() -> bool:
-        writers = f"countersign.dev/writers=tools/tool-{next(numbers)}"
-        night.run(f"kubectl annotate namespace marker {writers} --overwrite")
-        return "WriterAdded" in reasons("marker")
-
+    seen = ("ConfigMap", "countersign-system", "countersign-seen-protection")
+    operator = night.cluster.start_operator()
+    try:
+        eventually(lambda: night.admin.find(*seen), what="the operator to see the protection")
+    finally:
+        operator.terminate()
     night.begin()
     operator = night.cluster.start_operator()
     try:
-        # Events are posted in order, so one about the night would come before this one.
-        eventually(reports_a_new_writer, what="the operator to watch namespaces")
-        assert reasons("shop") == []
-        night.end()
-        night.begin()
-        assert eventually(lambda: reasons("shop"), what="the Event") == ["ProtectionLowered"]
+        assert eventually(reasons, what="the Event") == ["ProtectionLowered"]
         night.end()
     finally:
         operator.terminate()

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
 
@@ -56,7 +56,7 @@ class ProtectionState:
 
     name: str
     uid: str
-    version: str
+    version: str = field(compare=False)
     mode: str
     writers: tuple[str, ...]
 

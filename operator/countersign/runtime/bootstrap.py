@@ -37,6 +37,7 @@ from countersign.runtime.leadership import Leadership
 from countersign.runtime.namespace_index import NamespaceIndex
 from countersign.runtime.policy_watch import PolicyWatch
 from countersign.runtime.protection_watch import ProtectionWatch
+from countersign.runtime.seen_protection import SeenProtection
 from countersign.runtime.storage_watch import StorageWatch
 from countersign.runtime.watchdog import Watchdog
 from countersign.settings import Settings
@@ -96,6 +97,7 @@ async def assemble(settings: Settings) -> Parts:
         connection,
         clock,
         notifier,
+        seen=SeenProtection(connection, settings.namespace),
         instance=settings.identity,
         namespaces=settings.watch_namespaces,
     )

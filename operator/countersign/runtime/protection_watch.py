@@ -1,12 +1,11 @@
-"""Reports with an Event and a notification that the protection of a namespace was weakened.
-
-The previous state is only in memory, so a change while no operator is the leader is not reported.
-"""
+"""Reports with an Event and a notification that the protection of a namespace was weakened."""
 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Sequence
+from collections import deque
+from collections.abc import Awaitable, Callable, Sequence
+from functools import partial
 
 import structlog
 
@@ -17,6 +16,7 @@ from countersign.errors import ApiError, is_transient
 from countersign.notifications.events import protection_event
 from countersign.notifications.notifier import Notifier
 from countersign.notifications.protection import ProtectionState, weakening
+from countersign.runtime.seen_protection import SeenProtection
 from countersign.timing.backoff import delay
 from countersign.timing.clock import Clock
 
@@ -34,6 +34,7 @@ class ProtectionWatch:
         clock: Clock,
         notifier: Notifier | None,
         *,
+        seen: SeenProtection,
         instance: str,
         namespaces: Sequence[str] = (),
     ) -> None:
@@ -41,20 +42,37 @@ class ProtectionWatch:
         self._connection = connection
         self._clock = clock
         self._notifier = notifier
+        self._seen = seen
         self._instance = instance
         self._namespaces = namespaces
         self._protected: dict[str, ProtectionState] = {}
         """By UID, because a namespace can be created again."""
-        self._events: asyncio.Queue[JsonObject] = asyncio.Queue()
+        self._events: deque[JsonObject] = deque()
+        self._has_news = asyncio.Event()
         self._listed = asyncio.Event()
 
     async def run(self) -> None:
         """Watch until cancelled."""
         reflector = Reflector(self._connection, ObjectPath("v1", "namespaces", None))
+        await _patiently("the last protection could not be read", self._load)
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(reflector.run(self))
             while True:
-                await self._post(await self._events.get())
+                await self._has_news.wait()
+                self._has_news.clear()
+                # A state is saved after its Events, so that a crash in between loses none.
+                reported = dict(self._protected)
+                while self._events:
+                    await self._post(self._events.popleft())
+                save = partial(self._seen.save, reported)
+                await _patiently("the protection could not be saved", save)
+
+    async def _load(self) -> None:
+        states = await self._seen.load()
+        self._protected = {uid: own for uid, own in states.items() if self._is_watched(own)}
+
+    def _is_watched(self, state: ProtectionState) -> bool:
+        return not self._namespaces or state.name in self._namespaces
 
     async def is_writer(self, account: ServiceAccount) -> bool:
         """Whether a protected namespace names the account as a writer.
@@ -77,18 +95,20 @@ class ProtectionWatch:
         existing = {item["metadata"]["uid"] for item in items}
         self._protected = {uid: each for uid, each in self._protected.items() if uid in existing}
         self._listed.set()
+        self._has_news.set()
 
     def changed(self, item: JsonObject) -> None:
         after = ProtectionState.of(item)
-        if self._namespaces and after.name not in self._namespaces:
+        if not self._is_watched(after):
             return
         before = self._protected.pop(after.uid, None)
+        self._has_news.set()
         if after.is_protected:
             self._protected[after.uid] = after
         if before is None or (message := weakening(before, after, self._clock.now())) is None:
             return
         log.warning("protection was weakened", namespace=after.name, step=str(message.step))
-        self._events.put_nowait(protection_event(after, message, instance=self._instance))
+        self._events.append(protection_event(after, message, instance=self._instance))
         if self._notifier is not None:
             self._notifier.notify(message)
 
@@ -101,13 +121,21 @@ class ProtectionWatch:
     async def _post(self, event: JsonObject) -> None:
         namespace = event["metadata"]["namespace"]
         call = Call("POST", ObjectPath(event["apiVersion"], "events", namespace).url, event)
-        for attempt in range(1, _ATTEMPTS + 1):
-            try:
-                await self._connection.request(call)
-            except ApiError as error:
-                if is_transient(error) and attempt < _ATTEMPTS:
-                    await asyncio.sleep(delay(attempt, first=1.0))
-                    continue
-                if not error.conflict:  # A conflict means that an earlier attempt succeeded.
-                    log.warning("event could not be posted", namespace=namespace, error=str(error))
-            return
+        post = partial(self._connection.request, call)
+        await _patiently("event could not be posted", post, namespace=namespace)
+
+
+async def _patiently(failure: str, call: Callable[[], Awaitable[object]], **about: str) -> None:
+    """Retry while the API server is unavailable. No error ends the watch, so it is only logged."""
+    for attempt in range(1, _ATTEMPTS + 1):
+        try:
+            await call()
+        except ApiError as error:
+            if is_transient(error) and attempt < _ATTEMPTS:
+                await asyncio.sleep(delay(attempt, first=1.0))
+                continue
+            if not error.conflict:  # A conflict means that an earlier attempt succeeded.
+                log.warning(failure, error=str(error), **about)
+        except ValueError:
+            log.warning(failure, error="the ConfigMap is damaged", **about)
+        return

@@ -123,6 +123,7 @@ class AuditTrail:
         for audit_id, asked in self._by(OPERATOR):
             routine = "/leases/" in asked.uri or asked.uri.rstrip("/").count("/") <= 3
             routine |= asked.uri.endswith(f"/configmaps/{INDEX_NAME}")  # Once for a namespace.
+            routine |= "/configmaps/countersign-seen-protection" in asked.uri
             routine |= is_measuring(asked)
             own_watch = asked.verb == "watch" and asked.uri.partition("?")[0].endswith(OWN)
             if asked.at >= since and not routine and not own_watch and about in asked.uri:

@@ -11,6 +11,7 @@ from countersign.cluster.connection import Call
 from countersign.cluster.interface import ServiceAccount
 from countersign.errors import ApiError, is_transient
 from countersign.runtime.protection_watch import ProtectionWatch
+from countersign.runtime.seen_protection import SeenProtection
 from tests.support.fakes.connection import Server
 from tests.support.virtual_time import LoopClock, in_virtual_time
 
@@ -32,13 +33,25 @@ class Watched(Server):
         self.failures = list(failures)
         self.events: list[JsonObject] = []
         self.messages: list[Any] = []
+        self.items = [namespace("refuse"), namespace("refuse", "db")]
+        self.saved: list[JsonObject] = []
+        self.start(namespaces)
+
+    def start(self, namespaces: tuple[str, ...] = ()) -> None:
         both: Any = self
-        self.watch = ProtectionWatch(both, LoopClock(), both, instance="a", namespaces=namespaces)
+        seen = SeenProtection(both, "countersign-system")
+        self.watch = ProtectionWatch(
+            both, LoopClock(), both, seen=seen, instance="a", namespaces=namespaces
+        )
 
     async def request(self, call: Call) -> Any:
+        if "/configmaps/" in call.path:
+            self.saved += [call.body] if call.method == "PATCH" else []
+            if not self.saved:
+                raise ApiError("not found", code=404, reason="NotFound")
+            return self.saved[-1]
         if call.method == "GET":
-            items = [namespace("refuse"), namespace("refuse", "db")]
-            return {"items": items, "metadata": {"resourceVersion": "1"}}
+            return {"items": self.items, "metadata": {"resourceVersion": "1"}}
         if self.failures:
             raise self.failures.pop(0)
         self.events.append(call.body)
@@ -68,6 +81,26 @@ async def test_a_change_while_the_watch_was_broken_is_reported_once() -> None:
         ("db", "ProtectionLowered"),
     ]
     assert [each.namespace for each in cluster.messages] == ["shop", "db"]
+
+
+@in_virtual_time
+async def test_a_change_while_no_operator_was_running_is_reported_once() -> None:
+    cluster = Watched()
+    assert await cluster.after() == []
+    cluster.items = [namespace("warn"), namespace("refuse", "db")]
+    for _ in range(2):
+        cluster.start()
+        assert await cluster.after() == [("shop", "ProtectionLowered")]
+    assert len(cluster.saved) == 2  # A start without news writes nothing.
+
+
+@in_virtual_time
+async def test_a_damaged_record_does_not_end_the_watch() -> None:
+    cluster = Watched()
+    cluster.saved.append({"data": {"namespaces.json": "{"}})
+    assert await cluster.after([namespace("refuse"), namespace("", "db")]) == [
+        ("db", "ProtectionEnded")
+    ]
 
 
 @in_virtual_time
