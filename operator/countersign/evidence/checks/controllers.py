@@ -37,7 +37,11 @@ from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.objects import application
 from countersign.operations.objects.argo_rollout import ArgoRollout
 from countersign.operations.objects.backends import ROUTES
-from countersign.operations.objects.conventions import failed_phase, lack_of_readiness
+from countersign.operations.objects.conventions import (
+    failed_phase,
+    lack_of_readiness,
+    refusal_by_gateway,
+)
 from countersign.operations.reverse.dependencies import is_created
 
 _HEALTH = {"done": Health.HEALTHY, "degraded": Health.FAILING, "underway": Health.PROGRESSING}
@@ -95,6 +99,8 @@ async def _bad_news(api: Api, plan: Plan, step: PlanStep, live: JsonObject) -> P
         may_appear = any(other.changes and is_custom(other) for other in others)
         message = f"it sends traffic to Service {missing[0]}, which does not exist"
         return Progress("underway" if may_appear else "degraded", message)
+    if kind in ROUTES and (refusal := refusal_by_gateway(live)):
+        return refusal
     is_changed = bool(step.changes) and not is_new
     return failed_phase(live, is_changed=is_changed) or lack_of_readiness(live, is_new=is_new)
 

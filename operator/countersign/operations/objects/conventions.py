@@ -30,6 +30,7 @@ _REJECTED = re.compile(
 """Other reasons of ``Ready=False`` that no change is meant to cause."""
 _NEGATED = re.compile(r"(?:No|Not|Without|Zero)(?![a-z])|(?:Free|Ready|Available|Healthy|Met)$")
 """Matches names such as NoErrors, which mention an error without reporting one."""
+_OF_SERVED_ROUTE = ("Accepted", "ResolvedRefs")
 _STORAGE = "spec.resources.requests.storage"
 
 
@@ -190,6 +191,18 @@ def lack_of_readiness(live: JsonObject, *, is_new: bool) -> Progress | None:
     places = (part(live, "status"), *_conditions(live))
     was_awaited = not is_new and any(number(place, "observedGeneration") for place in places)
     return Progress("unverified" if was_awaited else "underway", messages[0])
+
+
+def refusal_by_gateway(route: JsonObject) -> Progress | None:
+    """Return the progress of a route that one of its Gateways cannot serve; otherwise None.
+
+    Another Gateway may serve it, and the fault may be older than the change, so it is no failure.
+    """
+    for parent in listed(part(route, "status"), "parents"):
+        for condition in _current_conditions(route | {"status": parent}):
+            if condition.get("type") in _OF_SERVED_ROUTE and condition.get("status") == "False":
+                return Progress("unverified", _reported(condition))
+    return None
 
 
 def failed_phase(live: JsonObject, *, is_changed: bool) -> Progress | None:

@@ -136,6 +136,26 @@ async def test_a_route_that_newly_names_a_missing_service_is_failing(before, fil
     assert ("Service shop/wbe, which does not exist" in harness.message) == is_missing
 
 
+@pytest.mark.parametrize(
+    ("condition", "health"),
+    [
+        ({"type": "Accepted", "status": "False", "reason": "NoMatchingParent"}, "Unknown"),
+        ({"type": "ResolvedRefs", "status": "False", "reason": "RefNotPermitted"}, "Unknown"),
+        ({"type": "Accepted", "status": "True"}, None),
+        ({"type": "Accepted", "status": "False", "observedGeneration": 0}, None),
+    ],
+    ids=["refused", "a forbidden backend", "accepted", "an earlier spec"],
+)
+@in_virtual_time
+async def test_a_route_that_its_gateway_refuses_is_not_taken_for_working(condition, health):
+    live = http_route("web") | {"status": {"parents": [{"conditions": [condition]}]}}
+    live["metadata"]["generation"] = 1
+    operation = apply(http_route("web", weight=5), forceConflicts=True)
+    harness = harness_with(live, service("web"), operation=operation)
+    assert await health_after(harness) == health
+    assert (f"{condition['type']}=False" in harness.message) == bool(health), harness.message
+
+
 @in_virtual_time
 async def test_the_number_of_backends_does_not_change_the_number_of_reads():
     async def reads(count):
