@@ -9,7 +9,8 @@ from typing import Any
 import pytest
 
 from countersign.client.api import Client
-from countersign.client.policy_test.replay import ReplayReport, replay
+from countersign.client.policy_test.replay import replay
+from countersign.client.policy_test.report import ReplayReport
 from countersign.errors import ApiError
 from countersign.operations.model.safeguards import Safeguards
 from countersign.policy.facts import PastApproval

@@ -20,7 +20,7 @@ from countersign.text.files import read_stream, read_text
 
 if TYPE_CHECKING:
     from countersign.api.status import MissingSignatures
-    from countersign.client.policy_test.replay import LeftOut, ReplayedRequest, ReplayReport
+    from countersign.client.policy_test.report import LeftOut, ReplayedRequest, ReplayReport
 
 _SHOWN = 5
 """The most requests of each kind that are shown, unless with -o wide."""
