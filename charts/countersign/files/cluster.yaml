@@ -1444,7 +1444,7 @@ spec:
               keep:
                 description: Set to true, with cancelled or after it, to end the request
                   now and leave its changes in place. That also stops a running rollback.
-                  A complete and healthy change then succeeds without being verified.
+                  With cancelled, a complete and healthy change succeeds unverified.
                   Only an approver of the request's risk can set it.
                 type: boolean
               leftOut:

@@ -495,8 +495,8 @@ class ApprovalRequestSpec(Model):
     keep: bool | None = Field(
         default=None,
         description="Set to true, with cancelled or after it, to end the request now and leave "
-        "its changes in place. That also stops a running rollback. A complete and healthy change "
-        "then succeeds without being verified. Only an approver of the request's risk can set it.",
+        "its changes in place. That also stops a running rollback. With cancelled, a complete and "
+        "healthy change succeeds unverified. Only an approver of the request's risk can set it.",
     )
     signatures: tuple[Signature, ...] = Field(
         default=(),

@@ -303,11 +303,15 @@ class RequestTools(Tools):
         name: Name,
         *,
         roll_back: Annotated[
-            bool, Field(description="Also run the rollback that was approved with the plan.")
+            bool, Field(description="Roll the changes back now, even without harm.")
         ] = False,
         brief: WithoutPlan = False,
     ) -> RequestAnswer:
-        """Cancel a request that you have proposed, or stop its execution."""
+        """Cancel a request that you have proposed, or stop its execution.
+
+        If its plan has a rollback, the changes so far are still observed, and rolled back on harm,
+        or immediately if a policy requires the rollback.
+        """
         async with self.client(context) as client:
             request, me = await client.request(name), await client.who()
             if not request.is_proposed_by(me.name):

@@ -23,8 +23,9 @@ You can propose changes to a Kubernetes cluster; humans approve them. You cannot
 3. wait_for_request until it is finished. Then read health and changeState: a request can succeed
    while its health is Failing, and the problem is then not solved.
 
-To try a plan without asking an approver, pass dry_run=true to propose_action. These tools do not
-read pods, logs or events: a diagnosis needs read access of its own, such as kubectl.
+To try a plan without asking an approver, pass dry_run=true to propose_action. Apart from the
+log of a request's Job, these tools do not read pods, logs or events: a diagnosis needs read access
+of its own, such as kubectl.
 
 Pass brief=true wherever you can, for shorter answers.
 

@@ -61,6 +61,7 @@ from countersign.text.untrusted import clip
 
 _CONFLICT = "Apply failed with "
 _MANAGERS = re.compile(r'conflicts? with ("(?:[^"\\]|\\.)*")')
+_WITHOUT_HELM = "A run with --if-changed removes those that only Helm has set."
 _CONTENT = ("f:spec", "f:data")
 """Deployment tools add labels and annotations of their own, which no file has."""
 _SCHEMA_ERROR = "failed to create typed patch object"
@@ -273,7 +274,10 @@ class Apply(DryRunOperation):
 
     def _needs_new_job(self, why: str) -> RejectedError:
         command = f"kubectl delete job/{self.one.name} --ignore-not-found"
-        return _rejected(f"{why} Give it a new name, or add this line before the file: {command}")
+        return _rejected(
+            f"{why} To run it in every release, give it the annotation helm.sh/hook=pre-upgrade. "
+            f"Otherwise, give it a new name, or add this line before the file: {command}"
+        )
 
     def warnings(self, live: JsonObject | None) -> tuple[str, ...]:
         staying = self._staying_fields(live) if live else ""
@@ -295,9 +299,12 @@ class Apply(DryRunOperation):
                 content = without_possible_defaults(content)
             is_kept = manager in GITOPS_MANAGERS or (manager == HELM and not self.replaces_helm)
             if is_kept and omits_any(_manifest(self), content):
+                advice = (
+                    _WITHOUT_HELM if manager == HELM else "To remove them, propose kubectl patch."
+                )
                 return (
                     f"The file omits fields of {self.one.described} that {manager} has applied, "
-                    "and they stay. To remove them, propose kubectl patch."
+                    f"and they stay. {advice}"
                 )
         return ""
 

@@ -28,7 +28,7 @@ class Exit(IntEnum):
 MEANINGS: dict[Exit, str] = {
     Exit.DONE: "done",
     Exit.UNSUCCESSFUL: (
-        "the request is Failed, Denied, Expired or Cancelled, or it has succeeded and is still "
+        "the request is Failed, Denied, Expired or Cancelled, or it is a repair that is still "
         "Failing; search found nothing; status found a problem; or an audit export lacks "
         "archived requests"
     ),

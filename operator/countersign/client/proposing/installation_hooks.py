@@ -44,7 +44,7 @@ def _check(hooks: Sequence[JsonObject], are_workloads_new: Iterable[bool]) -> No
     names = ", ".join(short_name(hook) for hook in hooks if is_for_installations(hook))
     if names and set(are_workloads_new) == {True}:
         raise ClientError(
-            f"None of the workloads exists yet, and Countersign does not run installation hooks: "
-            f"{names}. Nothing was proposed. For this first release, remove their annotation "
-            "helm.sh/hook to apply them with the other objects, or run helm install."
+            f"None of the workloads exists yet, and a proposal leaves out installation hooks: "
+            f"{names}. Nothing was proposed. For this first release, add pre-upgrade or "
+            "post-upgrade to their annotation helm.sh/hook, or run helm install."
         )

@@ -226,7 +226,7 @@ def _helm(operation: Operation, draft: Draft) -> Iterator[Caution]:
     if has_left_helm or is_hook(live):
         return
     if operation.is_deletion:
-        text = f"Helm manages {where}, and the next helm upgrade may create it again."
+        text = f"If you still use Helm for {where}, the next helm upgrade may create it again."
         yield Caution(Notice.of("Helm", text, where))
         return
     # A team that releases files has left Helm, so only the handover of a field is news to it.
@@ -249,9 +249,7 @@ def _helm(operation: Operation, draft: Draft) -> Iterator[Caution]:
             f"Helm manages {where}. If this change stays, a helm upgrade with another value for "
             f"{field} needs --force-conflicts, and then overwrites it."
         )
-    advice = "Update the release as well."
-    if operation.manifest:
-        advice = "If you still use Helm for it, update the release as well."
+    advice = "If you still use Helm for it, update the release as well."
     yield Caution(
         Notice.of("Helm", f"{text} {advice}", where),
         subject="" if port else HELM,

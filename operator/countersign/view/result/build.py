@@ -220,6 +220,10 @@ def _outlook_so_far(facts: Facts) -> Phrase | None:
     if facts.outcome.health is None or not facts.request.has_rollback_left:
         return None
     if facts.outcome.health == Health.FAILING:  # It already does, but no more than before.
+        if facts.plan.safeguards.rollback_required:
+            return Phrase(
+                "It was failing before too. If no pod serves at the end, it is rolled back."
+            )
         return Phrase("It was failing before too, so that alone causes no rollback.")
     return Phrase("If it fails, it is rolled back.")
 

@@ -155,8 +155,8 @@ async def test_helm_is_named_but_does_not_count_as_a_controller() -> None:
     assert await warnings(managedFields=written_by("helm"), harness=harness) == [
         (
             "Helm manages Deployment shop/web. If this change stays, a helm upgrade with another "
-            "value for spec.replicas needs --force-conflicts, and then overwrites it. Update the "
-            "release as well."
+            "value for spec.replicas needs --force-conflicts, and then overwrites it. If you "
+            "still use Helm for it, update the release as well."
         )
     ]
     plan = harness.request.status.plan

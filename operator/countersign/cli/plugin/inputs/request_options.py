@@ -88,7 +88,8 @@ class RequestFields:
         str | None,
         typer.Option(
             metavar="DURATION",
-            help="Expire the request if it is not approved within this time, for example 24h.",
+            help="Expire the request if it is not approved within this time, for example 24h. "
+            "Defaults to the time of a policy, or else seven days.",
         ),
     ] = None
     not_before: Annotated[
@@ -192,8 +193,10 @@ class PlanWaitOptions(TimeoutOptions):
         typer.Option(
             "--if-changed",
             help="For pipelines: make a dry run first, and ask no approver if nothing would "
-            "change. Also cancel the pending requests of earlier runs, wait for running requests "
-            "on the same objects, and restart the workloads whose ConfigMap changes.",
+            "change, except for the first release after Helm's. Also cancel the pending requests "
+            "of earlier runs, wait for running requests on the same objects, restart the "
+            "workloads that read a changed key of a ConfigMap, remove the fields that only Helm "
+            "has set, and propose to delete the objects that the files no longer have.",
         ),
     ] = False
     wait: Annotated[
