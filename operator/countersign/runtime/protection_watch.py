@@ -54,7 +54,10 @@ class ProtectionWatch:
     async def run(self) -> None:
         """Watch until cancelled."""
         reflector = Reflector(self._connection, ObjectPath("v1", "namespaces", None))
-        await _patiently("the last protection could not be read", self._load)
+        try:
+            await _patiently(self._load)
+        except (ApiError, ValueError) as error:  # The watch must still begin.
+            log.warning("the last protection could not be read", error=type(error).__name__)
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(reflector.run(self))
             while True:
@@ -64,8 +67,10 @@ class ProtectionWatch:
                 reported = dict(self._protected)
                 while self._events:
                     await self._post(self._events.popleft())
-                save = partial(self._seen.save, reported)
-                await _patiently("the protection could not be saved", save)
+                try:
+                    await _patiently(partial(self._seen.save, reported))
+                except ApiError as error:
+                    log.warning("the protection could not be saved", error=str(error))
 
     async def _load(self) -> None:
         states = await self._seen.load()
@@ -121,21 +126,21 @@ class ProtectionWatch:
     async def _post(self, event: JsonObject) -> None:
         namespace = event["metadata"]["namespace"]
         call = Call("POST", ObjectPath(event["apiVersion"], "events", namespace).url, event)
-        post = partial(self._connection.request, call)
-        await _patiently("event could not be posted", post, namespace=namespace)
+        try:
+            await _patiently(partial(self._connection.request, call))
+        except ApiError as error:
+            if not error.conflict:  # A conflict means that an earlier attempt succeeded.
+                log.warning("event could not be posted", namespace=namespace, error=str(error))
 
 
-async def _patiently(failure: str, call: Callable[[], Awaitable[object]], **about: str) -> None:
-    """Retry while the API server is unavailable. No error ends the watch, so it is only logged."""
+async def _patiently(call: Callable[[], Awaitable[object]]) -> None:
+    """Retry a call for a while if the API server is unavailable."""
     for attempt in range(1, _ATTEMPTS + 1):
         try:
             await call()
         except ApiError as error:
-            if is_transient(error) and attempt < _ATTEMPTS:
-                await asyncio.sleep(delay(attempt, first=1.0))
-                continue
-            if not error.conflict:  # A conflict means that an earlier attempt succeeded.
-                log.warning(failure, error=str(error), **about)
-        except ValueError:
-            log.warning(failure, error="the ConfigMap is damaged", **about)
-        return
+            if not is_transient(error) or attempt == _ATTEMPTS:
+                raise
+            await asyncio.sleep(delay(attempt, first=1.0))
+        else:
+            return
