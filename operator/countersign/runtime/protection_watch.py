@@ -53,13 +53,8 @@ class ProtectionWatch:
 
     async def run(self) -> None:
         """Watch until cancelled."""
-        reflector = Reflector(self._connection, ObjectPath("v1", "namespaces", None))
-        try:
-            await _patiently(self._load)
-        except (ApiError, ValueError) as error:  # The watch must still begin.
-            log.warning("the last protection could not be read", error=type(error).__name__)
         async with asyncio.TaskGroup() as tasks:
-            tasks.create_task(reflector.run(self))
+            tasks.create_task(self._watch())
             while True:
                 await self._has_news.wait()
                 self._has_news.clear()
@@ -72,9 +67,15 @@ class ProtectionWatch:
                 except ApiError as error:
                     log.warning("the protection could not be saved", error=str(error))
 
-    async def _load(self) -> None:
-        states = await self._seen.load()
-        self._protected = {uid: own for uid, own in states.items() if self._is_watched(own)}
+    async def _watch(self) -> None:
+        """Compare the namespaces with what the last leader has seen, and then follow them."""
+        try:
+            states = await _patiently(self._seen.load)
+        except (ApiError, ValueError) as error:  # The watch must still begin.
+            log.warning("the last protection could not be read", error=type(error).__name__)
+        else:
+            self._protected = {uid: own for uid, own in states.items() if self._is_watched(own)}
+        await Reflector(self._connection, ObjectPath("v1", "namespaces", None)).run(self)
 
     def _is_watched(self, state: ProtectionState) -> bool:
         return not self._namespaces or state.name in self._namespaces
@@ -133,14 +134,13 @@ class ProtectionWatch:
                 log.warning("event could not be posted", namespace=namespace, error=str(error))
 
 
-async def _patiently(call: Callable[[], Awaitable[object]]) -> None:
+async def _patiently[Answer](call: Callable[[], Awaitable[Answer]]) -> Answer:
     """Retry a call for a while if the API server is unavailable."""
-    for attempt in range(1, _ATTEMPTS + 1):
+    for attempt in range(1, _ATTEMPTS):
         try:
-            await call()
+            return await call()
         except ApiError as error:
-            if not is_transient(error) or attempt == _ATTEMPTS:
+            if not is_transient(error):
                 raise
-            await asyncio.sleep(delay(attempt, first=1.0))
-        else:
-            return
+        await asyncio.sleep(delay(attempt, first=1.0))
+    return await call()

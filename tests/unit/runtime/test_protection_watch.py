@@ -95,6 +95,19 @@ async def test_a_change_while_no_operator_was_running_is_reported_once() -> None
 
 
 @in_virtual_time
+async def test_all_its_tasks_start_immediately(monkeypatch) -> None:
+    """When the operator stops, Kopf waits five seconds for any task that was started after it."""
+    monkeypatch.setattr(SeenProtection, "load", lambda _: asyncio.sleep(0.1, {}))
+    task = asyncio.create_task(Watched().watch.run())
+    await asyncio.sleep(0)
+    first = asyncio.all_tasks()
+    await asyncio.sleep(0.5)
+    assert asyncio.all_tasks() == first
+    task.cancel()
+    await asyncio.gather(task, return_exceptions=True)
+
+
+@in_virtual_time
 async def test_a_damaged_record_does_not_end_the_watch() -> None:
     cluster = Watched()
     cluster.saved.append({"data": {"namespaces.json": "{"}})
