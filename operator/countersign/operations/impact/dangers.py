@@ -20,6 +20,7 @@ from countersign.operations.impact.pod_grants import (
     control_of_new_command,
     has_system_priority,
     is_unknown_annotation,
+    reaches_reserved_nodes,
 )
 from countersign.operations.impact.privileges import (
     added_capabilities,
@@ -367,6 +368,14 @@ RULES = (
         lambda field: f"with the priority {_short(field.after)}, its pods can evict others",
         Phrase("Pods with this priority can evict others."),
         Phrase("Gives {name} a priority of the system."),
+        floor=Risk.HIGH,
+    ),
+    Rule(
+        "ReservedNodes",
+        reaches_reserved_nodes,
+        lambda _: "its pods can run on nodes that are reserved for the system",
+        Phrase("This lets the pods run on reserved nodes, such as those of the control plane."),
+        Phrase("Lets {name} run on nodes that are reserved for the system."),
         floor=Risk.HIGH,
     ),
     Rule(

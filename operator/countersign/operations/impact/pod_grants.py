@@ -6,6 +6,7 @@ import re
 
 from countersign.operations.impact.changed_field import CONTAINERS, ChangedField
 from countersign.operations.objects.differences import ABSENT
+from countersign.operations.objects.fields import value_at
 from countersign.operations.objects.node_access import node_access
 
 _HARMLESS = re.compile(
@@ -18,6 +19,8 @@ _HARMLESS = re.compile(
     r"|container\.apparmor\.security\.beta\.kubernetes\.io/.+"
 )
 """docs/reference/risk.md lists the same annotations."""
+_RESERVING_TAINT = re.compile(r"node-role\.kubernetes\.io/.+|CriticalAddonsOnly")
+"""Distributions keep ordinary pods off their control plane and system nodes with these."""
 
 
 def is_unknown_annotation(field: ChangedField) -> bool:
@@ -35,6 +38,27 @@ def is_unknown_annotation(field: ChangedField) -> bool:
 def has_system_priority(field: ChangedField) -> bool:
     """Kubernetes reserves this prefix for its two highest classes."""
     return field.path[-1] == "priorityClassName" and str(field.after).startswith("system-")
+
+
+def reaches_reserved_nodes(field: ChangedField) -> bool:
+    """Whether pods can newly run on the nodes that the cluster reserves for itself."""
+    if field.path[-2:] == ("spec", "nodeName"):  # It bypasses the scheduler's check of taints.
+        return field.is_set
+    if "tolerations" not in field.names:
+        return False
+    depth = field.depth_of("tolerations")
+    earlier = value_at(field.original, field.path[:depth], None)
+    tolerated = set(map(_reserving_taint, earlier)) if isinstance(earlier, list) else set()
+    taint = _reserving_taint(field.new_value_at(depth + 1))
+    return taint is not None and tolerated.isdisjoint((taint, ""))
+
+
+def _reserving_taint(toleration: object) -> str | None:
+    """Return the key of such a taint if a toleration has it; it is empty for all taints."""
+    if not isinstance(toleration, dict):
+        return None
+    key = str(toleration.get("key") or "")
+    return key if not key or _RESERVING_TAINT.fullmatch(key) else None
 
 
 def control_of_new_command(field: ChangedField) -> str | None:

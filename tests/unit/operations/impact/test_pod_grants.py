@@ -19,6 +19,10 @@ def annotated(key, value="x"):
     return {"metadata": {"annotations": {key: value}}}
 
 
+def tolerating(*others, **toleration):
+    return {"spec": {"tolerations": [toleration, *others]}}
+
+
 async def planned(change, container=(), **pod):
     body = json.dumps({"spec": {"template": change}})
     harness = ReconcilerHarness(action=f"kubectl patch deployment/web -p '{body}'")
@@ -39,6 +43,11 @@ async def planned(change, container=(), **pod):
         (annotated("prometheus.io.example.com/scrape"), "high"),
         ({"spec": {"hostAliases": [{"ip": "192.0.2.1", "hostnames": ["pay.example"]}]}}, "high"),
         ({"spec": {"priorityClassName": "system-node-critical"}}, "high"),
+        (tolerating(operator="Exists"), "high"),
+        (tolerating(key="node-role.kubernetes.io/control-plane", effect="NoSchedule"), "high"),
+        (tolerating(key="CriticalAddonsOnly", operator="Exists"), "high"),
+        ({"spec": {"nodeName": "node-1"}}, "high"),
+        (tolerating(key="spot", operator="Exists"), "medium"),
         # These do not add up to a risk that the recommended team cannot approve.
         (annotated("vault.hashicorp.com/role"), "high"),
         (annotated("linkerd.io/inject") | {"spec": {"containers": [SECRET]}}, "high"),
@@ -76,3 +85,9 @@ async def test_the_reasons_name_the_cause_in_both_languages():
     assert view_of(command).risk_reasons[0].endswith("and the pod has a privileged container")
     for request in (annotation, command):
         assert "the " not in view_of(request, Language(Locale.ZH_TW)).risk_reasons[0]
+
+
+async def test_a_toleration_that_only_moves_in_its_list_raises_no_risk():
+    old = {"key": "node-role.kubernetes.io/control-plane", "operator": "Exists"}
+    request = await planned(tolerating(old, key="spot", operator="Exists"), tolerations=[old])
+    assert request.status.risk_level == "medium"
