@@ -113,7 +113,8 @@ def _judged(repair, status, start, left, configurations, reversal) -> Comparison
     if unexpected := [step["summary"] for step in lasting if not _may_last(step, lasting)]:
         return Comparison(repair, "a step has no rollback", f"{message}{unexpected}")
     named = {_name(step) for step in lasting if step["operation"]["type"] != "RestartRollout"}
-    if "/settings now, so it was left as it is" in message:  # The other writer has started pods.
+    reported = f"{message} {reversal.get('plan', {}).get('notes')}"
+    if "/settings now, so it " in reported:  # The other writer has started pods.
         return Comparison(repair, "on purpose: a created object is kept for its new user")
     # Only what had no ready pod before may keep its change. All other objects are still compared.
     was_down = (each for each in status["progress"].get("improved", ()) if not each["readyBefore"])

@@ -103,6 +103,11 @@ def _references(value: Any, kind: str, field: str) -> Iterator[str]:
 
 def required_config_maps(spec: JsonObject) -> set[str]:
     """Return the names of the ConfigMaps that a pod's spec refers to without ``optional: true``."""
+    return {name for name, _ in required_keys(spec)}
+
+
+def required_keys(spec: JsonObject) -> set[tuple[str, str]]:
+    """Return each such ConfigMap with an empty key, and with each key that the spec names."""
     sources: list[JsonObject] = []
     for volume in listed(spec, "volumes"):
         holders = (volume, *listed(part(volume, "projected"), "sources"))
@@ -111,8 +116,12 @@ def required_config_maps(spec: JsonObject) -> set[str]:
         sources += (part(entry, "configMapRef") for entry in listed(container, "envFrom"))
         variables = listed(container, "env")
         sources += (part(variable, "valueFrom", "configMapKeyRef") for variable in variables)
-    required = (source.get("name") for source in sources if not source.get("optional"))
-    return {name for name in required if name and isinstance(name, str)}
+    return {
+        (name, str(key or ""))
+        for source in sources
+        if (name := source.get("name")) and isinstance(name, str) and not source.get("optional")
+        for key in ("", source.get("key"), *(item.get("key") for item in listed(source, "items")))
+    }
 
 
 def _seconds_to_start(container: JsonObject) -> int:

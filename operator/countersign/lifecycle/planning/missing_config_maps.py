@@ -1,4 +1,4 @@
-"""Warns if a step makes pods depend on a ConfigMap that does not exist.
+"""Warns if a step makes pods depend on a ConfigMap, or on a key of one, that does not exist.
 
 The dry run accepts such a reference. It is typical of an undo or a ``rollout undo``, which restores
 the name of a generated ConfigMap that has been pruned since.
@@ -6,11 +6,11 @@ the name of a generated ConfigMap that has been pruned since.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import part
-from countersign.cluster.pod_spec import required_config_maps
+from countersign.cluster.pod_spec import required_keys
 from countersign.errors import ApiError, is_transient
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.operations.model.operation import Draft
@@ -27,62 +27,77 @@ _MOST_READS = 64
 async def missing_config_maps(
     api: Api, drafts: Sequence[Drafted], steps: Sequence[PlanStep]
 ) -> list[Notice]:
-    """Return a warning for each ConfigMap that a step or its rollback needs, and may not find.
+    """Return a warning for each ConfigMap or key that a step or its rollback needs, and may lack.
 
     ``steps`` and ``drafts`` describe the same steps. Raises ``ApiError`` if a retry may help.
     """
-    exists_after_plan = {
-        (draft.target.namespace, draft.target.name): not operation.is_deletion
+    after_plan = {
+        (draft.target.namespace, draft.target.name): {} if operation.is_deletion else draft.after
         for operation, draft in drafts
         if operation.one.group_kind == "ConfigMap"
     }
-    exists: dict[tuple[str | None, str], bool | None] = {}
+    known = dict(after_plan)
     warnings: list[Notice] = []
     of_rollback: list[Notice] = []
     for (_, draft), step in zip(drafts, steps, strict=True):
+        namespace = draft.target.namespace
         if step.rollback and draft.after is not None:
             of_rollback += (
                 _warning_of_rollback(draft, name)
                 for name in _added_references(draft.after, draft.live)
-                if exists_after_plan.get((draft.target.namespace, name)) is False
+                if after_plan.get((namespace, name)) == {}
             )
-        for name in _added_references(draft.live, draft.after):
-            key = (draft.target.namespace, name)
-            if key not in exists_after_plan and key not in exists and len(exists) < _MOST_READS:
-                exists[key] = await _exists(api, *key)
-            if not (is_there := exists_after_plan.get(key, exists.get(key))):
-                is_deleted = key in exists_after_plan
-                warnings.append(_warning(draft, name, is_there=is_there, is_deleted=is_deleted))
+        for name, keys in _added_references(draft.live, draft.after).items():
+            if (namespace, name) not in known and len(known) < len(after_plan) + _MOST_READS:
+                known[namespace, name] = await _read(api, namespace, name)
+            is_planned = (namespace, name) in after_plan
+            if config_map := known.get((namespace, name)):
+                missing = keys - {"", *part(config_map, "data"), *part(config_map, "binaryData")}
+                warnings += (_warning_of_key(draft, name, key) for key in sorted(missing))
+            elif config_map is not None or not is_planned:
+                is_known = config_map is not None
+                warnings.append(_warning(draft, name, is_known=is_known, is_deleted=is_planned))
     return warnings + of_rollback
 
 
-def _added_references(old: JsonObject | None, new: JsonObject | None) -> Iterator[str]:
-    """Yield the ConfigMaps that the pods of an object need only in its new version."""
+def _added_references(old: JsonObject | None, new: JsonObject | None) -> dict[str, set[str]]:
+    """Return the keys of each ConfigMap that the pods of an object need only in its new version."""
+    added: dict[str, set[str]] = {}
     for path in POD_SPECS:
-        before, after = (required_config_maps(part(version, *path)) for version in (old, new))
-        yield from sorted(after - before - {_IN_EVERY_NAMESPACE})
+        before, after = (required_keys(part(version, *path)) for version in (old, new))
+        for name, key in sorted(after - before):
+            added.setdefault(name, set()).add(key)
+    return {name: keys for name, keys in added.items() if name != _IN_EVERY_NAMESPACE}
 
 
-async def _exists(api: Api, namespace: str | None, name: str) -> bool | None:
-    """Whether a ConfigMap exists; None if reading it is forbidden. Raises transient errors."""
+async def _read(api: Api, namespace: str | None, name: str) -> JsonObject | None:
+    """Return a ConfigMap; empty if it does not exist, and None if reading it is forbidden."""
     try:
-        await api.get(ObjectPath("v1", "configmaps", namespace, name))
+        return await api.get(ObjectPath("v1", "configmaps", namespace, name))
     except ApiError as error:
         if is_transient(error):
             raise
-        return False if error.not_found else None
-    return True
+        return {} if error.not_found else None
 
 
-def _warning(draft: Draft, name: str, *, is_there: bool | None, is_deleted: bool) -> Notice:
+def _warning(draft: Draft, name: str, *, is_known: bool, is_deleted: bool) -> Notice:
     """Return the warning that a workload will need a ConfigMap that is or may be missing."""
     workload = draft.target.described
     needs = f"{workload} will need ConfigMap {draft.target.namespace}/{name}"
-    if is_there is None:
+    if not is_known:
         text = f"{needs}. The operator could not check that it exists."
         return Notice.of(CONFIG_MAP_UNKNOWN, text, workload)
     why = "which this request deletes" if is_deleted else "which does not exist"
     text = f"{needs}, {why}. Pods that use it cannot start until it is created."
+    return Notice.of(MISSING_CONFIG_MAP, text, workload)
+
+
+def _warning_of_key(draft: Draft, name: str, key: str) -> Notice:
+    workload = draft.target.described
+    text = (
+        f"{workload} will need the key {key}, which ConfigMap {draft.target.namespace}/{name} "
+        "lacks. Pods that use it cannot start until it is created."
+    )
     return Notice.of(MISSING_CONFIG_MAP, text, workload)
 
 

@@ -29,6 +29,7 @@ from countersign.lifecycle.planning.look_alikes import reject_look_alikes
 from countersign.lifecycle.planning.missing_config_maps import missing_config_maps
 from countersign.lifecycle.planning.missing_services import missing_services
 from countersign.lifecycle.planning.needed_restarts import NeededRestarts
+from countersign.lifecycle.planning.network_policies import network_policy_warnings
 from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.planning.plan_builder import PlanBuilder
 from countersign.lifecycle.planning.present_health import with_present_health
@@ -129,7 +130,7 @@ class Planner:
         waits = WaitPlanner(api, builder, request.spec.verify.under(safeguards))
         earlier = StampedRequests(self._requests, request.metadata.namespace)
         restarts = NeededRestarts(self._cluster, request, earlier, now)
-        await ActionPlanner(self._cluster, request, builder, waits, restarts).add_all(iter(wanted))
+        await ActionPlanner(self._cluster, request, builder, waits, restarts, wanted).add_all()
         drafts = builder.drafts
         async with self._measurements:
             impact = await _measure(api, builder, rollbacks)
@@ -150,6 +151,7 @@ class Planner:
             *certain_failures,
             *await missing_config_maps(api, drafts, steps),
             *await missing_services(api, drafts),
+            *await network_policy_warnings(api, drafts),
             *await url_warnings(safeguards, steps, self._rounds_of, now),
             *holds,
             *(Notice.of("DoubtfulCheck", text) for text in waits.warnings),

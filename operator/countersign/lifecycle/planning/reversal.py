@@ -7,17 +7,14 @@ and it runs only if they restore what the request has changed, and nothing else.
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable
-from datetime import datetime
 
 from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject
 from countersign.cluster.objects import listed, part
-from countersign.cluster.pods import NOT_ENDED, Pod, list_pods
-from countersign.errors import ApiError, RejectedError, StaleError, is_transient
+from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.evidence.changes.drift import drift
-from countersign.evidence.pods.pod_state import is_created_since
+from countersign.lifecycle.planning.new_users import new_user
 from countersign.operations.bases.stamp import is_stamped
 from countersign.operations.impact.data_loss import with_data_loss
-from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.outcome import StepContext
 from countersign.operations.model.plan import Plan, PlanStep
@@ -55,7 +52,8 @@ async def plan_rollback(
         changed = _changed_since(plan, index, left, undo, draft)
     if changed is not None:
         raise OverwrittenError(changed_since(changed, step.described))
-    if is_deletion and (user := await _new_user(api, plan, step, live)):
+    planned = {other.workload or other.described for other in plan.steps if other.changes}
+    if is_deletion and (user := await new_user(api, live, planned)):
         raise StaleError(f"{user} uses {step.described} now, so it was left as it is.")
     if is_deletion and (why := why_secret_could_be_deleted(step.target, live)):
         raise StaleError(why)
@@ -112,32 +110,6 @@ def _changed_since(
         made = {change.field: change.after for change in step.in_full}
         return next((c.field for c in restored if c.before != made.get(c.field)), None)
     return next((d.field for d in drift(step, draft.live or {}) if d.how != "reverted"), None)
-
-
-async def _new_user(api: Api, plan: Plan, step: PlanStep, live: JsonObject) -> str | None:
-    """Name a workload or pod outside the plan that now uses an object that a step created.
-
-    Returns None if there is none, or if the pods may not be listed.
-    """
-    target = step.target
-    if target.kind not in USED_BY_PODS or target.api_version != "v1":
-        return None
-    planned = {other.workload or other.described for other in plan.steps if other.changes}
-    created = datetime.fromisoformat(live["metadata"]["creationTimestamp"])
-
-    def is_new_user(pod: Pod) -> bool:
-        """Whether a pod outside the plan was created after the object, and refers to it."""
-        is_new = pod.is_active and is_created_since(pod, created)
-        is_outside = pod.workload_name not in planned
-        return is_new and is_outside and target.name in pod.spec.references(target.kind)
-
-    try:
-        users = await list_pods(api, target.namespace, fields=NOT_ENDED, keep=is_new_user)
-    except ApiError as error:
-        if is_transient(error):
-            raise
-        return None
-    return users[0].workload_name if users else None
 
 
 def _set_by_others(live: JsonObject) -> str | None:

@@ -13,6 +13,7 @@ from countersign.schema.notices import (
     MERGE_UNSEEN,
     MISSING_CONFIG_MAP,
     MISSING_SERVICE,
+    NETWORK_POLICY,
     NOT_A_PASSWORD,
     NOT_COMPARED,
     NOT_HELD,
@@ -28,7 +29,7 @@ _REASONS = (
     NOT_A_PASSWORD,  # Approvers have to confirm it.
     NOT_COMPARED,  # Automatic approval waits for it.
     "HeldElsewhere",  # It reports success without having its effect.
-    *("SideEffect", "RollbackDeletesData"),  # It does more than its changes show.
+    *("SideEffect", "RollbackDeletesData", NETWORK_POLICY),  # It does more than its changes show.
     *(RUNS_TOGETHER, HOOK),  # It runs in another order than its files suggest.
     *(MISSING_CONFIG_MAP, MISSING_SERVICE),
     *("WillFail", "UrlsIgnored", URL_FAILING, "DoubtfulCheck", "EndsHold", "ReplicasNotRestored"),

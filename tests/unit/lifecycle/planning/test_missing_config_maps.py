@@ -45,6 +45,10 @@ def applying(*objects):
     return {"operation": {"type": "Apply", "apply": {"manifest": manifest}}}
 
 
+def with_keys(*keys):
+    return config_map() | {"data": dict.fromkeys(keys, "1")}
+
+
 USE = patch(references()[0])
 
 
@@ -80,7 +84,17 @@ def warnings(harness):
 async def test_only_a_required_reference_to_a_missing_config_map_is_warned_of(required, optional):
     assert warnings(await planned(patch(required))) == [MISSING]
     assert warnings(await planned(patch(optional))) == []
-    assert warnings(await planned(patch(required), objects=[config_map()])) == []
+    assert warnings(await planned(patch(required), objects=[with_keys("a")])) == []
+
+
+@pytest.mark.parametrize("pod", [references()[1], references(items=[{"key": "a", "path": "a"}])[3]])
+@in_virtual_time
+async def test_a_missing_key_is_warned_of_unless_the_request_adds_it(pod):
+    lacks = "Deployment shop/web will need the key a, which ConfigMap shop/settings lacks."
+    assert warnings(await planned(patch(pod), objects=[with_keys("b")])) == [lacks + ADVICE]
+    assert warnings(await planned(applying(with_keys("b")), patch(pod))) == [lacks + ADVICE]
+    adding = {"action": """kubectl patch configmap/settings -p '{"data": {"a": "1"}}'"""}
+    assert warnings(await planned(adding, patch(pod), objects=[with_keys("b")])) == []
 
 
 @in_virtual_time
