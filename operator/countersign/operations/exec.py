@@ -12,7 +12,7 @@ from typing import Annotated, Any
 from pydantic import Field
 
 from countersign.cluster.access import account_may
-from countersign.cluster.interface import Api, CommandResult, JsonObject, ObjectPath
+from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.kinds import resource_name
 from countersign.cluster.objects import listed, part, strings
 from countersign.cluster.pods import containers_of
@@ -37,7 +37,7 @@ from countersign.operations.model.risk import Reason, Risk
 from countersign.operations.model.roles import EXECUTOR, Role
 from countersign.operations.objects.interactive import SESSION, is_interactive
 from countersign.operations.objects.node_access import node_access
-from countersign.operations.objects.output import labelled, last_line
+from countersign.operations.objects.output import labelled
 from countersign.operations.objects.secrets import contains_secret
 from countersign.text.quoting import command_on_one_line
 from countersign.text.untrusted import clip
@@ -46,7 +46,7 @@ MAX_WORDS = 64
 _DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container"
 _VERBS = ("get", "create")
 """The WebSocket is opened with GET. Since Kubernetes 1.35, this also requires the create verb."""
-_LINE_LIMIT, _TAIL_LIMIT = 200, 700
+_LINE_LIMIT = 200
 _NAMES_SHOWN, _TITLE_LIMIT = 300, 60
 _DONE = Progress("done", "the command has finished")
 
@@ -153,9 +153,10 @@ class Exec(Operation):
                 "you still need the command, create a new request for a running pod.",
             ) from error
         context.printed.exit_code = finished.code
-        output = labelled(finished.stdout, finished.stderr)
         if finished.code != 0:
-            raise RejectedError("CommandFailed", _failure(finished))
+            # Messages reach Events and chat, so they never quote the output.
+            raise RejectedError("CommandFailed", f"exit status {finished.code}")
+        output = labelled(finished.stdout, finished.stderr)
         return Outcome(changed=True, message="exit status 0", output=output)
 
     async def trace(self, api: Api, planned: PlannedChange, context: StepContext) -> Trace:
@@ -239,11 +240,3 @@ def _container(operation: Exec, live: JsonObject) -> str:
             f"Container {name} of {where} is not running (it is {state}). Specify a running pod.",
         )
     return name
-
-
-def _failure(finished: CommandResult) -> str:
-    """Describe a failed command by its exit status, its last line, and the end of its output."""
-    line = last_line(finished.stderr, _LINE_LIMIT) or last_line(finished.stdout, _LINE_LIMIT)
-    text = f"exit status {finished.code}: {line}" if line else f"exit status {finished.code}"
-    whole = clip(labelled(finished.stdout, finished.stderr, _TAIL_LIMIT), _TAIL_LIMIT)
-    return f"{text} (output: {whole})" if whole and whole != line else text

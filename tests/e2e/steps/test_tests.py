@@ -87,7 +87,10 @@ def test_a_repair_that_passes_its_test_stays_and_only_the_repair_can_be_undone(s
 def test_a_failed_test_rolls_back_everything(shop):
     status = shop.executed("fix", **steps(FIX, FAILS, **ROLLBACK))
     assert failure(status) == ("CheckFailed", True)
-    assert status["result"]["note"]["cause"].startswith("The test failed with exit code 22: No pro")
+    assert status["result"]["note"]["cause"] == "The test failed with exit code 22."
+    assert "No pro" in status["result"]["output"]
+    assert "No pro" not in f"{status['message']} {shop.events('fix')}"
+    assert "  | No pro" in People(shop).run("agent", "wait", "fix").err
     assert (health_and_change(status), final_pods(status)) == (("Unknown", "RolledBack"), [(1, 1)])
     assert status["result"]["note"]["state"].endswith(
         "The health of web is unknown. The test was neither repeated nor rolled back."

@@ -40,6 +40,27 @@ async def test_old_values_are_shown_to_users_who_may_read_them(kind, answers, be
     assert "blue" not in repr((request, view_of(request)))
 
 
+@for_each(
+    ("old", "new", "logged"),
+    [
+        ("blue", "red", "blue"),
+        ("https://db.example/x7Qp2", "none", "(hidden)"),
+        (
+            "host = a.example\nworkers = 4\ndb x7Qp2\nx7Qp2=\n",
+            "host = a.example\nworkers = 8\n",
+            "host = a.example\nworkers = 4\n(hidden)\n(hidden)",
+        ),
+    ],
+)
+async def test_the_log_of_a_pipeline_gets_only_harmless_old_values(old, new, logged):
+    change = {"field": "data.colour", "before": "(hidden) version 7", "after": new}
+    request = with_steps(step("Patch", kind="ConfigMap", with_={"patch": "{}"}, changes=[change]))
+    for is_private, shown in ((True, old), (False, logged)):
+        client = Server(BLUE | {"data": {"colour": old}}).client
+        found = await old_values.read_for_requester(client, request, is_private=is_private)
+        assert [*found.values()] == [{"data.colour": shown}]
+
+
 def deletion(kind):
     return step(
         "DeleteResource", kind=kind, changes=[{"field": "object", "before": "generation 1"}]

@@ -66,4 +66,4 @@ async def test_only_a_command_that_has_run_undisturbed_has_a_result(state, secon
 async def test_the_output_in_the_status_is_shown_without_passwords():
     progress = await polled(ended(1, message="connecting\nlogin failed for password=hunter2\n"))
     assert progress.output == "connecting\nlogin failed for password=(hidden)"
-    assert progress.message.endswith("exit code 1: login failed for password=(hidden)")
+    assert progress.message == "the test failed with exit code 1"

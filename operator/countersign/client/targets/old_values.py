@@ -5,7 +5,9 @@ Plans leave them out, because more users can read a plan than its targets.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+import re
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from functools import partial
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.client.api import Client
@@ -16,7 +18,13 @@ from countersign.cluster.objects import part, strings
 from countersign.operations.model.change import HIDDEN, compact, digest_of, keys_of, words_of
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import ObjectReference
-from countersign.operations.objects.differences import compare, field_path, path_text, text_of
+from countersign.operations.objects.differences import (
+    compare,
+    field_path,
+    path_text,
+    text_of,
+    unquoted,
+)
 from countersign.operations.objects.fields import value_at
 from countersign.operations.objects.harmless import harmless_words, is_harmless, suggests_credential
 from countersign.operations.objects.secrets import contains_secret, without_secrets
@@ -26,15 +34,37 @@ from countersign.view.changes.shown import shown_step
 from countersign.view.request import OldValues
 
 _NOT_CONTENT = ("apiVersion", "kind", "metadata", "status")
+_SETTING = re.compile(r'\s*"?([A-Za-z_.-]{1,40})"?\s*(?:=|:\s)\s*"?([^\s",;]+)"?[,;]?')
+"""A line of a file such as ``workers = 4`` or ``level: info``."""
 
 
 async def read(client: Client, request: ApprovalRequest, *, is_private: bool = False) -> OldValues:
     """The values that the plan hides, as far as the user may read them.
 
     Old values stay hidden if their object has changed since the plan, unless they were saved.
-    Passwords are masked unless the output ``is_private``, as that of a terminal is: a pipeline's
-    log has more readers than the objects.
+    Passwords are masked unless the output ``is_private``, as that of a terminal is.
     """
+    return await _read(client, request, (lambda _, text: text) if is_private else _masked)
+
+
+async def read_for_requester(
+    client: Client, request: ApprovalRequest, *, is_private: bool
+) -> OldValues:
+    """Like ``read``, for the commands that pipelines run.
+
+    Their logs have more readers than the objects, and no detector finds every credential. Unless
+    the output ``is_private``, it gets only what is plainly harmless, or in the request anyway.
+    """
+    if is_private:
+        return await read(client, request, is_private=True)
+    changes = (change for step in request.steps for change in step.planned.in_full)
+    known = {line for change in changes for line in (unquoted(change.after) or "").splitlines()}
+    return await _read(client, request, partial(_harmless, known))
+
+
+async def _read(
+    client: Client, request: ApprovalRequest, shown_of: Callable[[str, str], str]
+) -> OldValues:
     plan = [shown_step(step.planned) for step in request.steps]
     steps = {at: step for at, step in enumerate(plan) if _hides_values(step)}
     reads = [_of_step(client, step, plan[:at]) for at, step in steps.items()]
@@ -43,7 +73,7 @@ async def read(client: Client, request: ApprovalRequest, *, is_private: bool = F
     for step, each in zip(steps.values(), found, strict=True):
         if each:  # Of several steps on one object, the first has the value before the request.
             uid = step.target.uid or ""
-            shown = each if is_private else {key: _masked(key, text) for key, text in each.items()}
+            shown = {key: shown_of(key, text) for key, text in each.items()}
             values[uid] = {**shown, **values.get(uid, {})}
     return values
 
@@ -60,9 +90,32 @@ def _masked(key: str, text: str) -> str:
         return without_secrets(text)
     if words := words_of(text):
         return compact(harmless_words(words)) if contains_secret(words) else text
-    name = keys[-2] if keys[-1:] == ("value",) else "".join(keys[-1:])
+    name = _name_of(key)
     is_credential = suggests_credential(name) and not is_harmless(name, text)
     return HIDDEN if is_credential or contains_secret(text, keys) else without_secrets(text)
+
+
+def _harmless(known_lines: Collection[str], key: str, text: str) -> str:
+    """Hide a value, or each line of a file, unless it is known or plainly harmless."""
+    if key == DELETED_CONTENT:
+        return ""
+    if "\n" in text.strip():
+        lines = text.splitlines()
+        return "\n".join(line if line in known_lines else _harmless_line(line) for line in lines)
+    if words := words_of(text):
+        return compact(harmless_words(words))
+    return text if is_harmless(_name_of(key), text) else HIDDEN
+
+
+def _harmless_line(line: str) -> str:
+    setting = _SETTING.fullmatch(line)
+    return line if not line.strip() or (setting and is_harmless(*setting.groups())) else HIDDEN
+
+
+def _name_of(key: str) -> str:
+    """Return the name of the variable or the key with whose path ``key`` ends."""
+    keys = keys_of(key)
+    return keys[-2] if keys[-1:] == ("value",) else "".join(keys[-1:])
 
 
 async def _of_step(

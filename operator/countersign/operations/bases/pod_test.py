@@ -18,13 +18,12 @@ from countersign.errors import ApiError, is_transient
 from countersign.operations.bases.manifest import TEST
 from countersign.operations.bases.stamp import is_stamped
 from countersign.operations.model.outcome import Progress, StepContext
-from countersign.operations.objects.output import last_line, tail
+from countersign.operations.objects.output import tail
 from countersign.text.untrusted import clip
 
 _GATE = {"name": TEST}
 _BLOCKED_LIMIT = timedelta(minutes=1)
 """How long an error such as a missing image may delay the start. kubectl waits as long."""
-_LINE_LIMIT = 200
 _LOST = Progress("untested", "the pod of the test was deleted or stopped before it had a result")
 
 
@@ -101,15 +100,12 @@ class PodTest:
         return Progress("underway", "the test has not started yet")
 
     async def _with_output(self, progress: Progress, live: JsonObject) -> Progress:
-        message = progress.message
         try:
             output = await self.api.logs(self.path, self.container)
         except ApiError as error:
             if not (output := termination_message(live, self.container)):
                 return replace(progress, output=f"(its log cannot be read: {clip(str(error))})")
-        if progress.state == "test-failed" and (line := last_line(output, _LINE_LIMIT)):
-            message += f": {line}"
-        return replace(progress, message=message, output=tail(output))
+        return replace(progress, output=tail(output))
 
 
 def _not_started(why: str) -> Progress:

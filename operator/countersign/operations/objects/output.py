@@ -11,7 +11,7 @@ import re
 from countersign.cluster.interface import OUTPUT_LIMIT
 from countersign.operations.objects.secrets import without_secrets
 from countersign.schema.models import STATUS_FIELDS
-from countersign.text.untrusted import clip, ending, is_unseen, translate
+from countersign.text.untrusted import ending, is_unseen, translate
 
 _COLOR = re.compile(r"\x1b\[[0-9;]{0,32}m")
 _FIELD = re.compile(rf"(?<=\n)[^\w\n]*(?:{STATUS_FIELDS})\s*:")
@@ -42,12 +42,6 @@ def labelled(stdout: str, stderr: str, limit: int = OUTPUT_LIMIT) -> str:
         return _under("stderr", stderr, limit)
     errors = _under("stderr", stderr, limit // 2)
     return f"{_under('stdout', stdout, limit - len(errors) - 1)}\n{errors}"
-
-
-def last_line(text: str, limit: int) -> str:
-    """Return the last line that is not blank."""
-    lines = [line for line in printable(text).splitlines() if line.strip()]
-    return clip(lines[-1], limit) if lines else ""
 
 
 def _under(heading: str, text: str, limit: int) -> str:

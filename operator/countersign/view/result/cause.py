@@ -15,12 +15,9 @@ from countersign.operations.model.workloads import (
     NOT_READY,
     UNSCHEDULABLE,
 )
-from countersign.operations.objects.output import last_line
-from countersign.schema.notices import with_period
 from countersign.view.result.facts import Facts, short_name
 from countersign.view.result.state import named_urls
 
-_LINE_LIMIT = 200
 _FAULTS = {
     CRASH_LOOP: Phrase("{pods} crashed"),
     CANNOT_PULL: Phrase("{pods} could not pull their image"),
@@ -60,7 +57,7 @@ def cause_clause(facts: Facts) -> Phrase | None:
 
 def about_failed_program(facts: Facts) -> Iterator[Phrase]:
     """Yield what follows the news that a Job or a command has ended with an error."""
-    if (command := facts.failed_command) is None:
+    if facts.failed_command is None:
         yield Phrase("The Job may have done part of its work.")
         if facts.failed_job is not None and facts.failed_job.pods_deleted:
             yield Phrase(
@@ -69,8 +66,6 @@ def about_failed_program(facts: Facts) -> Iterator[Phrase]:
             )
         return
     yield Phrase("The command may have done part of its work.")
-    if line := last_line(command.stderr, _LINE_LIMIT) or last_line(command.stdout, _LINE_LIMIT):
-        yield Phrase("Its last line was: {text}").of(text=with_period(line))
 
 
 def _timed_out_job(facts: Facts) -> str | None:

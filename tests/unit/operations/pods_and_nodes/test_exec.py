@@ -215,39 +215,12 @@ async def test_long_output_is_bounded_and_both_streams_are_seen() -> None:
     assert output.count("e") > OUTPUT_LIMIT // 3
 
 
-@for_each(
-    ("finished", "text"),
-    [
-        (CommandResult(3, "", ""), "exit status 3"),
-        (
-            CommandResult(3, "", "no such file\n"),
-            "exit status 3: no such file (output: --- stderr --- no such file)",
-        ),
-        (
-            CommandResult(3, "", "first\n\nlast\n\n"),
-            "exit status 3: last (output: --- stderr --- first last)",
-        ),
-        (CommandResult(126, "only out\n", ""), "exit status 126: only out"),
-    ],
-)
-async def test_another_exit_status_is_a_failure_that_keeps_the_output(
-    finished: CommandResult, text: str
-) -> None:
+async def test_another_exit_status_is_a_failure_whose_message_quotes_no_output() -> None:
     harness = await Harness().planned()
-    harness.cluster.endings.append(finished)
+    harness.cluster.endings.append(CommandResult(3, "out\n", "no such file\n"))
     with pytest.raises(RejectedError) as caught:
         await harness.execute(harness.step)
-    assert caught.value.reason == "CommandFailed"
-    assert str(caught.value) == text
-
-
-async def test_the_text_of_a_failure_is_bounded_and_harmless() -> None:
-    harness = await Harness().planned()
-    harness.cluster.endings.append(CommandResult(1, "o" * 9000, "\x1b[31m" + "e" * 9000))
-    with pytest.raises(RejectedError) as caught:
-        await harness.execute(harness.step)
-    assert len(str(caught.value)) <= VALUE_LIMIT
-    assert "\x1b" not in str(caught.value)
+    assert (caught.value.reason, str(caught.value)) == ("CommandFailed", "exit status 3")
 
 
 async def test_what_a_command_prints_is_kept_without_what_looks_like_a_secret() -> None:
@@ -260,12 +233,8 @@ async def test_what_a_command_prints_is_kept_without_what_looks_like_a_secret() 
         "> Authorization: Bearer (hidden)\npostgres://web:(hidden) refused"
     )
     harness = await Harness().planned()
-    harness.cluster.endings += [CommandResult(0, printed, ""), CommandResult(1, "", printed)]
+    harness.cluster.endings.append(CommandResult(0, printed, ""))
     assert (await harness.execute(harness.step)).output == shown
-    with pytest.raises(RejectedError) as caught:
-        await harness.execute(harness.step)
-    assert "hunter2" not in str(caught.value)
-    assert " ".join(shown.split()) in str(caught.value)
 
 
 async def test_a_name_at_the_end_of_a_line_hides_nothing_of_the_next() -> None:

@@ -57,7 +57,7 @@ async def print_plan(client: Client, request: ApprovalRequest, screen: Screen) -
     from countersign.cli.plugin.output.details import brief
     from countersign.client.targets import job_logs, old_values
 
-    old = await old_values.read(client, request, is_private=screen.is_private)
+    old = await old_values.read_for_requester(client, request, is_private=screen.is_private)
     logs = await job_logs.read(client, request)
     screen.print_lines(brief(request, datetime.now(UTC), old, logs))
     await advise_on_call(client, request, screen)

@@ -155,7 +155,7 @@ async def wait_for(
         if log.has_plan_to_show(version):
             from countersign.client.targets import old_values
 
-            old = await old_values.read(client, version, is_private=screen.is_private)
+            old = await old_values.read_for_requester(client, version, is_private=screen.is_private)
         log.update(version, old)
 
     try:
@@ -244,6 +244,7 @@ async def _wait(
 
 async def _report_failure(client: Client, request: ApprovalRequest) -> str:
     """Print the result of an unsuccessful request and what to do, and return the error."""
+    from countersign.cli.plugin.output.details import output_lines
     from countersign.cli.plugin.output.headline import offer_lines
     from countersign.cli.plugin.output.lines import sentences
     from countersign.cli.plugin.output.result import detail_lines, result_lines
@@ -265,6 +266,7 @@ async def _report_failure(client: Client, request: ApprovalRequest) -> str:
     elif result is not None and result.details:
         show = command_on(request, "show")
         lines.append(sentences("For details: ", (show, "cyan")))
+    lines += output_lines(request)
     Screen(sys.stderr).print_lines(lines)
     state = (
         f"is {summary_of(request).short_state}"

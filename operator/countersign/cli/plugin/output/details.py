@@ -92,7 +92,7 @@ def details(  # noqa: PLR0913 - what was read with the user's permissions
     yield from notice(known)
     yield from signatures(request)
     yield from _review(request)
-    yield from _output(request, logs)
+    yield from output_lines(request, logs)
     if links is not None and links.draft is not None:
         yield draft_line(links.draft)
     if wide:
@@ -123,7 +123,7 @@ def brief(
     yield from _top(request, view, now)
     yield from _risk(request, view, "  Risk") if view.shows_risk else ()
     yield from plan_lines(view)
-    yield from _output(request, logs)
+    yield from output_lines(request, logs)
     if needs := needed_approvals(request):
         command = suggested(f"show {request.key}", for_anyone=True)
         yield from _paragraph(
@@ -372,7 +372,7 @@ def _signature(each: ApprovalView) -> Line:
     )
 
 
-def _output(request: ApprovalRequest, logs: Sequence[JobLog]) -> Iterator[Line]:
+def output_lines(request: ApprovalRequest, logs: Sequence[JobLog] = ()) -> Iterator[Line]:
     """What commands, tests and Jobs have printed."""
     if request.output:
         yield from _printed("Output", request.output)
