@@ -304,7 +304,9 @@ def test_an_export_is_complete_or_reports_that_it_is_not(
     assert (status, "were discarded" in notice) == (Exit.UNSUCCESSFUL, True)
 
     api.objects[REPORT] = {"data": {"report": "[]"}}
-    assert said("-o", "csv")[1].startswith("It is unknown whether archived requests are missing")
+    status, notice = said("-o", "csv")
+    assert notice.startswith("It is unknown whether archived requests are missing")
+    assert status == Exit.UNSUCCESSFUL
 
 
 def test_an_unreadable_database_is_a_warning_in_history_but_an_error_for_csv(

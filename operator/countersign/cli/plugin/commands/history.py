@@ -178,7 +178,7 @@ async def history(
             raise UnreachableError(rows.missing)
         screen.spreadsheet([audit.COLUMNS, *rows.found])
         _mention_limits_of_export(screen, rows, dated=choice.dated)
-        if rows.gaps:
+        if rows.gaps or rows.gaps is None:
             raise typer.Exit(Exit.UNSUCCESSFUL)
         return
     shown = OutputOptions(output.output)
