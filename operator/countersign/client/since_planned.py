@@ -20,7 +20,8 @@ from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.kinds import built_in
 from countersign.errors import ApiError, RejectedError, StaleError
-from countersign.evidence.setbacks import compare, related, values_of
+from countersign.evidence.related_requests import related
+from countersign.evidence.setbacks import compare, values_of
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.template_version import TemplateVersion
 from countersign.policy.requirements.undo import changed_since

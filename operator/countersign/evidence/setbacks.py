@@ -14,8 +14,6 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.causes import CANCELLATIONS, Cause
 from countersign.api.status import SetbackPeriod
 from countersign.api.step_states import Step
-from countersign.cluster.interface import JsonObject
-from countersign.cluster.objects import listed, part
 from countersign.operations.model.change import (
     REPLICAS,
     SCALED_REPLICAS,
@@ -31,7 +29,6 @@ from countersign.operations.objects.differences import EMPTIED, LAST_APPLIED, un
 from countersign.operations.objects.fields import is_time
 from countersign.operations.objects.revisions import TEMPLATE_RECORDS
 from countersign.operations.objects.secrets import without_secrets
-from countersign.schema.resources import KIND
 from countersign.text.untrusted import clip, one_line
 
 SETBACK_PERIOD = timedelta(days=8)
@@ -107,27 +104,6 @@ def compare(
             return Comparison(_warning(common, past.at, past.facts), tries_again=True)
     tries_again = any(not past.values.isdisjoint(values) for past in current)
     return Comparison(_outdated(request, steps, neighbors.values()), tries_again)
-
-
-def related(items: Sequence[JsonObject], steps: Iterable[PlanStep]) -> list[JsonObject]:
-    """Return the stored requests that can affect what ``compare`` finds for these steps.
-
-    This needs no models, which take far longer to validate than most plans take to make. Besides
-    the requests on the same objects, it keeps those that share an object or an undo with them: a
-    success on another object of a release shortens the list of what was reversed.
-    """
-    planned = {(step.target.kind, step.target.name) for step in steps}
-    subjects = list(map(_subjects, items))
-    shared = planned.union(*(own for own in subjects if not own.isdisjoint(planned)))
-    return [item for item, own in zip(items, subjects, strict=True) if not own.isdisjoint(shared)]
-
-
-def _subjects(item: JsonObject) -> set[tuple[str, str]]:
-    """Return the kind and name of a request's targets, of itself, and of the one that it undoes."""
-    targets = (part(step, "target") for step in listed(part(item, "status", "plan"), "steps"))
-    names = (part(item, "metadata").get("name"), part(item, "spec").get("undoes"))
-    objects = {(target.get("kind", ""), target.get("name", "")) for target in targets}
-    return objects | {(KIND, name) for name in names if name}
 
 
 def setback_period_of(request: ApprovalRequest) -> SetbackPeriod | None:

@@ -32,8 +32,8 @@ from countersign.cluster.connection import METADATA_ONLY, Call, Connection, page
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import listed, part
 from countersign.errors import ApiError
+from countersign.evidence.related_requests import Subjects, related, related_keys, subjects_of
 from countersign.evidence.results.outcome import status_patch
-from countersign.evidence.setbacks import related
 from countersign.incidents.firing_label import FIRING, read_label
 from countersign.operations.model.plan import Plan
 from countersign.schema.models import Model
@@ -52,10 +52,12 @@ _PLURALS: Mapping[type[Model], str] = {
     Playbook: PLAYBOOK_PLURAL,
 }
 _WITH_SETBACKS = ("fieldSelector", f"{SETBACK_STATE}=Active")
+_FEW = 16
+"""So many requests cost little more in one list than their metadata does."""
 
 
 class IncidentRepository:
-    """Reads and writes Incidents and Playbooks, one request at most per call. Raises ``ApiError``.
+    """Reads and writes Incidents and Playbooks. Raises ``ApiError``.
 
     Methods that read return None if an object does not exist or is invalid. Methods that write
     change only the fields that differ, and raise a 409 if the object has changed since it was read.
@@ -63,6 +65,8 @@ class IncidentRepository:
 
     def __init__(self, connection: Connection) -> None:
         self._connection = connection
+        self._subjects: dict[str, dict[tuple[str, str], Subjects]] = {}
+        """For a namespace with many setbacks: those of each request, by its name and version."""
 
     async def request(self, namespace: str, name: str) -> ApprovalRequest | None:
         return await self._read(ApprovalRequest, namespace, name)
@@ -122,8 +126,25 @@ class IncidentRepository:
 
     async def setbacks_for(self, namespace: str, plan: Plan) -> list[ApprovalRequest]:
         """Return the requests with setbacks that can matter to a plan."""
+        if (names := await self._few_related(namespace, plan)) is not None:
+            found = [await self.request(namespace, name) for name in names]
+            return [request for request in found if request is not None]
         items = await self._items(ApprovalRequest, namespace, _WITH_SETBACKS)
+        many = items if len(items) > _FEW else ()
+        self._subjects[namespace] = {_version(item): subjects_of(item) for item in many}
         return _valid(ApprovalRequest, related(items, plan.steps))
+
+    async def _few_related(self, namespace: str, plan: Plan) -> list[str] | None:
+        """Name these from a list of metadata; None if they are many, or if any has changed."""
+        if not (known := self._subjects.get(namespace)):
+            return None
+        url = _path(ApprovalRequest, namespace).url
+        call = Call("GET", url, query=(_WITH_SETBACKS,), accept=METADATA_ONLY)
+        versions = list(map(_version, listed(await self._connection.request(call), "items")))
+        if not all(version in known for version in versions):
+            return None
+        keys = related_keys({version: known[version] for version in versions}, plan.steps)
+        return [name for name, _ in keys] if len(keys) <= _FEW else None
 
     async def unobserved_requests(self, namespace: str | None) -> list[ApprovalRequest]:
         """Return the requests that still have the CRD's default status field."""
@@ -212,6 +233,10 @@ class IncidentRepository:
         body = {"metadata": precondition(metadata), field: changes}
         answer = await self._connection.request(Call("PATCH", path.url, body, PatchType.MERGE))
         return read_as(model, model.__name__, answer)
+
+
+def _version(item: JsonObject) -> tuple[str, str]:
+    return item["metadata"]["name"], item["metadata"]["resourceVersion"]
 
 
 def _valid[Readable: (ApprovalRequest, Incident, Playbook)](

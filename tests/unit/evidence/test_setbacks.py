@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from countersign.evidence.setbacks import SETBACK_PERIOD, compare, related, setback_period_of
+from countersign.evidence.related_requests import related
+from countersign.evidence.setbacks import SETBACK_PERIOD, compare, setback_period_of
 from countersign.i18n.language import ENGLISH
 from countersign.operations.model.change import HIDDEN, Change
 from countersign.operations.model.first_format import NEW_OBJECT

@@ -160,3 +160,18 @@ async def test_a_plan_validates_no_request_on_other_objects(monkeypatch):
     monkeypatch.setattr(repository, "_parse", counted)
     assert (await harness.decided()).setback.request == "monday"
     assert validated == ["monday"]
+
+
+async def test_many_setbacks_are_read_in_full_only_after_one_has_changed():
+    others = (rolled_back(f"api-{number}", setting(image(2), name="api")) for number in range(20))
+    harness = Harness(bad(), *others)
+    plan, stored = await harness.decided(), harness.incident_repository
+
+    async def found():
+        return sorted(request.metadata.name for request in await stored.setbacks_for("shop", plan))
+
+    assert (await found(), len(harness.lists)) == (["monday"], 1)
+    stored.put(rolled_back("api-1", setting(image(3))))  # It is about web now.
+    assert (await found(), len(harness.lists)) == (["api-1", "monday"], 2)
+    stored.delete("approvalrequests")
+    assert (await found(), len(harness.lists)) == ([], 2)
