@@ -1377,8 +1377,9 @@ spec:
                   rule: self == oldSelf
               dryRun:
                 default: false
-                description: If true, the operator only plans the change. The request
-                  needs no approval and changes nothing.
+                description: If true, the operator only plans the change, without
+                  an approval. It deletes the request after a day, unless a tool manages
+                  it.
                 type: boolean
                 x-kubernetes-validations:
                 - message: spec.dryRun cannot be changed after creation; create a
@@ -10549,6 +10550,7 @@ rules:
   - ""
   resourceNames:
   - countersign-namespaces
+  - countersign-archive
   resources:
   - configmaps
   verbs:
@@ -10600,6 +10602,7 @@ rules:
   - ""
   resourceNames:
   - countersign-namespaces
+  - countersign-archive
   resources:
   - configmaps
   verbs:
@@ -10651,6 +10654,7 @@ rules:
   - ""
   resourceNames:
   - countersign-namespaces
+  - countersign-archive
   resources:
   - configmaps
   verbs:
@@ -10702,6 +10706,7 @@ rules:
   - ""
   resourceNames:
   - countersign-namespaces
+  - countersign-archive
   resources:
   - configmaps
   verbs:
@@ -11711,6 +11716,7 @@ rules:
   - ""
   resourceNames:
   - countersign-namespaces
+  - countersign-archive
   resources:
   - configmaps
   verbs:
@@ -11775,6 +11781,14 @@ rules:
   - get
   - list
   - watch
+- apiGroups:
+  - ""
+  resourceNames:
+  - countersign-archive
+  resources:
+  - configmaps
+  verbs:
+  - get
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

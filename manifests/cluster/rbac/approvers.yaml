@@ -21,10 +21,11 @@ rules:
 - apiGroups: [countersign.dev]
   resources: [incidents, playbooks]
   verbs: [get, list, watch]
-# The name of the cluster. It has an effect only in a ClusterRoleBinding; teams get countersign-namespace-reader.
+# The name of the cluster, and the archive's report. This has an effect only in a ClusterRoleBinding; teams get
+# countersign-namespace-reader.
 - apiGroups: [""]
   resources: [configmaps]
-  resourceNames: [countersign-namespaces]
+  resourceNames: [countersign-namespaces, countersign-archive]
   verbs: [get]
 - apiGroups: [countersign.dev]
   resources: [approvalrequests/low]
@@ -49,10 +50,11 @@ rules:
 - apiGroups: [countersign.dev]
   resources: [incidents, playbooks]
   verbs: [get, list, watch]
-# The name of the cluster. It has an effect only in a ClusterRoleBinding; teams get countersign-namespace-reader.
+# The name of the cluster, and the archive's report. This has an effect only in a ClusterRoleBinding; teams get
+# countersign-namespace-reader.
 - apiGroups: [""]
   resources: [configmaps]
-  resourceNames: [countersign-namespaces]
+  resourceNames: [countersign-namespaces, countersign-archive]
   verbs: [get]
 - apiGroups: [countersign.dev]
   resources: [approvalrequests/medium]
@@ -77,10 +79,11 @@ rules:
 - apiGroups: [countersign.dev]
   resources: [incidents, playbooks]
   verbs: [get, list, watch]
-# The name of the cluster. It has an effect only in a ClusterRoleBinding; teams get countersign-namespace-reader.
+# The name of the cluster, and the archive's report. This has an effect only in a ClusterRoleBinding; teams get
+# countersign-namespace-reader.
 - apiGroups: [""]
   resources: [configmaps]
-  resourceNames: [countersign-namespaces]
+  resourceNames: [countersign-namespaces, countersign-archive]
   verbs: [get]
 - apiGroups: [countersign.dev]
   resources: [approvalrequests/high]
@@ -105,10 +108,11 @@ rules:
 - apiGroups: [countersign.dev]
   resources: [incidents, playbooks]
   verbs: [get, list, watch]
-# The name of the cluster. It has an effect only in a ClusterRoleBinding; teams get countersign-namespace-reader.
+# The name of the cluster, and the archive's report. This has an effect only in a ClusterRoleBinding; teams get
+# countersign-namespace-reader.
 - apiGroups: [""]
   resources: [configmaps]
-  resourceNames: [countersign-namespaces]
+  resourceNames: [countersign-namespaces, countersign-archive]
   verbs: [get]
 - apiGroups: [countersign.dev]
   resources: [approvalrequests/critical]

@@ -19,8 +19,9 @@ rules:
 - apiGroups: [countersign.dev]
   resources: [incidents, playbooks]
   verbs: [create, get, list, watch, patch, update]
-# The name of the cluster. It has an effect only in a ClusterRoleBinding; teams get countersign-namespace-reader.
+# The name of the cluster, and the archive's report. This has an effect only in a ClusterRoleBinding; teams get
+# countersign-namespace-reader.
 - apiGroups: [""]
   resources: [configmaps]
-  resourceNames: [countersign-namespaces]
+  resourceNames: [countersign-namespaces, countersign-archive]
   verbs: [get]

@@ -16,3 +16,8 @@ rules:
 - apiGroups: [countersign.dev]
   resources: [incidents, playbooks]
   verbs: [get, list, watch]
+# The archive's report, from which an export knows whether it lacks requests. This has an effect only in a ClusterRoleBinding.
+- apiGroups: [""]
+  resources: [configmaps]
+  resourceNames: [countersign-archive]
+  verbs: [get]

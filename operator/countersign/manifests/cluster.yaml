@@ -135,6 +135,7 @@ rules:
   - ""
   resourceNames:
   - countersign-namespaces
+  - countersign-archive
   resources:
   - configmaps
   verbs:
@@ -186,6 +187,7 @@ rules:
   - ""
   resourceNames:
   - countersign-namespaces
+  - countersign-archive
   resources:
   - configmaps
   verbs:
@@ -237,6 +239,7 @@ rules:
   - ""
   resourceNames:
   - countersign-namespaces
+  - countersign-archive
   resources:
   - configmaps
   verbs:
@@ -288,6 +291,7 @@ rules:
   - ""
   resourceNames:
   - countersign-namespaces
+  - countersign-archive
   resources:
   - configmaps
   verbs:
@@ -1297,6 +1301,7 @@ rules:
   - ""
   resourceNames:
   - countersign-namespaces
+  - countersign-archive
   resources:
   - configmaps
   verbs:
@@ -1361,6 +1366,14 @@ rules:
   - get
   - list
   - watch
+- apiGroups:
+  - ""
+  resourceNames:
+  - countersign-archive
+  resources:
+  - configmaps
+  verbs:
+  - get
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
