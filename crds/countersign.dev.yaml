@@ -2133,8 +2133,8 @@ spec:
                   rule: self == oldSelf
               dryRun:
                 type: boolean
-                description: If true, the operator only plans the change. The request needs no approval
-                  and changes nothing.
+                description: If true, the operator only plans the change, without an approval. It deletes
+                  the request after a day, unless a tool manages it.
                 default: false
                 x-kubernetes-validations:
                 - message: spec.dryRun cannot be changed after creation; create a new request.

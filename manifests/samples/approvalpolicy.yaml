@@ -1,7 +1,7 @@
 # kubectl create -f manifests/samples/approvalpolicy.yaml
 #
-# In production, one SRE and one owner must approve, with a comment. No request starts between Friday evening
-# and Monday morning. In an emergency, one SRE lead can approve alone.
+# In production, from medium risk on, one SRE and one owner must approve, with a comment, and no such request starts
+# between Friday evening and Monday morning. In an emergency, one SRE lead can approve alone.
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
 metadata:

@@ -7,7 +7,7 @@ metadata:
   namespace: shop  # That of the release, so that its policies apply.
 spec:
   backoffLimit: 0  # A second attempt can leave stray objects.
-  ttlSecondsAfterFinished: 86400
+  ttlSecondsAfterFinished: 86400  # Helm's output is deleted with the Job.
   template:
     spec:
       serviceAccountName: countersign-helm

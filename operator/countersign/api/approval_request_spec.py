@@ -464,8 +464,8 @@ class ApprovalRequestSpec(Model):
     )
     dry_run: bool = Field(
         default=False,
-        description="If true, the operator only plans the change. The request needs no approval "
-        "and changes nothing.",
+        description="If true, the operator only plans the change, without an approval. It deletes "
+        "the request after a day, unless a tool manages it.",
     )
     cancelled: bool = Field(
         default=False,

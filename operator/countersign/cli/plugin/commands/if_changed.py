@@ -148,7 +148,8 @@ class IfChanged:
                 await asyncio.sleep(pause)
                 answer = Repeat()
             if not isinstance(answer, Cancel | Await | Repeat):
-                self._log.answer(answer, situation, self._dry_run)
+                lacking = leftovers.lacking(self._run, situation.others, self._of_helm)
+                self._log.answer(answer, situation, self._dry_run, may_delete=bool(lacking))
             if final := await self._carry_out(answer):
                 return final
 

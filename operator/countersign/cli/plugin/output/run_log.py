@@ -66,12 +66,14 @@ class RunLog:
             f"Waiting for {request.key}, which changes the same objects: {title(request)}."
         )
 
-    def answer(self, answer: Answer, situation: Situation, dry_run: ApprovalRequest) -> None:
+    def answer(
+        self, answer: Answer, situation: Situation, dry_run: ApprovalRequest, *, may_delete: bool
+    ) -> None:
         """Say what leads to an answer. The error of a failure follows that."""
         if not isinstance(answer, Blocked):  # Its error says the same.
             self._rivals(rivals_in(situation))
         if not (has_news(situation) or situation.own or isinstance(answer, Propose | Follow)):
-            self._unchanged(dry_run)
+            self._unchanged(dry_run, may_delete=may_delete)
         match answer:
             case Follow(request):
                 self._say(f"{request.key} already proposes these files, so its result counts.")
@@ -98,8 +100,10 @@ class RunLog:
             f"ended, at {format_seconds(ended)}, that result was:"
         )
 
-    def _unchanged(self, dry_run: ApprovalRequest) -> None:
-        self._say("Nothing to change.")
+    def _unchanged(self, dry_run: ApprovalRequest, *, may_delete: bool) -> None:
+        self._say(
+            "The objects in these files need no change." if may_delete else "Nothing to change."
+        )
         hooks = {step.planned.described for step in dry_run.steps if step.planned.is_hook_job}
         for notice in view_of(dry_run).notices:
             if notice.target not in hooks:
