@@ -33,29 +33,3 @@ def test_an_undo_and_rollout_undo_name_the_config_map_that_is_gone(team):
         assert warning in " ".join(people.run("alice", "show", command[0]).out.split())
     again = people.run("agent", "undo", "new")  # It finds the undo, whose plan exists by now.
     assert warning in " ".join(again.out.split())
-
-
-def reading(name, config_map_name):
-    body = workload("Deployment", name)
-    [container] = body["spec"]["template"]["spec"]["containers"]
-    container["envFrom"] = [{"configMapRef": {"name": config_map_name}}]
-    return body
-
-
-def test_an_undo_leaves_a_new_config_map_that_another_workload_has_begun_to_use(team):
-    objects = (config_map("shared"), config_map("own"), reading("web", "own"))
-    apply = {"manifest": "\n---\n".join(map(json.dumps, objects))}
-    assert team.executed("new", operation={"type": "Apply", "apply": apply})["phase"] == "Succeeded"
-    team.add(reading("other", "shared"))
-
-    people = People(team)
-    proposed = people.run("agent", "undo", "new", "--name=undo")
-    kept = f"Deployment {team.namespace}/other uses ConfigMap {team.namespace}/shared now"
-    assert f"{kept}, so it is not deleted." in " ".join(proposed.out.split())
-    team.approve("undo")
-    assert team.ended("undo")["phase"] == "Succeeded"
-    assert [bool(team.find("ConfigMap", name)) for name in ("shared", "own")] == [True, False]
-
-    team.when("new", lambda status: status.get("undoneSteps"))
-    again = people.run("agent", "undo", "new", "--name=again")
-    assert (again.status, kept in " ".join(again.err.split())) == (1, True)

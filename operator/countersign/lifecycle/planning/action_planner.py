@@ -2,22 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Cluster
-from countersign.errors import ApiError, RejectedError, is_transient
+from countersign.errors import ApiError, RejectedError
 from countersign.lifecycle.planning import hooks
 from countersign.lifecycle.planning.actions import in_action, parse_actions
 from countersign.lifecycle.planning.dry_runs import explained, split
 from countersign.lifecycle.planning.needed_restarts import NeededRestarts
-from countersign.lifecycle.planning.new_users import new_user
+from countersign.lifecycle.planning.new_users import UsersOutsideUndo
 from countersign.lifecycle.planning.plan_builder import PlanBuilder
 from countersign.lifecycle.planning.target_lookup import look_up
 from countersign.lifecycle.planning.waits import WaitPlanner
-from countersign.operations.bases.stamp import path_of
-from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.hook_phase import HookPhase
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.wait import Wait, awaited
@@ -36,15 +34,15 @@ class ActionPlanner:
     builder: PlanBuilder
     waits: WaitPlanner
     restarts: NeededRestarts
-    wanted: Sequence[Wanted]
+    users: UsersOutsideUndo
     _last_hooks: list[tuple[int, hooks.Placed]] = field(default_factory=list)
     """The hooks that follow a manifest and are not added yet, with the number of its action."""
     _kept: list[str] = field(default_factory=list)
     """For each deletion that an undo leaves out, who uses the object."""
 
-    async def add_all(self) -> None:
+    async def add_all(self, wanted: Iterator[Wanted]) -> None:
         """Add each command of the request to the plan: as a step, a check, or a note."""
-        request, builder, waits, wanted = self.request, self.builder, self.waits, iter(self.wanted)
+        request, builder, waits = self.request, self.builder, self.waits
         for action in parse_actions(request):
             meaning = action.meaning
             # A smoke test has to meet the pods that read the new settings.
@@ -65,7 +63,7 @@ class ActionPlanner:
                     waits.own_timeouts |= dict.fromkeys(range(first, len(builder.drafts)), seconds)
         await self._add_last_hooks()
         if not builder.drafts and self._kept:
-            message = f"{self._kept[0]}. To delete it anyway, propose kubectl delete."
+            message = f"{self._kept[0]} To delete it anyway, propose kubectl delete."
             raise RejectedError("Invalid", message)
         if not builder.drafts:
             message = "None of the objects to delete exists, so there is nothing to approve."
@@ -125,26 +123,12 @@ class ActionPlanner:
                 note = f"{on_one.one.described} has its settings, so its restart is left out."
                 self.waits.notes.append(note)
                 continue
-            if undone and (user := await self._user_of_deleted(on_one)):
-                self._kept.append(f"{user} uses {on_one.one.described} now, so it is not deleted")
-                self.waits.notes.append(f"{self._kept[-1]}.")
+            if undone and (why := await self.users.against(on_one)):
+                self._kept.append(why)
+                self.waits.notes.append(why)
                 continue
             own = on_one.as_reverse() if undone else on_one.for_request(request.metadata.uid)
             await builder.add(request, own, undone)
-
-    async def _user_of_deleted(self, operation: Operation) -> str | None:
-        """If this deletes an object, name a workload outside the undo that has begun to use it."""
-        if not (operation.is_deletion and operation.one.group_kind in USED_BY_PODS):
-            return None
-        api = self.builder.view
-        try:
-            live = await api.get(await path_of(api, operation.one))
-        except ApiError as error:
-            if is_transient(error):
-                raise
-            return None  # The dry run reports it.
-        planned = {target.described for own, _ in self.wanted for target in own.all_targets}
-        return await new_user(api, live, planned)
 
     async def _check_account(self, operation: Operation, undone: str | None) -> None:
         account = replace(

@@ -2,15 +2,76 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable, Iterator
 from datetime import datetime
+from itertools import product
 
-from countersign.cluster.interface import Api, JsonObject
+from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.metadata import name_of
+from countersign.cluster.objects import part
+from countersign.cluster.pod_spec import references, required_config_maps
 from countersign.cluster.pods import NOT_ENDED, Pod, list_pods
 from countersign.errors import ApiError, is_transient
 from countersign.evidence.pods.pod_state import is_created_since
+from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.affected_pods import USED_BY_PODS
+from countersign.operations.model.operation import Operation
+from countersign.operations.model.risk import POD_SPECS
+
+_WITH_TEMPLATES = dict.fromkeys(("Deployment", "StatefulSet", "DaemonSet"), "apps/v1") | {
+    "CronJob": "batch/v1"
+}
+
+
+class UsersOutsideUndo:
+    """Finds the workloads that an undo does not change, and that need an object which it deletes.
+
+    An undo can come days later, so unlike a rollback, it also considers workloads without pods.
+    Its methods raise ``ApiError`` if a retry may help.
+    """
+
+    def __init__(self, api: Api, operations: Iterable[Operation]) -> None:
+        self._api = api
+        self._planned = {target.described for own in operations for target in own.all_targets}
+        self._needs: dict[str | None, dict[tuple[str, str], str]] = {}
+        """For each namespace: a workload that needs an object, by the object's kind and name."""
+
+    async def against(self, operation: Operation) -> str | None:
+        """Return why an operation on one object has to be left out; None if it does not."""
+        target = operation.one
+        if not (operation.is_deletion and target.group_kind in USED_BY_PODS):
+            return None
+        try:
+            live = await self._api.get(await path_of(self._api, target))
+        except ApiError as error:
+            if is_transient(error):
+                raise
+            return None  # The dry run reports it.
+        if target.namespace not in self._needs:
+            self._needs[target.namespace] = await self._needs_in(target.namespace)
+        user = self._needs[target.namespace].get((live["kind"], name_of(live)[1]))
+        user = user or await new_user(self._api, live, self._planned)
+        return user and f"{user} uses {target.described} now, so it is not deleted."
+
+    async def _needs_in(self, namespace: str | None) -> dict[tuple[str, str], str]:
+        needs: dict[tuple[str, str], str] = {}
+        for kind, api_version in _WITH_TEMPLATES.items():
+            path = ObjectPath(api_version, f"{kind.lower()}s", namespace)
+            try:
+                async for workload in self._api.select(path):
+                    name = f"{kind} {'/'.join(name_of(workload))}"
+                    if name not in self._planned:
+                        needs |= dict.fromkeys(_needed_by(workload), name)
+            except ApiError as error:
+                if is_transient(error):
+                    raise
+        return needs
+
+
+def _needed_by(workload: JsonObject) -> Iterator[tuple[str, str]]:
+    for spec, kind in product((part(workload, *path) for path in POD_SPECS[1:]), USED_BY_PODS):
+        names = required_config_maps(spec) if kind == "ConfigMap" else references(spec, kind)
+        yield from ((kind, name) for name in names)
 
 
 async def new_user(api: Api, live: JsonObject, planned: Collection[str]) -> str | None:

@@ -30,6 +30,7 @@ from countersign.lifecycle.planning.missing_config_maps import missing_config_ma
 from countersign.lifecycle.planning.missing_services import missing_services
 from countersign.lifecycle.planning.needed_restarts import NeededRestarts
 from countersign.lifecycle.planning.network_policies import network_policy_warnings
+from countersign.lifecycle.planning.new_users import UsersOutsideUndo
 from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.planning.plan_builder import PlanBuilder
 from countersign.lifecycle.planning.present_health import with_present_health
@@ -130,7 +131,9 @@ class Planner:
         waits = WaitPlanner(api, builder, request.spec.verify.under(safeguards))
         earlier = StampedRequests(self._requests, request.metadata.namespace)
         restarts = NeededRestarts(self._cluster, request, earlier, now)
-        await ActionPlanner(self._cluster, request, builder, waits, restarts, wanted).add_all()
+        users = UsersOutsideUndo(api, (operation for operation, _ in wanted))
+        actions = ActionPlanner(self._cluster, request, builder, waits, restarts, users)
+        await actions.add_all(iter(wanted))
         drafts = builder.drafts
         async with self._measurements:
             impact = await _measure(api, builder, rollbacks)
@@ -189,8 +192,8 @@ class Planner:
         if request.spec.dry_run:
             async with self._measurements:
                 plan = await with_present_health(plan, api, drafts)
-                users = await restarts.after(drafts)
-            plan = plan.model_copy(update={"config_map_users": users or None})
+                readers = await restarts.after(drafts)
+            plan = plan.model_copy(update={"config_map_users": readers or None})
         return _within_size_limit(_sealed(plan)), risk
 
     def with_observation(self, request: ApprovalRequest, plan: Plan) -> Plan:
@@ -244,9 +247,8 @@ class Planner:
         A fresh plan for one object keeps its risk, unless a safeguard was asked for. Raises
         ``ApiError``.
         """
-        for step in plan.steps if request.spec.undoes else ():
-            if step.operation != step.operation.as_reverse():  # An earlier release has planned it.
-                return f"Deleting {step.described} as planned would also delete its Secret."
+        if request.spec.undoes and (why := await self._why_undo_is_stale(request, plan)):
+            return why
         planned = request.status.risk_level
         is_fresh = now - plan.planned_at < _RISK_IS_CURRENT
         if planned is None or (is_fresh and not _needs_advance_check(plan)):
@@ -267,6 +269,16 @@ class Planner:
         if risk.rank > planned.rank:
             return f"The risk was {planned} when it was planned, and is {risk} now: {why}."
         return f"It would now also delete {deletes[0]}." if deletes else None
+
+    async def _why_undo_is_stale(self, request: ApprovalRequest, plan: Plan) -> str | None:
+        api = self._cluster.acting_as(request.service_account)
+        users = UsersOutsideUndo(api, (step.operation for step in plan.steps))
+        for step in plan.steps:
+            if step.operation != step.operation.as_reverse():  # An earlier release has planned it.
+                return f"Deleting {step.described} as planned would also delete its Secret."
+            if why := await users.against(step.operation):
+                return why
+        return None
 
     async def _dry_run_again(
         self, request: ApprovalRequest, plan: Plan
