@@ -101,6 +101,8 @@ def _harmless(known_lines: Collection[str], key: str, text: str) -> str:
         return ""
     if "\n" in text.strip():
         lines = text.splitlines()
+        if not any(line in known_lines for line in lines):  # As in an undo, no diff could be read.
+            return HIDDEN
         return "\n".join(line if line in known_lines else _harmless_line(line) for line in lines)
     if words := words_of(text):
         return compact(harmless_words(words))

@@ -373,9 +373,9 @@ RULES = (
     Rule(
         "ReservedNodes",
         reaches_reserved_nodes,
-        lambda _: "its pods can run on nodes that are reserved for the system",
-        Phrase("This lets the pods run on reserved nodes, such as those of the control plane."),
-        Phrase("Lets {name} run on nodes that are reserved for the system."),
+        lambda _: "its pods may run on nodes that are reserved for the system",
+        Phrase("This can let the pods run on reserved nodes, such as the control plane's."),
+        Phrase("Can let {name} run on nodes that are reserved for the system."),
         floor=Risk.HIGH,
     ),
     Rule(
