@@ -110,7 +110,7 @@ def test_a_table_reports_that_the_knowledge_base_could_not_be_read(people: Peopl
     grant(team.cluster, team.namespace, "fred", "approvalrequests", "list")
     as_fred = ("admin", "history", "--as", "fred")
     said = people.kubectl(*as_fred, "-o", "csv")
-    assert said.status == Exit.DONE
+    assert said.status == Exit.UNSUCCESSFUL  # Fred cannot read the archive's report either.
     assert "requires the role countersign-knowledge-reader" in " ".join(said.err.split())
     assert "knowledge" not in people.kubectl(*as_fred).err
 

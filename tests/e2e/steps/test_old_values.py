@@ -47,5 +47,5 @@ def test_a_copy_expires_as_planned_although_the_setting_changes(cluster):
         assert second.terminate() == 0
         assert (len(copies(lasting)), copies(brief)) == (1, [])
         assert "until the request is deleted" in shown(lasting)
-        assert "the old values of its ConfigMaps expired at" in undo(brief).err
+        assert "its old values expired at" in undo(brief).err
         assert "To undo it" not in shown(brief)
