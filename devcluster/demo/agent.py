@@ -47,8 +47,9 @@ async def approve(name: str) -> str:
         ) as browser:
             await browser.get(link)
             page = await browser.get(f"/requests/{name}")
-            form = dict(re.findall(r'name="(uid|plan)" value="([^"]*)"', page.text))
             button = f"/requests/{name}/approve"
+            fields = page.text.partition(f'action="{button}"')[2].partition("</form>")[0]
+            form = dict(re.findall(r'name="(\w+)" value="([^"]*)"', fields))
             answer = await browser.post(button, data=form, headers={"Origin": address})
             answer.raise_for_status()
     finally:

@@ -137,7 +137,7 @@ digest: {.status.plan.digest}
         (
             Say("It runs as the namespace's executor service account, with only its permissions."),
             Run(
-                "kubectl --context=alice wait approval/restart-web --for=condition=Executed",
+                "kubectl --context=alice wait approval/restart-web --for=condition=Ready",
                 shows=("condition met",),
             ),
             Run(
