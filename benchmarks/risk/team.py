@@ -42,9 +42,11 @@ def set_up(cluster: Cluster, namespaces: list[str]) -> set[str]:
 
 def _grants() -> list[str]:
     [approvers] = TEAM["approvers"]
+    # The cluster has only the custom kinds that are sampled.
+    kinds = [kind.resource for kind in CUSTOM if kind.resource in TEAM["allowKinds"]]
     return [
         f"--allow={','.join(TEAM['allow'])}",
-        f"--allow-kind={','.join(TEAM['allowKinds'])}",
+        f"--allow-kind={','.join(kinds)}",
         *(f"--proposers={group}" for group in TEAM["proposers"]),
         f"--approvers={approvers['group']}",
         f"--up-to={approvers['upTo']}",
