@@ -9,6 +9,7 @@ import gc
 import json
 import time
 from collections.abc import Callable, Iterator
+from functools import partial
 from typing import Any
 
 import pytest
@@ -30,8 +31,9 @@ from tests.support.objects.builders import request
 pytestmark = pytest.mark.slow
 
 LENGTH = MANIFEST_LIMIT // 4
-SECONDS = 0.4
-"""CPU time. The slowest case takes a sixth of it; a quadratic parser would take seconds."""
+SHORT = LENGTH // 16
+NOISE = 0.1
+"""Seconds of CPU time that a short measurement can be off by."""
 
 FRAGMENTS = (
     "a",
@@ -80,9 +82,9 @@ def command(text: str) -> dict[str, Any]:
     return {"type": "Exec", "target": pod, "exec": {"command": [text[:4096]] * 4}}
 
 
-def patch_within_patches() -> str:
+def patch_within_patches(length: int) -> str:
     text = "a: b"
-    while len(text) < LENGTH:
+    while len(text) < length:
         text = "patch: |1\n" + "\n".join(f" {line}" for line in text.split("\n"))
     return text
 
@@ -106,26 +108,42 @@ READERS: dict[str, Callable[[str], object]] = {
 }
 
 
+def assert_growth(
+    read: Callable[[str], object], text_of: Callable[[int], str], at_most: int
+) -> None:
+    """Compare a long text with a short one, because no number of seconds suits every machine."""
+
+    def seconds(text: str) -> float:
+        began = time.thread_time()
+        read(text)
+        return time.thread_time() - began
+
+    short, long = seconds(text_of(SHORT)), seconds(text_of(LENGTH))
+    assert long < at_most * short + NOISE, f"{long:.2f} s for {text_of(SHORT)[:20]!r} and so on"
+
+
+def accepted(manifest: str) -> None:
+    assert not exposed_secret(request(operation={"type": "Apply", "apply": {"manifest": manifest}}))
+
+
+def repeated(fragment: str, length: int) -> str:
+    return f"{(fragment * length)[: length - 1]}!"
+
+
 @pytest.mark.parametrize("what", READERS)
 def test_text_of_any_shape_is_parsed_quickly(what: str) -> None:
+    """Sixteen times the length would take 256 times as long in quadratic time."""
     READERS[what]("a")  # The first time may load a grammar.
     for fragment in FRAGMENTS:
-        text = (fragment * LENGTH)[: LENGTH - 1]
-        began = time.thread_time()
-        READERS[what](f"{text}!")
-        took = time.thread_time() - began
-        assert took < SECONDS, f"{took:.1f} s for {fragment!r} again and again"
+        assert_growth(READERS[what], partial(repeated, fragment), at_most=96)
 
 
 def test_a_deeply_nested_patch_is_parsed_quickly() -> None:
-    operation = {"type": "Apply", "apply": {"manifest": patch_within_patches()}}
-    began = time.thread_time()
-    assert not exposed_secret(request(operation=operation))
-    assert time.thread_time() - began < SECONDS
+    accepted("a: b")
+    assert_growth(accepted, patch_within_patches, at_most=32)
 
 
 def test_many_values_below_a_long_key_are_searched_quickly() -> None:
-    manifest = json.dumps({"a" * LENGTH: [{"value": 1}] * 300})
-    began = time.thread_time()
-    assert not exposed_secret(request(operation={"type": "Apply", "apply": {"manifest": manifest}}))
-    assert time.thread_time() - began < SECONDS
+    """If each value were searched with the whole key, it would take 16 times as long."""
+    accepted("a: b")
+    assert_growth(accepted, lambda length: json.dumps({"a" * length: [{"value": 1}] * 300}), 5)
