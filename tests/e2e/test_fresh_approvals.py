@@ -19,7 +19,7 @@ from devcluster import Options, start
 from tests.support.cluster.caller import request_object
 from tests.support.cluster.pipeline import GUIDE
 from tests.support.cluster.plugin import People
-from tests.support.cluster.team import Team, temporary_team
+from tests.support.cluster.team import Team, condition, temporary_team
 from tests.support.cluster.users import RBAC
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import config_map
@@ -44,7 +44,14 @@ def sync(team, name, *entries, user="gitops", **spec):
 
 
 def said(team, name, words):
-    return team.when(name, lambda status: words in status.get("message", ""), f"to say {words}")
+    """Wait for a status with these words that has counted all signatures so far."""
+    generation = team.request(name)["metadata"]["generation"]
+
+    def is_so(status):
+        counted = condition(status, "Approved").get("observedGeneration", 0) >= generation
+        return counted and words in status.get("message", "")
+
+    return team.when(name, is_so, f"to say {words}")
 
 
 def decide(team, name, caller, decision="Approve", **entry):
