@@ -44,6 +44,8 @@ jobs:
         key: ${{ runner.os }}-${{ matrix.suite }}-${{ hashFiles('devcluster/build/**', 'devcluster/programs/pins.py') }}
     - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405  # v6.2.0
       with: {python-version-file: pyproject.toml}
+    - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e  # v6.4.0
+      with: {node-version-file: tests/browser/package.json}
     - run: .ci/run "$SUITE"
     # Also after a test has failed: the next push would have to build everything again.
     - if: ${{ !cancelled() && steps.cache.outputs.cache-hit != 'true' }}

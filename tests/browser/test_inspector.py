@@ -1,6 +1,6 @@
 """The MCP Inspector, a program in TypeScript, calls every tool for agents.
 
-It is here because `make test-browser` installs Node.js.
+It is here because `make test-browser` installs the packages for Node.js.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ class Inspector:
 
     def ask(self, method: str, *options: str) -> Any:
         where = ("--config", str(self._config), "--server", "countersign", "--method", method)
-        words = [node_js.node(), INSPECTOR, "--cli", *where, *options]
+        words = ["node", INSPECTOR, "--cli", *where, *options]
         done = subprocess.run(words, capture_output=True, text=True, check=False, timeout=300)
         assert done.returncode == 0, done.stderr + done.stdout
         return json.loads(done.stdout)
