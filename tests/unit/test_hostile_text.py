@@ -34,6 +34,8 @@ LENGTH = MANIFEST_LIMIT // 4
 SHORT = LENGTH // 16
 NOISE = 0.1
 """Seconds of CPU time that a short measurement can be off by."""
+CEILING = 3
+"""Seconds of CPU time that even linear code must not take. A slow machine needs a fifth of them."""
 
 FRAGMENTS = (
     "a",
@@ -111,7 +113,7 @@ READERS: dict[str, Callable[[str], object]] = {
 def assert_growth(
     read: Callable[[str], object], text_of: Callable[[int], str], at_most: int
 ) -> None:
-    """Compare a long text with a short one, because no number of seconds suits every machine."""
+    """Compare a long text with a short one, because no tight limit suits every machine."""
 
     def seconds(text: str) -> float:
         began = time.thread_time()
@@ -119,7 +121,8 @@ def assert_growth(
         return time.thread_time() - began
 
     short, long = seconds(text_of(SHORT)), seconds(text_of(LENGTH))
-    assert long < at_most * short + NOISE, f"{long:.2f} s for {text_of(SHORT)[:20]!r} and so on"
+    limit = min(at_most * short + NOISE, CEILING)
+    assert long < limit, f"{long:.2f} s for {text_of(SHORT)[:20]!r} and so on"
 
 
 def accepted(manifest: str) -> None:

@@ -8,6 +8,7 @@ To read the story of one night, or to try many other seeds:
 
 from __future__ import annotations
 
+import re
 import subprocess
 import sys
 from dataclasses import replace
@@ -242,10 +243,14 @@ def test_the_round_that_has_caused_a_rollback_says_nothing_of_the_restored_pods(
     assert "restored pods fail" not in result.story
 
 
-@pytest.mark.parametrize("words", [["17"], ["kubectl", "17"]], ids=["rules", "kubectl"])
-def test_the_documented_command_runs_a_night_in_another_process(words):
+@pytest.mark.parametrize(
+    ("words", "total"),
+    [(["17", "2"], "nights"), (["kubectl", "17", "2"], "better|equal|worse")],
+    ids=["rules", "kubectl"],
+)
+def test_the_documented_command_counts_each_night(words, total):
     command = [sys.executable, "-m", "tests.support.nights", *words]
     root = Path(__file__).parents[3]
     done = subprocess.run(command, cwd=root, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr
-    assert done.stdout.splitlines()[-1].split()[0] in ("0", "1")  # The last line of the totals.
+    assert sum(map(int, re.findall(rf"^ +(\d+) (?:{total})$", done.stdout, re.MULTILINE))) == 2
