@@ -61,6 +61,7 @@ accepted:
             COUNTERSIGN_SWEEP_SECONDS: *id002
             COUNTERSIGN_CHECK_HELPED: *id002
             COUNTERSIGN_REVERT_CHECK_SECONDS: *id002
+            COUNTERSIGN_OBSERVE_SECONDS: *id002
             COUNTERSIGN_REVERT_WATCH_SECONDS: *id002
             COUNTERSIGN_KEEP_OLD_VALUES_SECONDS: *id002
             COUNTERSIGN_NOTIFICATIONS: *id002
@@ -81,6 +82,7 @@ accepted:
             COUNTERSIGN_SERVER_CLIENT_ID: *id002
             COUNTERSIGN_SERVER_CLIENT_SECRET: *id002
             COUNTERSIGN_SERVER_SCOPES: *id002
+            COUNTERSIGN_SERVER_LOGOUT_URL: *id002
             COUNTERSIGN_SERVER_SESSION_KEY: *id002
             COUNTERSIGN_SERVER_HOST: *id002
             COUNTERSIGN_SERVER_PORT: *id002
@@ -329,6 +331,7 @@ accepted:
               restrictions:
                 required: [name]
           policy: {type: object}
+          gitApprovals: {type: boolean}
           readPolicies: {type: boolean}
           protection:
             type: object

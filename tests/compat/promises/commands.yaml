@@ -25,7 +25,7 @@ countersign search:
     --namespace: {type: str}
     -n: {type: str}
     --since: {type: str}
-    --limit: &id003
+    --limit: &id004
       type: int
       default: 20
       restrictions: {minimum: 1, maximum: 1000}
@@ -78,7 +78,7 @@ kubectl countersign list:
     --watch: {type: bool}
     -w: {type: bool}
     --all-clusters: {type: bool}
-kubectl countersign show: &id001
+kubectl countersign show: &id002
   arguments: name
   options:
     --namespace: {type: str}
@@ -117,6 +117,7 @@ kubectl countersign propose:
     --description: {type: str}
     -d: {type: str}
     --link: {type: list}
+    --author: {type: str}
     --risk: {type: str}
     --confidence:
       type: float
@@ -129,6 +130,7 @@ kubectl countersign propose:
     --incident: {type: str}
     --service-account: {type: str}
     --rollback-on-failure: {type: bool}
+    --no-rollback-on-failure: {type: bool}
     --observe-for: {type: str}
     --verify-timeout: {type: str}
     --hold: {type: str}
@@ -137,9 +139,9 @@ kubectl countersign propose:
     --timeout: {type: str, default: 5m}
     --if-changed: {type: bool}
     --wait: {type: bool}
-    --for:
+    --for: &id001
       choices: [planned, approved, executed, end, healthy]
-      default: planned
+      default: end
     --namespace: {type: str}
     -n: {type: str}
     --context: {type: str}
@@ -220,9 +222,7 @@ kubectl countersign wait:
   arguments: name
   options:
     --timeout: {type: str, default: 5m}
-    --for:
-      choices: [planned, approved, executed, end, healthy]
-      default: end
+    --for: *id001
     --fail-fast: {type: bool}
     --namespace: {type: str}
     -n: {type: str}
@@ -296,8 +296,8 @@ kubectl countersign ui:
       restrictions: {minimum: 0, maximum: 65535}
     --browser: {type: bool, default: true}
     --no-browser: {type: bool, default: true}
-kubectl countersign explain: *id001
-kubectl countersign withdraw: *id001
+kubectl countersign explain: *id002
+kubectl countersign withdraw: *id002
 kubectl countersign review:
   arguments: name
   options:
@@ -320,7 +320,7 @@ kubectl countersign review:
     required: [name]
 kubectl countersign link:
   arguments: service
-  options: &id002
+  options: &id003
     --namespace: {type: str}
     -n: {type: str}
     --context: {type: str}
@@ -332,7 +332,7 @@ kubectl countersign link:
     required: [service]
 kubectl countersign unlink:
   arguments: service
-  options: *id002
+  options: *id003
 kubectl countersign holds:
   options:
     --all-namespaces: {type: bool}
@@ -348,7 +348,7 @@ kubectl countersign holds:
       choices: [wide, name, json, yaml]
     -o:
       choices: [wide, name, json, yaml]
-kubectl countersign release: *id001
+kubectl countersign release: *id002
 kubectl countersign search:
   arguments: text
   options:
@@ -359,7 +359,7 @@ kubectl countersign search:
     --namespace: {type: str}
     -n: {type: str}
     --since: {type: str}
-    --limit: *id003
+    --limit: *id004
     --show: {type: str}
     --output:
       choices: [table, wide, json]
@@ -463,9 +463,10 @@ kubectl countersign setup:
     --allow: {type: list}
     --allow-kind: {type: list}
     --allow-object: {type: list}
+    --git-approvals: {type: bool}
     --print: {type: bool}
 kubectl countersign grants:
-  options: *id002
+  options: *id003
 kubectl countersign revoke:
   arguments: operations
   options:

@@ -9,7 +9,8 @@ ApprovalRequest v1alpha1:
   scope: Namespaced
   columns: [Phase, Operation, Target, Risk, Signed, Requested-By, Age, Approvers, Expires, Helped, Hold, Message, Health,
     Change]
-  selectable: [.status.phase, .status.completedOn, .status.oldValues.state, .status.approval.listedCommand, .status.memory.state]
+  selectable: [.status.phase, .status.completedOn, .status.oldValues.state, .status.approval.listedCommand, .status.memory.state,
+    .status.observedGeneration, .status.temporary]
   type: object
   fields:
     apiVersion: {type: string}
@@ -23,7 +24,7 @@ ApprovalRequest v1alpha1:
           restrictions:
             maxLength: 4096
             rules: ['oldSelf.hasValue() || (!self.matches(''[^\\n\\t\\P{Cc}]|\\n\\W*(?:Status|Phase|Events)[^\\n!-~]*[:：∶꞉]''))',
-              'oldSelf.hasValue() || (!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]''))',
+              'oldSelf.hasValue() || (!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]''))',
               self == oldSelf]
         operation:
           type: object
@@ -94,9 +95,10 @@ ApprovalRequest v1alpha1:
                     minLength: 2
                     maxLength: 65536
                     rules: ['oldSelf.hasValue() || (!self.matches(''[^\\n\\t\\P{Cc}]|\\n\\W*(?:Status|Phase|Events)[^\\n!-~]*[:：∶꞉]''))',
-                      'oldSelf.hasValue() || (!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]''))']
+                      'oldSelf.hasValue() || (!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]''))']
                 forceConflicts: {type: boolean}
                 clientSide: {type: boolean}
+                replacesHelm: {type: boolean}
                 createOnly: {type: boolean}
               restrictions:
                 required: [manifest]
@@ -164,6 +166,7 @@ ApprovalRequest v1alpha1:
                     uid:
                       type: string
                       restrictions: {maxLength: 64}
+                    revision: {type: boolean}
                   restrictions:
                     required: [name]
               restrictions:
@@ -375,7 +378,7 @@ ApprovalRequest v1alpha1:
                 type: string
                 restrictions:
                   maxLength: 4096
-                  rules: &id017 ['!self.matches(''[^\\n\\t\\P{Cc}]|\\n\\W*(?:Status|Phase|Events)[^\\n!-~]*[:：∶꞉]'')', '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')']
+                  rules: &id017 ['!self.matches(''[^\\n\\t\\P{Cc}]|\\n\\W*(?:Status|Phase|Events)[^\\n!-~]*[:：∶꞉]'')', '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')']
               operation:
                 type: object
                 fields: &id107
@@ -394,6 +397,7 @@ ApprovalRequest v1alpha1:
                           rules: *id017
                       forceConflicts: {type: boolean}
                       clientSide: {type: boolean}
+                      replacesHelm: {type: boolean}
                       createOnly: {type: boolean}
                     restrictions:
                       required: [manifest]
@@ -554,7 +558,7 @@ ApprovalRequest v1alpha1:
           restrictions:
             maxLength: 4096
             rules: ['oldSelf.hasValue() || (!self.matches(''[^\\n\\t\\P{Cc}]|\\n\\W*(?:Status|Phase|Events)[^\\n!-~]*[:：∶꞉]''))',
-              'oldSelf.hasValue() || (!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]''))',
+              'oldSelf.hasValue() || (!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]''))',
               'oldSelf.hasValue() || (!self.matches(''[\\p{Zl}\\p{Zp}\\x{200b}\\x{200e}\\x{200f}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]''))',
               self == oldSelf]
         links:
@@ -598,6 +602,12 @@ ApprovalRequest v1alpha1:
           type: string
           restrictions:
             maxLength: 512
+            rules: [self == oldSelf]
+        author:
+          type: string
+          restrictions:
+            maxLength: 512
+            pattern: ^\S(.*\S)?$
             rules: [self == oldSelf]
         requesterGroups:
           type: array
@@ -737,6 +747,9 @@ ApprovalRequest v1alpha1:
               recordedBy:
                 type: string
                 restrictions: {maxLength: 512}
+              date:
+                type: string
+                restrictions: {maxLength: 40, pattern: '^[0-9]{4}-[0-9]{2}-[0-9]{2}(T[-+:.0-9]+Z?)?$'}
               chatLink: *id045
             restrictions:
               required: [signer]
@@ -755,24 +768,25 @@ ApprovalRequest v1alpha1:
               self == oldSelf]
       restrictions:
         rules: ['oldSelf.hasValue() || ([has(self.action), has(self.operation), has(self.steps)].exists_one(each, each))',
-          oldSelf.hasValue() || (!has(self.rollbackOnFailure) || has(self.steps)), oldSelf.hasValue() || (!has(self.hold)
-            || has(self.steps)), oldSelf.hasValue() || (!has(self.observeFor) || (has(self.rollbackOnFailure) && self.rollbackOnFailure)),
           '!has(oldSelf.holdEnded) || has(self.holdEnded)', '!has(oldSelf.review) || has(self.review)', '!(has(self.action)
             != has(oldSelf.action) || has(self.operation) != has(oldSelf.operation) || has(self.steps) != has(oldSelf.steps)
             || has(self.leftOut) != has(oldSelf.leftOut) || has(self.rollbackOnFailure) != has(oldSelf.rollbackOnFailure)
             || has(self.observeFor) != has(oldSelf.observeFor) || has(self.hold) != has(oldSelf.hold) || has(self.description)
             != has(oldSelf.description) || has(self.links) != has(oldSelf.links) || has(self.notPasswords) != has(oldSelf.notPasswords)
             || has(self.incident) != has(oldSelf.incident) || has(self.playbook) != has(oldSelf.playbook) || has(self.undoes)
-            != has(oldSelf.undoes) || has(self.requestedBy) != has(oldSelf.requestedBy) || has(self.requesterGroups) != has(oldSelf.requesterGroups)
-            || has(self.submittedBy) != has(oldSelf.submittedBy) || has(self.riskLevel) != has(oldSelf.riskLevel) || has(self.confidence)
-            != has(oldSelf.confidence) || has(self.requiredSignatures) != has(oldSelf.requiredSignatures) || has(self.blastRadius)
-            != has(oldSelf.blastRadius) || has(self.expiresAfter) != has(oldSelf.expiresAfter) || has(self.notBefore) != has(oldSelf.notBefore))']
+            != has(oldSelf.undoes) || has(self.requestedBy) != has(oldSelf.requestedBy) || has(self.author) != has(oldSelf.author)
+            || has(self.requesterGroups) != has(oldSelf.requesterGroups) || has(self.submittedBy) != has(oldSelf.submittedBy)
+            || has(self.riskLevel) != has(oldSelf.riskLevel) || has(self.confidence) != has(oldSelf.confidence) || has(self.requiredSignatures)
+            != has(oldSelf.requiredSignatures) || has(self.blastRadius) != has(oldSelf.blastRadius) || has(self.expiresAfter)
+            != has(oldSelf.expiresAfter) || has(self.notBefore) != has(oldSelf.notBefore))']
     status:
       type: object
+      default: {observedGeneration: -1}
       fields:
         uid:
           type: string
           restrictions: {maxLength: 64}
+        observedGeneration: {type: integer}
         phase:
           type: string
           choices: Pending Approved Executing Succeeded Failed Denied Expired Cancelled
@@ -815,7 +829,8 @@ ApprovalRequest v1alpha1:
               observedGeneration:
                 type: integer
                 restrictions: {minimum: 0}
-              type: {type: string, choices: Planned Approved Executed Verified Reverted Finished Recorded}
+              type: {type: string, choices: Planned Approved Executed Verified Reverted Finished Recorded Ready Reconciling
+                  Stalled}
             restrictions: &id099
               required: [status, reason, lastTransitionTime, type]
           restrictions: {maxItems: 16}
@@ -875,6 +890,21 @@ ApprovalRequest v1alpha1:
                 restrictions: {maxLength: 1024}
             restrictions:
               required: [signer, why]
+          restrictions: {maxItems: 32}
+        signatureChecks:
+          type: array
+          items:
+            type: object
+            fields:
+              signer:
+                type: string
+                restrictions: {maxLength: 512}
+              entry:
+                type: string
+                restrictions: {maxLength: 16}
+              result: {type: string, choices: Permitted Revoked Unconfirmed Remembered Used MemoryFull}
+            restrictions:
+              required: [signer, entry, result]
           restrictions: {maxItems: 32}
         approvers:
           type: object
@@ -1019,6 +1049,7 @@ ApprovalRequest v1alpha1:
                             restrictions: {minLength: 2, maxLength: 65536}
                           forceConflicts: {type: boolean}
                           clientSide: {type: boolean}
+                          replacesHelm: {type: boolean}
                           createOnly: {type: boolean}
                         restrictions:
                           required: [manifest]
@@ -1135,7 +1166,7 @@ ApprovalRequest v1alpha1:
                   state:
                     type: string
                     restrictions: {maxLength: 1024}
-                  deletes: &id060
+                  deletes: &id061
                     type: array
                     items:
                       type: string
@@ -1144,6 +1175,16 @@ ApprovalRequest v1alpha1:
                   revision:
                     type: integer
                     restrictions: {minimum: 1}
+                  templateVersion:
+                    type: object
+                    fields:
+                      generation: &id060
+                        type: integer
+                        default: 0
+                        restrictions: {minimum: 0}
+                      revision:
+                        type: string
+                        restrictions: {maxLength: 253}
                   shown:
                     type: object
                     fields:
@@ -1157,6 +1198,7 @@ ApprovalRequest v1alpha1:
                       replaces:
                         type: string
                         restrictions: {maxLength: 253}
+                      again: {type: string, choices: Created Run}
                       replacesUid:
                         type: string
                         restrictions: {maxLength: 64}
@@ -1257,7 +1299,7 @@ ApprovalRequest v1alpha1:
                     items:
                       type: object
                       fields:
-                        until: {type: string, choices: time condition deleted rolledOut}
+                        until: {type: string, choices: time condition deleted rolledOut exists}
                         seconds:
                           type: integer
                           restrictions: {minimum: 0}
@@ -1274,11 +1316,16 @@ ApprovalRequest v1alpha1:
                           restrictions: {maxLength: 128}
                       restrictions:
                         required: [until, seconds]
-                    restrictions: {maxItems: 9}
+                    restrictions: {maxItems: 32}
                   waitsBefore: *id059
                   timeoutSeconds:
                     type: integer
                     restrictions: {minimum: 1}
+                  allowedSeconds:
+                    type: integer
+                    restrictions: {minimum: 1}
+                  hook: {type: string, choices: Before Together After}
+                  removesPassword: {type: boolean}
                   needsEarlierStep: {type: boolean}
                 restrictions:
                   required: [operation, target, summary]
@@ -1286,11 +1333,8 @@ ApprovalRequest v1alpha1:
             blastRadius:
               type: object
               fields:
-                pods: &id061
-                  type: integer
-                  default: 0
-                  restrictions: {minimum: 0}
-                workloads: *id060
+                pods: *id060
+                workloads: *id061
                 affected:
                   type: array
                   items:
@@ -1299,7 +1343,7 @@ ApprovalRequest v1alpha1:
                       name:
                         type: string
                         restrictions: {maxLength: 400}
-                      pods: *id061
+                      pods: *id060
                       allReplicas: {type: boolean}
                       needsRestart: {type: boolean}
                     restrictions:
@@ -1358,6 +1402,7 @@ ApprovalRequest v1alpha1:
                   oldestPodAt: {type: string}
                   mounts: *id057
                   restartable: {type: boolean}
+                  restart: {type: string, choices: Changed Overdue Unasked}
                 restrictions:
                   required: [name, oldestPodAt]
               restrictions: {maxItems: 32}
@@ -1443,6 +1488,21 @@ ApprovalRequest v1alpha1:
               restrictions: {maxItems: 32}
             riskReasons: *id063
             criticalForReadingFiles: {type: boolean}
+            noRollback:
+              type: object
+              fields:
+                reason:
+                  type: string
+                  restrictions: {maxLength: 63}
+                step:
+                  type: integer
+                  restrictions: {minimum: 0}
+                detail:
+                  type: string
+                  restrictions: {maxLength: 256}
+              restrictions:
+                required: [reason]
+            oneAction: {type: boolean}
             plannedAt: {type: string}
             safeguards:
               type: object
@@ -1452,6 +1512,7 @@ ApprovalRequest v1alpha1:
                   restrictions: {minimum: 1}
                 rollback: {type: boolean}
                 rollbackRequired: {type: boolean}
+                rollbackByDefault: {type: boolean}
                 verify: {type: boolean}
                 observeSeconds:
                   type: integer
@@ -1536,6 +1597,15 @@ ApprovalRequest v1alpha1:
             required: [mode]
         approvedAt: {type: string}
         expiresAt: {type: string}
+        lifetime:
+          type: object
+          fields:
+            seconds:
+              type: integer
+              restrictions: {minimum: 0}
+            since: {type: string}
+          restrictions:
+            required: [seconds]
         expiresBeforeStart: {type: boolean}
         quorumReachedAt: {type: string}
         attempts:
@@ -1656,6 +1726,10 @@ ApprovalRequest v1alpha1:
                   worse:
                     type: integer
                     restrictions: {minimum: 0}
+                  worseSeries:
+                    type: object
+                    additionalProperties: {type: integer}
+                    restrictions: {maxProperties: 16}
                   baseline:
                     type: string
                     restrictions: {maxLength: 32}
@@ -1909,7 +1983,7 @@ ApprovalRequest v1alpha1:
                   desired:
                     type: integer
                     restrictions: {minimum: 0}
-                  starting: *id061
+                  starting: *id060
                   crashedRecently:
                     type: integer
                     restrictions: {minimum: 0}
@@ -1922,8 +1996,8 @@ ApprovalRequest v1alpha1:
                       type: string
                       restrictions: {maxLength: 253}
                     restrictions: {maxItems: 10}
-                  stayUpSeconds: *id061
-                  startupSeconds: *id061
+                  stayUpSeconds: *id060
+                  startupSeconds: *id060
                   probes:
                     type: string
                     restrictions: {maxLength: 64}
@@ -1940,7 +2014,7 @@ ApprovalRequest v1alpha1:
               missingPods: &id071
                 type: object
                 fields:
-                  seconds: *id061
+                  seconds: *id060
                   since: {type: string}
                   fewestReady:
                     type: integer
@@ -2236,6 +2310,7 @@ ApprovalRequest v1alpha1:
             until: {type: string}
           restrictions:
             required: [state, until]
+        temporary: {type: string, choices: DryRun Password}
         undoneBy:
           type: string
           restrictions: {maxLength: 253}
@@ -2605,6 +2680,27 @@ ApprovalPolicy v1alpha1:
                   type: object
                   fields:
                     riskAtMost: {type: string, choices: low medium high}
+                    also:
+                      type: array
+                      items:
+                        type: object
+                        fields:
+                          kind:
+                            type: string
+                            restrictions:
+                              maxLength: 317
+                              rules: ['self.matches(r''^[A-Z][A-Za-z0-9]*(\.[a-z0-9.-]+)?$'')']
+                          fields:
+                            type: array
+                            items:
+                              type: string
+                              restrictions:
+                                maxLength: 256
+                                rules: ['self.matches(r''^[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+|\[[^\]]+\])*(\.[A-Za-z0-9_-]+|\[[^\]*]+\])$'')']
+                            restrictions: {minItems: 1, maxItems: 16}
+                        restrictions:
+                          required: [kind, fields]
+                      restrictions: {maxItems: 16}
                   restrictions:
                     required: [riskAtMost]
                 reviewWithin:
@@ -2788,8 +2884,8 @@ Incident v1alpha1:
             lastWeek:
               type: integer
               restrictions: {minimum: 0}
-            humanApproved: *id061
-            autoExecuted: *id061
+            humanApproved: *id060
+            autoExecuted: *id060
             countedAt: {type: string}
           restrictions:
             required: [key, lastHour, lastDay, lastWeek, countedAt]
@@ -2925,8 +3021,8 @@ Playbook v1alpha1:
         uid:
           type: string
           restrictions: {maxLength: 64}
-        executions: *id061
-        successes: *id061
+        executions: *id060
+        successes: *id060
         lastUsed: {type: string}
         trust:
           type: number

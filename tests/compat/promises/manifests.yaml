@@ -53,6 +53,10 @@ ValidatingAdmissionPolicy countersign-keeping:
 ValidatingAdmissionPolicyBinding countersign-keeping:
   labels: {app.kubernetes.io/component: admission}
 manifests/cluster/admission/validating: {}
+ValidatingAdmissionPolicy countersign-passwords:
+  labels: {app.kubernetes.io/component: admission}
+ValidatingAdmissionPolicyBinding countersign-passwords:
+  labels: {app.kubernetes.io/component: admission}
 ValidatingAdmissionPolicy countersign-playbooks:
   labels: {app.kubernetes.io/component: admission}
 ValidatingAdmissionPolicyBinding countersign-playbooks:
@@ -353,6 +357,7 @@ ClusterRole countersign-viewer:
     approvalpolicies.countersign.dev: [get, list, watch]
     incidents.countersign.dev: [get, list, watch]
     playbooks.countersign.dev: [get, list, watch]
+    configmaps: [get]
 manifests: {}
 Deployment countersign-operator:
   namespace: countersign-system

@@ -40,6 +40,9 @@ countersign_overdue_reviews:
 countersign_stored_requests:
   type: gauge
   labels: []
+countersign_stored_requests_bytes:
+  type: gauge
+  labels: []
 countersign_blocking_policies:
   type: gauge
   labels: [reason]

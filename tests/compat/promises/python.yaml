@@ -26,7 +26,7 @@ countersign.client:
         restrictions:
           required: [self, namespace, body]
       requests:
-        parameters: {self: 0, namespace: 1, wanted: 2, phases: by name, newest: by name, order: by name}
+        parameters: {self: 0, namespace: 1, wanted: 2, phases: by name, newest: by name, order: by name, matches: by name}
         restrictions:
           required: [self, namespace]
       awaiting_users:
@@ -34,7 +34,7 @@ countersign.client:
         restrictions:
           required: [self, namespace]
       pages:
-        parameters: {self: 0, namespace: 1, fields: 2, narrowed: by name}
+        parameters: {self: 0, namespace: 1, fields: 2}
         restrictions:
           required: [self, namespace]
       version: *id003
@@ -100,7 +100,7 @@ countersign.client:
   WaitTimeoutError:
     parameters: {problem: 0, hint: by name}
   cancel:
-    parameters: {client: 0, name: 1, comment: 2, roll_back: by name, keep: by name}
+    parameters: {client: 0, name: 1, comment: 2, roll_back: by name, keep: by name, shown: by name}
     restrictions:
       required: [client, name]
   connect:

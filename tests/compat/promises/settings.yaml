@@ -45,6 +45,10 @@ COUNTERSIGN_REVERT_CHECK_SECONDS:
   type: number
   default: 300.0
   restrictions: {exclusiveMinimum: 0}
+COUNTERSIGN_OBSERVE_SECONDS:
+  type: integer
+  default: 120
+  restrictions: {minimum: 0, maximum: 3600}
 COUNTERSIGN_REVERT_WATCH_SECONDS:
   type: number
   default: 20.0
@@ -71,8 +75,7 @@ COUNTERSIGN_KNOWLEDGE_SHARDS:
   default: 32
   restrictions: {minimum: 1, maximum: 64}
 COUNTERSIGN_KNOWLEDGE_ENTRIES:
-  type: integer
-  default: 1000
+  type: integer or null
   restrictions: {minimum: 64}
 COUNTERSIGN_SERVER_URL: {type: string}
 COUNTERSIGN_SERVER_ISSUER: {type: string}
@@ -80,6 +83,9 @@ COUNTERSIGN_SERVER_DISCOVERY_URL: {type: string or null}
 COUNTERSIGN_SERVER_CLIENT_ID: {type: string}
 COUNTERSIGN_SERVER_CLIENT_SECRET: {type: string or null}
 COUNTERSIGN_SERVER_SCOPES: {type: string, default: openid email groups}
+COUNTERSIGN_SERVER_LOGOUT_URL:
+  type: string or null
+  restrictions: {pattern: '^https?://\S+$'}
 COUNTERSIGN_SERVER_SESSION_KEY:
   type: string
   restrictions: {minLength: 32}

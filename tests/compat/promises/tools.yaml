@@ -22,7 +22,7 @@ propose_action:
         type: number or null
         restrictions: {minimum: 0, maximum: 1}
       namespace: {type: string}
-      rollback_on_failure: {type: boolean}
+      rollback_on_failure: {type: boolean or null}
       observe_seconds: &id005
         type: integer or null
         restrictions: {minimum: 0, maximum: 3600}
@@ -145,6 +145,9 @@ propose_action:
                     improved: {type: integer or null}
                     failedBefore: {type: integer or null}
                     worse: {type: integer or null}
+                    worseSeries:
+                      type: object or null
+                      additionalProperties: {type: integer}
                     baseline: {type: string or null}
                     noBaseline: {type: boolean or null}
                     value: {type: string or null}
@@ -224,7 +227,7 @@ propose_playbook:
         restrictions: {minimum: 1}
       namespace: {type: string}
       links: *id004
-      rollback_on_failure: {type: boolean}
+      rollback_on_failure: {type: boolean or null}
       observe_seconds: *id005
       verify_timeout_seconds: *id006
       hold_minutes: *id007

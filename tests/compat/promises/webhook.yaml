@@ -49,6 +49,7 @@ fields:
   error: {type: string or null}
   riskLevel: {type: string}
   proposer: {type: string}
+  author: {type: string or null}
   incident: {type: string or null}
   automatic: {type: boolean}
   breakGlass: {type: boolean}
@@ -149,6 +150,9 @@ fields:
                 improved: {type: integer or null}
                 failedBefore: {type: integer or null}
                 worse: {type: integer or null}
+                worseSeries:
+                  type: object or null
+                  additionalProperties: {type: integer}
                 baseline: {type: string or null}
                 noBaseline: {type: boolean or null}
                 value: {type: string or null}
