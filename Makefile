@@ -4,11 +4,11 @@ PYTHON ?= python3
 UV_VERSION := 0.14.1
 KIND_VERSION := 0.33.0
 ACTIONLINT_VERSION := 1.7.12
-COSIGN_VERSION := 3.1.1
+COSIGN_VERSION := 3.1.7
 KREW_VERSION := 0.4.3
 PIP_AUDIT_VERSION := 2.10.1
-MERMAID_VERSION := 11.17.2
-SPHINX := --from=sphinx==9.2.0 --with=myst-parser==5.2.1 --with=furo==2025.12.19
+MERMAID_VERSION := 12.4.0
+SPHINX := --from=sphinx==9.2.0 --with=myst-parser==5.3.0 --with=furo==2025.12.19
 # Where a release is published.
 REPOSITORY ?= https://github.com/OWNER/countersign
 REGISTRY ?= ghcr.io/OWNER

@@ -18,9 +18,9 @@ jobs:
       TAG: ${{ github.ref_name }}
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
-    - uses: docker/setup-qemu-action@96fe6ef7f33517b61c61be40b68a1882f3264fb8  # v4.2.0
+    - uses: docker/setup-qemu-action@99012661954931238ded8c8b007157a8430204e1  # v4.4.0
       with: {platforms: arm64}
     - run: docker login ghcr.io --username="$OWNER" --password-stdin <<< "$GH_TOKEN"
-    - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405  # v6.2.0
+    - uses: actions/setup-python@6d4fd22b20465ccc0f7354476588e8df7c9ca0e0  # v7.1.0
       with: {python-version-file: pyproject.toml}
     - run: make release REGISTRY="ghcr.io/${OWNER,,}"

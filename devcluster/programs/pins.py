@@ -21,7 +21,7 @@ ARGO_ROLLOUTS = "1.10.2"
 KUSTOMIZE_CONTROLLER = "1.9.6"
 # The last release whose module contains its web UI. Later ones need Node to be built.
 ALERTMANAGER = "0.31.1"
-HELM = "4.3.2"
+HELM = "4.3.3"
 YQ = "4.55.1"
 # The Go module version of Prometheus 3.16.0.
 PROMETHEUS = "0.316.0"
