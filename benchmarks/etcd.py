@@ -1,7 +1,5 @@
 """Stores requests directly in a temporary cluster's etcd, which is far faster than admission."""
 
-from __future__ import annotations
-
 import base64
 from collections.abc import Mapping
 from itertools import batched

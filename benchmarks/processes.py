@@ -1,7 +1,5 @@
 """Measures the CPU time and the memory of a process. Linux only."""
 
-from __future__ import annotations
-
 import time
 from pathlib import Path
 
@@ -19,5 +17,5 @@ def usage_when_idle(pid: int) -> tuple[float, float]:
 
 def peak_memory(pid: int) -> float:
     """The most memory that a process has used so far, in MiB; 0 if it has just ended."""
-    lines = Path(f"/proc/{pid}/status").read_text("utf-8").splitlines()
+    lines = Path(f"/proc/{pid}/status").read_text().splitlines()
     return next((int(line.split()[1]) / 1024 for line in lines if line.startswith("VmHWM")), 0.0)

@@ -1,7 +1,5 @@
 """The address of a cluster, and credentials for each user."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """A small client of the API server."""
 
-from __future__ import annotations
-
 import ssl
 from pathlib import Path
 from typing import Any, cast

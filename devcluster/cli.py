@@ -1,7 +1,5 @@
 """The command line `python -m devcluster`."""
 
-from __future__ import annotations
-
 import sys
 from enum import StrEnum
 from typing import Annotated

@@ -1,7 +1,5 @@
 """A running cluster."""
 
-from __future__ import annotations
-
 import base64
 import subprocess
 from collections.abc import Callable, Generator, Iterable, Iterator, Mapping, Sequence

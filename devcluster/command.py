@@ -1,7 +1,5 @@
 """Runs a command with a cluster."""
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

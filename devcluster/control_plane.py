@@ -1,7 +1,5 @@
 """Runs etcd and kube-apiserver."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Sequence
 from functools import cached_property
@@ -127,7 +125,7 @@ class ControlPlane:
         write_private(self.state / "tokens.csv", users.token_file(everybody, self.tokens))
         write_private(self.state / "service-account.key", keys.signing_key())
         if self.audit_log:
-            (self.state / "audit-policy.yaml").write_text(_AUDIT_POLICY, "utf-8")
+            (self.state / "audit-policy.yaml").write_text(_AUDIT_POLICY)
 
     def _etcd_flags(self) -> list[str]:
         # Sockets in a private folder, not ports: other users of this machine cannot access them.
@@ -170,6 +168,6 @@ class ControlPlane:
 def _complete(certificate: Path) -> bool:
     """Whether a file contains both certificates: the server's and its authority's."""
     try:
-        return certificate.read_text("utf-8").count("-----END CERTIFICATE-----") == 2  # noqa: PLR2004
+        return certificate.read_text().count("-----END CERTIFICATE-----") == 2  # noqa: PLR2004
     except FileNotFoundError:
         return False

@@ -1,7 +1,5 @@
 """Runs kube-controller-manager, kube-scheduler, and kwok, which simulates a Node and its pods."""
 
-from __future__ import annotations
-
 import sys
 from pathlib import Path
 from typing import Any, Final
@@ -164,7 +162,7 @@ class Controllers:
         """Return the command of kwok, and write its configuration."""
         state = self._plane.state
         log = state / "container.log"
-        log.write_text(_LOG_LINE, "utf-8")
+        log.write_text(_LOG_LINE)
         config = _LOGS.format(file=log)
         for image, code in _EXIT_CODES.items():
             config += _EXIT.format(image=image, code=code, phase="Failed" if code else "Succeeded")
@@ -173,7 +171,7 @@ class Controllers:
             folder.mkdir(exist_ok=True)
             config += _COMMANDS.format(folder=folder)
         config_file = state / "kubelet.yaml"
-        config_file.write_text(config, "utf-8")
+        config_file.write_text(config)
         port = free_port()
         return [
             str(self._binaries.path("kwok")),

@@ -1,7 +1,5 @@
 """Runs the controller of Argo Rollouts, or Flux's kustomize-controller, for a cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Generator
 from contextlib import contextmanager
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Installs manifests in a cluster."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterable
 from pathlib import Path

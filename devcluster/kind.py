@@ -1,7 +1,5 @@
 """Clusters of kind, which needs a container engine."""
 
-from __future__ import annotations
-
 import os
 import secrets
 import shutil
@@ -87,7 +85,7 @@ class KindCluster:
     ) -> None:
         """Create the cluster, load image archives, and write its kubeconfig. Raises StartError."""
         settings = kubeconfig.with_suffix(".yaml")
-        settings.write_text(configuration(token_file, workers), "utf-8")
+        settings.write_text(configuration(token_file, workers))
         command = [
             str(find_tool("kind")),
             "create",

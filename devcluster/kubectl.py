@@ -1,7 +1,5 @@
 """Runs kubectl."""
 
-from __future__ import annotations
-
 import os
 import shlex
 import subprocess

@@ -6,8 +6,6 @@ restarted with the back-off of a real kubelet.
 Its arguments are the API server's URL and certificate authority. The token is in `$TOKEN`.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import ssl

@@ -1,7 +1,5 @@
 """The operator as a child process."""
 
-from __future__ import annotations
-
 import os
 import signal
 import sys

@@ -1,7 +1,5 @@
 """The options of `start`."""
 
-from __future__ import annotations
-
 import os
 from dataclasses import dataclass, field
 from enum import StrEnum

@@ -9,8 +9,6 @@ up every 5 seconds. Until then it rejects new objects that match the policy ("Th
 …"). So there is also a mutating sentinel, which matches all custom resources.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass

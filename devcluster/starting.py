@@ -1,7 +1,5 @@
 """Starts clusters."""
 
-from __future__ import annotations
-
 import os
 import tempfile
 from collections.abc import Generator, Mapping, Sequence

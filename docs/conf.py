@@ -32,7 +32,7 @@ def _toctree(pages: str, caption: str = "") -> str:
 def _navigation() -> str:
     """One section for each row of the table in docs/README.md, with its names for the pages."""
     sections = []
-    for caption, links in _ROW.findall(Path(__file__).with_name("README.md").read_text("utf-8")):
+    for caption, links in _ROW.findall(Path(__file__).with_name("README.md").read_text()):
         pages = re.findall(r"\[([^]]+)\]\(([^)#]+)\.md\)", links)
         entries = (f"{name} <{posixpath.normpath(f'docs/{path}')}>" for name, path in pages)
         sections.append(_toctree("\n".join(entries), caption))

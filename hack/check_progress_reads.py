@@ -4,8 +4,6 @@ Up to 0.11.0, a plain plan did not store that field. ``request.progress`` has th
 request.
 """
 
-from __future__ import annotations
-
 import ast
 import sys
 from collections.abc import Iterator
@@ -34,7 +32,7 @@ def main() -> int:
         f"{file.relative_to(ROOT)}:{line}: Read request.progress instead of status.progress."
         for package in CLIENTS
         for file in sorted((ROOT / "operator/countersign" / package).rglob("*.py"))
-        for line in lines_that_read_the_field(file.read_text("utf-8"))
+        for line in lines_that_read_the_field(file.read_text())
     ]
     print("\n".join(found) or "No client reads status.progress.")
     return 1 if found else 0

@@ -3,8 +3,6 @@
 Neither import-linter nor ruff can select modules by a part of their name, such as ``test_*``.
 """
 
-from __future__ import annotations
-
 import ast
 import re
 import sys
@@ -38,7 +36,7 @@ def main() -> int:
         "Move what is shared to tests/support."
         for folder in FOLDERS
         for file in sorted((ROOT / folder).rglob("*.py"))
-        for line in lines_that_import_tests(file.read_text("utf-8"))
+        for line in lines_that_import_tests(file.read_text())
     ]
     print("\n".join(found) or "No file imports a test module.")
     return 1 if found else 0

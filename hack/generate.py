@@ -3,8 +3,6 @@
 ``make lint`` fails if one of them is out of date.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess
@@ -68,7 +66,7 @@ def generated() -> Iterator[tuple[str, str]]:
     yield _HOLD_POLICY, hold_policy()
     yield password_policy.POLICY, password_policy.password_policy(ROOT)
     for name in _NAME_THE_VERSION:
-        yield name, versioned((ROOT / name).read_text("utf-8"))
+        yield name, versioned((ROOT / name).read_text())
     # The package builds its CRDs from the models.
     for name in ("cluster", "operator"):
         objects = _objects(built(name), but={"CustomResourceDefinition"})
@@ -81,18 +79,18 @@ def generated() -> Iterator[tuple[str, str]]:
     yield "docs/reference/commands.md", commands.page()
     yield "docs/reference/labels.md", labels.page()
     yield "docs/reference/operations.md", operations.page()
-    yield _WITH_STAGES, stages.with_table((ROOT / _WITH_STAGES).read_text("utf-8"))
+    yield _WITH_STAGES, stages.with_table((ROOT / _WITH_STAGES).read_text())
 
 
 def versioned(text: str) -> str:
     """A text in which the image or package has the version of pyproject.toml."""
-    version = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]["version"]
+    version = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["version"]
     before = r'countersign:|newTag: |image\.version="|^  "version": "|^version: |^appVersion: '
     return re.sub(rf"(?m)({before})[\w.]+", rf"\g<1>{version}", text)
 
 
 def hold_policy() -> str:
-    source = (ROOT / f"{_HOLD_POLICY}.j2").read_text("utf-8")
+    source = (ROOT / f"{_HOLD_POLICY}.j2").read_text()
     template = jinja2.Template(source, trim_blocks=True, keep_trailing_newline=True)
     return str(template.render(depth=MAX_DEPTH, controllers=list(CONTROLLERS)))
 
@@ -117,13 +115,13 @@ def chart_files() -> dict[str, str]:
         "impersonation.yaml": _objects(built("server/impersonation")),
         "archive.yaml": _archive_permissions(),
         "operations.yaml": _chart_operations(),
-        **{name: (ROOT / "manifests/samples" / name).read_text("utf-8") for name in _MONITORING},
+        **{name: (ROOT / "manifests/samples" / name).read_text() for name in _MONITORING},
     }
 
 
 def _archive_permissions() -> str:
     """The sample of the archive without its CronJob, which is a template."""
-    sample = yaml.safe_load_all((ROOT / "manifests/samples/archive.yaml").read_text("utf-8"))
+    sample = yaml.safe_load_all((ROOT / "manifests/samples/archive.yaml").read_text())
     found = {each["kind"]: [yaml.safe_dump(each, width=120).strip()] for each in sample}
     return _objects(found, but={"CronJob"})
 
@@ -202,7 +200,7 @@ def values_schema() -> str:
 
     Variables without the prefix are allowed. The pattern spells that out: Go has no look-ahead.
     """
-    schema = json.loads((ROOT / "charts/countersign/values.schema.json").read_text("utf-8"))
+    schema = json.loads((ROOT / "charts/countersign/values.schema.json").read_text())
     variable, ours = {"$ref": "#/$defs/variable"}, "COUNTERSIGN_"
     schema["$defs"]["env"] |= {
         "properties": {
@@ -230,7 +228,7 @@ def built(kustomization: str) -> dict[str, list[str]]:
 
 def _objects(of: dict[str, list[str]], *, but: Collection[str] = ()) -> str:
     about = "# Generated from manifests/ by `make generate`; do not edit.\n"
-    kept = [text for kind, texts in of.items() if kind not in but for text in texts]
+    kept = [*texts for kind, texts in of.items() if kind not in but]
     return about + "\n---\n".join(kept) + "\n"
 
 
@@ -260,10 +258,10 @@ def main() -> None:
     check, stale = "--check" in sys.argv, []
     for name, text in generated():
         path = ROOT / name
-        if not path.exists() or path.read_text("utf-8") != text:
+        if not path.exists() or path.read_text() != text:
             stale.append(name)
             if not check:
-                path.write_text(text, "utf-8")
+                path.write_text(text)
     if check and stale:
         sys.exit(f"These files are out of date: {', '.join(stale)}. Run: make generate")
 

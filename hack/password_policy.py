@@ -5,8 +5,6 @@ their length. So the policy has only the commonest forms, and must reject nothin
 accepts. The operator finds the rest, and deletes those requests.
 """
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 
@@ -41,7 +39,7 @@ PATTERNS = {
 
 def password_policy(root: Path) -> str:
     template = jinja2.Template(
-        (root / f"{POLICY}.j2").read_text("utf-8"), trim_blocks=True, keep_trailing_newline=True
+        (root / f"{POLICY}.j2").read_text(), trim_blocks=True, keep_trailing_newline=True
     )
     literals = {name: json.dumps(pattern) for name, pattern in PATTERNS.items()}
     return str(

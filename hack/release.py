@@ -3,8 +3,6 @@
 The names of the repository and the registry are arguments, so nothing in the source has them.
 """
 
-from __future__ import annotations
-
 import argparse
 import hashlib
 import io
@@ -20,7 +18,7 @@ import yaml
 
 ROOT = Path(__file__).parents[1]
 DIST = ROOT / "dist"
-PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
+PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
 VERSION = PROJECT["version"]
 
 _PLUGIN = f"""\
@@ -98,15 +96,15 @@ def write_chart(folder: Path, repository: str, registry: str) -> None:
     """Copy the chart to a new folder, and add where its source and its image are published."""
     shutil.copytree(ROOT / "charts" / "countersign", folder)
     image = f"{registry}/countersign"
-    values = (folder / "values.yaml").read_text("utf-8")
+    values = (folder / "values.yaml").read_text()
     (folder / "values.yaml").write_text(
-        values.replace("  repository: countersign\n", f"  repository: {image}\n"), "utf-8"
+        values.replace("  repository: countersign\n", f"  repository: {image}\n")
     )
-    chart = yaml.safe_load((folder / "Chart.yaml").read_text("utf-8"))
+    chart = yaml.safe_load((folder / "Chart.yaml").read_text())
     chart |= {"home": repository, "sources": [repository]}
     images = [{"name": "countersign", "image": f"{image}:{VERSION}"}]
     chart["annotations"]["artifacthub.io/images"] = yaml.safe_dump(images)  # Helm requires strings.
-    (folder / "Chart.yaml").write_text(yaml.safe_dump(chart, sort_keys=False), "utf-8")
+    (folder / "Chart.yaml").write_text(yaml.safe_dump(chart, sort_keys=False))
 
 
 def main() -> None:
@@ -116,18 +114,18 @@ def main() -> None:
     arguments.add_argument("registry", help="for example ghcr.io/OWNER")
     arguments.add_argument("--tag", help="the tag that is released, which has to fit the version")
     given = arguments.parse_args()
-    changelog = (ROOT / "CHANGELOG.md").read_text("utf-8")
+    changelog = (ROOT / "CHANGELOG.md").read_text()
     if given.tag and given.tag != f"v{VERSION}":
         sys.exit(f"The tag is {given.tag}, but the version in pyproject.toml is {VERSION}.")
     if given.tag and f"\n## [{VERSION}]" not in changelog:
         sys.exit(f"CHANGELOG.md has no section [{VERSION}]: rename [Unreleased].")
-    (DIST / "notes.md").write_text(notes(changelog, given.repository), "utf-8")
+    (DIST / "notes.md").write_text(notes(changelog, given.repository))
 
     [wheel] = DIST.glob("*.whl")
     archive, name = plugin(wheel), f"kubectl-countersign-{VERSION}.tar.gz"
     url = f"{given.repository}/releases/download/v{VERSION}/{name}"
     (DIST / name).write_bytes(archive)
-    (DIST / "countersign.yaml").write_text(krew_manifest(archive, url, given.repository), "utf-8")
+    (DIST / "countersign.yaml").write_text(krew_manifest(archive, url, given.repository))
 
     write_chart(DIST / "chart", given.repository, given.registry)
 

@@ -3,8 +3,6 @@
 It requires Chromium. The tour's introduction and its last section are kept.
 """
 
-from __future__ import annotations
-
 import re
 import shutil
 from collections.abc import Iterable, Iterator
@@ -71,14 +69,14 @@ def _paragraphs(cluster: Cluster, actions: Iterable[Action]) -> Iterator[str]:
 def main() -> None:
     """Replace the recorded part of the page."""
     raise_on_signals()
-    page = TOUR.read_text("utf-8")
+    page = TOUR.read_text()
     before, after = page[: page.index(_FIRST)], page[page.index(_LAST) :]
     with demo_cluster(Terminal(), STORY) as (cluster, _):
         parts = [_FIRST, *_paragraphs(cluster, STORY.introduction)]
         for number, step in enumerate(STORY.steps, 1):
             parts += [f"## {number}. {step.title}", *_paragraphs(cluster, step.actions)]
             parts.append(f"**✓ {step.conclusion}**")
-    TOUR.write_text(before + "\n\n".join([*parts, after]), "utf-8")
+    TOUR.write_text(before + "\n\n".join([*parts, after]))
 
 
 if __name__ == "__main__":

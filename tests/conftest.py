@@ -1,7 +1,5 @@
 """The control plane and the operator that tests share: one of each for a pytest worker."""
 
-from __future__ import annotations
-
 import functools
 import gc
 import os

@@ -1,7 +1,5 @@
 """``make bench``: the time from an approval's signature to the end of its execution."""
 
-from __future__ import annotations
-
 import asyncio
 import sys
 from collections.abc import Callable, Iterable, Iterator
@@ -142,7 +140,7 @@ def throughput(measurement: Measurement) -> float:
 
 def p99(rounds: list[Measurement]) -> float:
     """The 99th percentile in milliseconds, over all rounds: one alone has too few values."""
-    latencies = [latency for each in rounds for latency in each.latencies]
+    latencies = [*each.latencies for each in rounds]
     return quantiles(latencies, n=100, method="inclusive")[-1] * 1000
 
 

@@ -4,8 +4,6 @@ It compares this version with the latest release, each on its own control plane,
 many requests at once.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import random

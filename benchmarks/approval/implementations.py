@@ -1,7 +1,5 @@
 """What the benchmark compares: a bare client, a plain Kopf operator and Countersign."""
 
-from __future__ import annotations
-
 import json
 import ssl
 from typing import Any

@@ -1,7 +1,5 @@
 """One round of the benchmark."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import random

@@ -4,8 +4,6 @@ It is what a reader of Kopf's tutorial writes: default settings, one handler, an
 asynchronous client.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import kopf

@@ -5,8 +5,6 @@ written directly into the temporary cluster's etcd, which is far faster than thr
 last day is today, so an earlier day's archive runs with correspondingly longer ages.
 """
 
-from __future__ import annotations
-
 import csv
 import io
 import json

@@ -1,7 +1,5 @@
 """``python -m benchmarks.commands``: the time of a listed command, and what many do to a repair."""
 
-from __future__ import annotations
-
 import json
 import statistics
 import subprocess

@@ -1,7 +1,5 @@
 """`make bench-incidents`: starts a cluster with real nodes, and runs `shift.py` in it."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import sys

@@ -1,7 +1,5 @@
 """Generates an incident from a seed: a workload, its state, a fault and a repair."""
 
-from __future__ import annotations
-
 import json
 import random
 from dataclasses import dataclass, fields

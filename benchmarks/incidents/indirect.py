@@ -1,7 +1,5 @@
 """Generates incidents whose repair takes effect somewhere else than in the object it changes."""
 
-from __future__ import annotations
-
 import json
 import math
 from dataclasses import dataclass, replace

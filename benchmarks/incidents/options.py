@@ -1,7 +1,5 @@
 """The options of the benchmark, which are checked before a cluster is started."""
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Sequence
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A program that restarts a workload after every change of its ConfigMap."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 The benchmark applies them on real nodes, and a unit test applies them on virtual time.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime

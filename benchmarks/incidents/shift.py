@@ -1,7 +1,5 @@
 """Installs the chart in the cluster that `__main__.py` has created, and runs the incidents."""
 
-from __future__ import annotations
-
 import argparse
 import json
 import shlex

@@ -1,7 +1,5 @@
 """What generated incidents and those of the shop both need in the cluster."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager

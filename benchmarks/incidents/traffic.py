@@ -1,7 +1,5 @@
 """A client that sends steady traffic through a Service, and counts the pods that answer."""
 
-from __future__ import annotations
-
 import socket
 import threading
 import time

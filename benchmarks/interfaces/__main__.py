@@ -1,7 +1,5 @@
 """``python -m benchmarks.interfaces``: what commands, pages and tools cost as records add up."""
 
-from __future__ import annotations
-
 from itertools import chain
 from pathlib import Path
 from typing import Annotated, Final

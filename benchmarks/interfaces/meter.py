@@ -1,7 +1,5 @@
 """Measures the CPU time of clients, and the bytes that they receive from the API server."""
 
-from __future__ import annotations
-
 import json
 import resource
 import socket
@@ -37,7 +35,7 @@ class Meter:
         config = json.loads(cluster.kubectl("config", "view", "--raw", "-o=json").stdout)
         config["clusters"][0]["cluster"]["server"] = f"https://127.0.0.1:{port}"
         file = cluster.state / f"metered-{port}.kubeconfig"
-        file.write_text(json.dumps(config), "utf-8")
+        file.write_text(json.dumps(config))
         self._env = cluster.env | {"KUBECONFIG": str(file), "PYTHONPATH": f"{checkout}/operator"}
         self._env.pop("PYTHONDONTWRITEBYTECODE", None)  # An installed plugin has bytecode.
 

@@ -3,8 +3,6 @@
 Finished requests are copies of those that a user and a pipeline have made here.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import uuid
@@ -54,7 +52,7 @@ class Records:
     def prepare(self) -> None:
         """Set up the namespaces, and run the requests that are copied. Requires an operator."""
         kubectl = self._cluster.kubectl
-        self.policy.write_text(json.dumps(_POLICY), "utf-8")
+        self.policy.write_text(json.dumps(_POLICY))
         kubectl("create", "-f", self.policy)
         for name in ("originals", "shop", "undone", *_TEAMS):
             kubectl("create", "namespace", name)
@@ -93,7 +91,7 @@ class Records:
             about | {"apiVersion": "apps/v1", "kind": "Deployment", "spec": workload},
         )
         file = self._cluster.state / f"release-{tag}.yaml"
-        file.write_text(yaml.safe_dump_all(objects), "utf-8")
+        file.write_text(yaml.safe_dump_all(objects))
         return file
 
     def grow_to(self, size: int) -> None:

@@ -1,7 +1,5 @@
 """What users and agents do, with the cost of each task. ``size`` makes their names unique."""
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess

@@ -3,8 +3,6 @@
 Each request scales a Deployment of its own.
 """
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import Awaitable, Callable, Iterator

@@ -4,8 +4,6 @@ Each line names a file, an object, and what seems to be a password. Read the fil
 it is one.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from pathlib import Path

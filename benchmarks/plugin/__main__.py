@@ -4,8 +4,6 @@ The plugin, optionally another version of it, and kubectl do the same in turns, 
 that is as far away as ``distance.py`` defines.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import statistics

@@ -1,7 +1,5 @@
 """A user who is far from the API server, and whose credentials come from a slow program."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import threading
@@ -33,7 +31,7 @@ def distant_kubeconfig(cluster: Cluster) -> Path:
     }
     entry["user"] = {"exec": login}
     file = cluster.state / "distant.kubeconfig"
-    file.write_text(json.dumps(config), "utf-8")
+    file.write_text(json.dumps(config))
     return file
 
 

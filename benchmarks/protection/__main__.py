@@ -4,8 +4,6 @@ The same Deployment is labelled by one client, one write after the other, in tur
 the admission policy.
 """
 
-from __future__ import annotations
-
 import ssl
 import statistics
 import time

@@ -4,8 +4,6 @@ They are copies of one that was executed here, in 20 namespaces and over 100 day
 takes longer than everything else.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import os

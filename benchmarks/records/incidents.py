@@ -3,8 +3,6 @@
 The page is served by ``kubectl countersign ui``, which runs the same pages as the server.
 """
 
-from __future__ import annotations
-
 import asyncio
 import re
 import subprocess

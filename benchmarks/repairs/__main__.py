@@ -5,8 +5,6 @@
 Exits with status 1 if a case cannot be set up, or if a fix that must be rejected is not.
 """
 
-from __future__ import annotations
-
 import argparse
 import socket
 import sys
@@ -42,7 +40,7 @@ def main() -> None:
     if options.direct:
         print(f"{outcomes.count(Outcome.AS_TYPED)} of {len(cases)} run without Countersign")
     else:
-        for source in sorted({source for case in cases for source in case.sources}):
+        for source in sorted({*case.sources for case in cases}):
             print(counts(source, [outcome for case, outcome in results if source in case.sources]))
         print(counts("All", outcomes))
     sys.exit("\n".join(problems(results, direct=options.direct)) or None)
@@ -66,7 +64,7 @@ def run_cases(
             if logs:
                 logs.mkdir(parents=True, exist_ok=True)
                 entries = (*trial.log, f"{result.outcome}: {result.detail}\n")
-                (logs / f"{case.name}.txt").write_text("\n\n".join(entries), "utf-8")
+                (logs / f"{case.name}.txt").write_text("\n\n".join(entries))
             detail = " ".join(result.detail.split())[:170]
             print(f"{result.outcome:11} {case.name:26} {detail}", flush=True)
             return result.outcome

@@ -1,7 +1,5 @@
 """A case: a fault in a namespace, the fix as an engineer would first type it, and its check."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any, Final, Literal
 
@@ -68,5 +66,5 @@ class Case(BaseModel):
 
 def read_cases(file: Path) -> list[Case]:
     """The cases of a file, each with its namespace."""
-    entries = yaml.safe_load(file.read_text("utf-8"))
+    entries = yaml.safe_load(file.read_text())
     return [Case.model_validate({"namespace": entry["name"], **entry}) for entry in entries]

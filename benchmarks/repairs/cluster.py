@@ -1,7 +1,5 @@
 """Access to the cluster of ``python -m devcluster run``: programs, and the API for polling."""
 
-from __future__ import annotations
-
 import base64
 import json
 import os

@@ -1,7 +1,5 @@
 """Expands the short forms of a case into manifests."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Runs one case: causes the fault, proposes the fix, approves it, and checks the result."""
 
-from __future__ import annotations
-
 import json
 import shlex
 import subprocess
@@ -76,7 +74,7 @@ class Trial:
         self.directory.mkdir()
         for name, content in case.files.items():
             (self.directory / name).parent.mkdir(parents=True, exist_ok=True)
-            (self.directory / name).write_text(content, "utf-8")
+            (self.directory / name).write_text(content)
         definitions = [objects.definition(kind) for kind in case.kinds]
         apply([objects.manifest("v1", "Namespace", namespace), *definitions], namespace)
         if definitions:

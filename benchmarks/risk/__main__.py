@@ -1,7 +1,5 @@
 """``python -m benchmarks.risk``: the risk of manifests from public GitOps repositories."""
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 from typing import Annotated
@@ -46,7 +44,7 @@ def run(
     """Propose each case in the recommended team, and print how many it can approve."""
     with start(Options(controllers=False)) as cluster:
         results = asyncio.run(trial.run(cluster, folder, sample.read_index(folder)[::every]))
-    output.write_text("".join(report.json_line(each, folder) for each in results), "utf-8")
+    output.write_text("".join(report.json_line(each, folder) for each in results))
     print(*report.table(results), *(report.frequent_reasons(results) if reasons else ()), sep="\n")
 
 

@@ -1,7 +1,5 @@
 """The kinds that are sampled: the namespaced ones of which an application consists."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from typing import Any, Final

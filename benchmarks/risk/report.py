@@ -1,7 +1,5 @@
 """Writes the results of a sample as JSON lines, and as a summary."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections import Counter
@@ -75,8 +73,8 @@ def frequent_reasons(results: list[Result]) -> Iterator[str]:
     valid = [each.outcome for each in results if each.outcome.phase != INVALID]
     critical = [each for each in valid if each.risk == "critical"]
     groups = {
-        "Reasons": [text for each in valid for text in each.risk_reasons],
-        "Reasons of critical plans": [text for each in critical for text in each.risk_reasons],
+        "Reasons": [*each.risk_reasons for each in valid],
+        "Reasons of critical plans": [*each.risk_reasons for each in critical],
         "Rejections": [each.rejection for each in valid if each.rejection],
     }
     for title, texts in groups.items():

@@ -1,7 +1,5 @@
 """Draws new objects and small edits from the history of Git repositories, and stores them."""
 
-from __future__ import annotations
-
 import difflib
 import json
 import random
@@ -83,11 +81,11 @@ def head(directory: Path) -> str:
 
 
 def write_index(folder: Path, cases: list[Case]) -> None:
-    (folder / _INDEX).write_text("".join(f"{json.dumps(asdict(c))}\n" for c in cases), "utf-8")
+    (folder / _INDEX).write_text("".join(f"{json.dumps(asdict(c))}\n" for c in cases))
 
 
 def read_index(folder: Path) -> list[Case]:
-    return [Case(**json.loads(line)) for line in (folder / _INDEX).read_text("utf-8").splitlines()]
+    return [Case(**json.loads(line)) for line in (folder / _INDEX).read_text().splitlines()]
 
 
 def _file_changes(directory: Path) -> Iterator[_FileChange]:
@@ -161,7 +159,7 @@ def _stored(found: _Found, repository: str, number: int, folder: Path) -> Case:
 
     def write(manifest: JsonObject, file: str) -> str:
         (folder / file).parent.mkdir(parents=True, exist_ok=True)
-        (folder / file).write_text(yaml.safe_dump(_placeless(manifest), sort_keys=False), "utf-8")
+        (folder / file).write_text(yaml.safe_dump(_placeless(manifest), sort_keys=False))
         return file
 
     return Case(

@@ -3,8 +3,6 @@
 tests/chart/test_teams.py holds that both create the same objects.
 """
 
-from __future__ import annotations
-
 import json
 from typing import Any, Final
 

@@ -3,8 +3,6 @@
 No request is approved, and no controller runs, so nothing that a manifest names is ever started.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 from collections.abc import Iterator
@@ -188,7 +186,7 @@ class _Trial:
 
     def _read(self, file: str) -> tuple[JsonObject, ObjectPath]:
         """A manifest, and its path in the namespace. As in kubectl, dates become text."""
-        parsed = yaml.load((self.folder / file).read_text("utf-8"), yaml.CSafeLoader)
+        parsed = yaml.load((self.folder / file).read_text(), yaml.CSafeLoader)
         manifest: JsonObject = json.loads(json.dumps(parsed, default=lambda day: day.isoformat()))
         manifest["metadata"]["namespace"] = self.admin.namespace
         where = (KINDS[manifest["kind"]].plural, self.admin.namespace, manifest["metadata"]["name"])

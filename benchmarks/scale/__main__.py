@@ -1,7 +1,5 @@
 """``make bench-scale``: what the operator uses at one and ten times the usual size."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Annotated

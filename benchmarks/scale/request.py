@@ -1,7 +1,5 @@
 """Brings requests into the state that a scenario measures, or fails."""
 
-from __future__ import annotations
-
 import time
 import uuid
 from dataclasses import dataclass
@@ -40,7 +38,7 @@ class Request:
     def observed(self, workload: str) -> int:
         """Wait until a Deployment is being observed. Returns the number of observed workloads."""
         status = self._wait(lambda status: status.get("progress", {}).get("observedSince"))
-        affected = (each for step in status["plan"]["steps"] for each in step.get("affects", ()))
+        affected = (*step.get("affects", ()) for step in status["plan"]["steps"])
         unobserved = {each["name"] for each in affected if each.get("unobserved")}
         names = {each["name"] for each in status.get("workloads", ())} - unobserved
         if not any(name.endswith(f"/{workload}") for name in names):

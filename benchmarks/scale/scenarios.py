@@ -1,7 +1,5 @@
 """The scenarios. Each one gets a new operator, and yields rows of the table."""
 
-from __future__ import annotations
-
 import time
 import uuid
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """Fills a cluster with the nodes and the namespace that the scenarios work on."""
 
-from __future__ import annotations
-
 import json
 import math
 import sys

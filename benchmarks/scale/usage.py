@@ -1,7 +1,5 @@
 """Measures what an operator or kubectl uses."""
 
-from __future__ import annotations
-
 import json
 import os
 import resource
@@ -53,7 +51,7 @@ class Operator:
             return self._file.exists()
 
         eventually(has_reported, what="the counters of the probe")
-        counters = json.loads(self._file.read_text("utf-8"))
+        counters = json.loads(self._file.read_text())
         before, self._cpu = self._cpu, sum(psutil.Process(self.process.pid).cpu_times()[:2])
         return Usage(
             cpu=self._cpu - before,

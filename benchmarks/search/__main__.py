@@ -1,7 +1,5 @@
 """``make bench-search``: quality and speed of the knowledge base's search in each store."""
 
-from __future__ import annotations
-
 import asyncio
 import tempfile
 import time

@@ -1,7 +1,5 @@
 """The corpus of the search benchmark: knowledge entries, and questions with the relevant ones."""
 
-from __future__ import annotations
-
 import random
 import uuid
 from collections.abc import Iterator, Sequence
@@ -19,7 +17,7 @@ from countersign.i18n.language import Language, Locale
 from countersign.incidents.knowledge import knowledge_entry
 from countersign.stores.records import KnowledgeEntry
 
-_CORPUS: dict[str, Any] = yaml.safe_load(Path(__file__).with_name("corpus.yaml").read_text("utf-8"))
+_CORPUS: dict[str, Any] = yaml.safe_load(Path(__file__).with_name("corpus.yaml").read_text())
 LANGUAGES = tuple(_CORPUS)
 EVENT = TimelineEvent(
     type="exec",

@@ -3,8 +3,6 @@
 The records are those that release 0.11.0 has stored, with other IDs, names and times.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import os
@@ -51,10 +49,9 @@ def _records() -> Iterator[Record]:
     """Yield a hundred records for each day, about a thousand different workloads."""
     maps = (each for each in stored("objects", "0.11.0") if each["kind"] == "ConfigMap")
     data = {
-        key: text
+        **each["data"]
         for each in maps
         if each["metadata"]["name"].startswith("countersign-knowledge")
-        for key, text in each["data"].items()
     }
     real = [(uid, texts) for uid, texts in by_owner(data).items() if f"{uid}.execution" in texts]
     randomness, now = random.Random(1), datetime(2025, 1, 1, tzinfo=UTC)

@@ -1,7 +1,5 @@
 """Generates `manifests/argocd/argocd-cm.yaml` from the Lua files in the same folder."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import yaml
@@ -53,7 +51,7 @@ def config_map(folder: Path = LUA) -> str:
 
 
 def _lua(file: Path) -> _Text:
-    return _Text(file.read_text("utf-8"))
+    return _Text(file.read_text())
 
 
 def _dumped(value: object) -> str:

@@ -1,7 +1,5 @@
 """Installs Argo CD's manifests and settings."""
 
-from __future__ import annotations
-
 import base64
 import json
 import secrets

@@ -1,7 +1,5 @@
 """Runs Argo CD's controller, repo server and Redis."""
 
-from __future__ import annotations
-
 import contextlib
 import importlib.util
 import os
@@ -157,7 +155,7 @@ class ArgoCD:
         """Write the program that verifies signatures of commits; no output means unsigned."""
         verifier = self._home / _BIN / "git-verify-wrapper.sh"
         verifier.parent.mkdir()
-        verifier.write_text("#!/bin/sh\n", "utf-8")
+        verifier.write_text("#!/bin/sh\n")
         verifier.chmod(0o755)
 
     def _wait_until_ready(self) -> None:

@@ -1,7 +1,5 @@
 """Creates private keys without a cryptography library."""
 
-from __future__ import annotations
-
 import base64
 import secrets
 import textwrap

@@ -1,7 +1,5 @@
 """Writes kubeconfigs."""
 
-from __future__ import annotations
-
 import base64
 import os
 import tempfile

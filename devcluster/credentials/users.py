@@ -1,7 +1,5 @@
 """The users of the cluster."""
 
-from __future__ import annotations
-
 import csv
 import io
 import secrets

@@ -1,7 +1,5 @@
 """An agent without a model, and Alice's browser without a window: a step of the demo."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import re

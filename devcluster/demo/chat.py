@@ -1,7 +1,5 @@
 """A chat for the demo: it receives what the operator sends to Discord, on this machine."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from http import HTTPStatus

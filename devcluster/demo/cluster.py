@@ -1,7 +1,5 @@
 """Starts the cluster of the demo."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Generator
 from contextlib import contextmanager
@@ -63,7 +61,7 @@ def demo_cluster(
 def _create_namespace(cluster: Cluster) -> None:
     """Create the namespace with its Deployments, and make it the default of all users."""
     cluster.kubectl("create", "namespace", _NAMESPACE)
-    config = yaml.safe_load(cluster.kubeconfig.read_text("utf-8"))
+    config = yaml.safe_load(cluster.kubeconfig.read_text())
     for item in config["contexts"]:
         item["context"]["namespace"] = _NAMESPACE
     write_private(cluster.kubeconfig, yaml.safe_dump(config, sort_keys=False))

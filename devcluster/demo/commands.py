@@ -1,7 +1,5 @@
 """Runs the commands of the demo and checks their output."""
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """The demo with all chapters, which also shows the API, MCP and playbooks."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Final
 

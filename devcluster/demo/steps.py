@@ -3,8 +3,6 @@
 Each context is a user, in the namespace shop.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from devcluster.demo.story import Run, Say, Step, Story

@@ -1,7 +1,5 @@
 """The demo for a team in Taiwan: an alert, a proposal in Chinese, and everything that follows."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from devcluster.demo import steps

@@ -1,7 +1,5 @@
 """The parts of a demo: texts, commands, and what the commands have to print."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 

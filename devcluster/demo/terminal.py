@@ -1,7 +1,5 @@
 """Prints the demo: colored and wrapped on a terminal, otherwise as plain text."""
 
-from __future__ import annotations
-
 import sys
 import textwrap
 from io import TextIOWrapper

@@ -1,7 +1,5 @@
 """The cgroups (v1) of a confined cluster. As a script, it removes the cgroups that it is given."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import sys

@@ -1,7 +1,5 @@
 """Creates the namespaces and cgroups of a cluster with real nodes, and removes them."""
 
-from __future__ import annotations
-
 import os
 import secrets
 import shutil
@@ -83,7 +81,7 @@ def run(command: Sequence[str], images: Path) -> int:
 
 
 def _own_cgroups() -> dict[str, Path]:
-    return cgroups.own_cgroups(Path("/proc/self/cgroup").read_text("utf-8"))
+    return cgroups.own_cgroups(Path("/proc/self/cgroup").read_text())
 
 
 def _environment(state: Path, images: Path) -> Mapping[str, str]:

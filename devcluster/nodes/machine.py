@@ -1,7 +1,5 @@
 """Reads the settings of this machine that a node would change if it were not confined."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 import stat

@@ -3,8 +3,6 @@
 Unlike in other clusters of this package, each component has only its usual permissions.
 """
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -3,8 +3,6 @@
 That cluster has no holds, and its pods have no logs and run no commands or Jobs.
 """
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Finds the binaries of a control plane: in KUBEBUILDER_ASSETS, in the cache, or by a build."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 from collections.abc import Callable, Mapping

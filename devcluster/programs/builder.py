@@ -1,7 +1,5 @@
 """Downloads programs or builds them from Go modules, and caches them."""
 
-from __future__ import annotations
-
 import fcntl
 import os
 import shutil
@@ -130,7 +128,7 @@ def _copy(extract: Extract, module: Path, target: Path) -> None:
 @contextmanager
 def _lock(path: Path, progress: Reporter) -> Generator[None]:
     """Hold an exclusive lock, which the operating system releases if the process ends."""
-    with path.open("w", encoding="utf-8") as file:
+    with path.open("w") as file:
         try:
             fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:

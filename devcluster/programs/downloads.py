@@ -1,7 +1,5 @@
 """Downloads the official releases of programs, which takes less time than to build them."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import platform
@@ -56,7 +54,7 @@ def _releases(bundle: Bundle) -> dict[str, str]:
     if not file.is_file():
         return {}
     machine = f"{sys.platform}-{_ARCHITECTURES.get(platform.machine())}"
-    lines = [line.split() for line in file.read_text("utf-8").splitlines() if line[:1] != "#"]
+    lines = [line.split() for line in file.read_text().splitlines() if line[:1] != "#"]
     return {url: checksum for checksum, url in lines if machine in url}
 
 

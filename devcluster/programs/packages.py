@@ -1,7 +1,5 @@
 """Downloads packages of conda-forge and Debian into the cache. Nothing is installed system-wide."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import platform

@@ -1,7 +1,5 @@
 """The programs that are built, and their versions. Each bundle is a Go module in `build/`."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import platform

@@ -11,8 +11,6 @@ PR_SET_PDEATHSIG is not an alternative: it needs Linux, some programs reset it, 
 when the *thread* that has started it ends.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import select

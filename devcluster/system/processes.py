@@ -1,7 +1,5 @@
 """Child processes that end when this process ends, however it ends."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import signal

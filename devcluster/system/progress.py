@@ -1,7 +1,5 @@
 """Shows the progress of builds and downloads: a bar on a terminal, else a line every 30 seconds."""
 
-from __future__ import annotations
-
 import re
 import sys
 import threading

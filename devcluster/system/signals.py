@@ -1,7 +1,5 @@
 """Converts signals to an exception, so that everything that was started is stopped."""
 
-from __future__ import annotations
-
 import signal
 from types import FrameType
 

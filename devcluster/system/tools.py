@@ -1,7 +1,5 @@
 """Finds programs in the virtual environment or on the machine."""
 
-from __future__ import annotations
-
 import shutil
 import sys
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Waits for conditions."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 

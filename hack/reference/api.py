@@ -1,7 +1,5 @@
 """docs/reference/api.md: the fields of the custom resources."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from pathlib import Path
@@ -32,7 +30,7 @@ _WITH_HEADINGS = ("spec.match", "spec.require")
 
 def page(root: Path) -> str:
     """Return the page, with the samples in ``root`` as examples."""
-    blocks = [block for crd in crds.all_crds() for block in _resource(crd["spec"], root)]
+    blocks = [*_resource(crd["spec"], root) for crd in crds.all_crds()]
     return document("the CRDs", "API reference", _INTRODUCTION, [*blocks, *_operation()])
 
 
@@ -41,7 +39,7 @@ def _resource(crd: Schema, root: Path) -> Iterator[str]:
     kind, schema = names["kind"], version["schema"]["openAPIV3Schema"]
     spec, status = (SchemaField(k, schema["properties"][k], False) for k in ("spec", "status"))
     called = ", ".join(map(code, (names["plural"], *names.get("shortNames", ()))))
-    sample = (root / f"manifests/samples/{names['singular']}.yaml").read_text("utf-8")
+    sample = (root / f"manifests/samples/{names['singular']}.yaml").read_text()
     yield f"## {kind}"
     yield paragraph(f"{inline(schema['description'])} Scope: {crd['scope']}. In kubectl: {called}.")
     yield fenced("yaml", re.sub(r"\A(#.*\n)+", "", sample))

@@ -1,7 +1,5 @@
 """docs/reference/chart-values.md: the descriptions in the chart's schema, and its defaults."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from pathlib import Path
@@ -23,8 +21,8 @@ _HEADER = ("Value", "Type", "Default", "Description")
 def page(root: Path) -> str:
     """Return the page for the chart in ``root``."""
     chart = root / "charts/countersign"
-    schema = json.loads((chart / "values.schema.json").read_text("utf-8"))
-    defaults = yaml.safe_load((chart / "values.yaml").read_text("utf-8"))
+    schema = json.loads((chart / "values.schema.json").read_text())
+    defaults = yaml.safe_load((chart / "values.yaml").read_text())
     general: list[tuple[str, ...]] = []
     sections: list[str] = []
     described: dict[str, str] = {}
@@ -57,11 +55,8 @@ def _rows(
     first = described.setdefault(repr((inside, known)), path) if inside else path
     same = "" if first == path else f" It has the same values as {code(first)}."
     nested = [
-        row
+        *_rows(f"{prefix}.{name}", each, known.get(name, each.get("default")), shared, described)
         for name, each in ({} if same else inside).items()
-        for row in _rows(
-            f"{prefix}.{name}", each, known.get(name, each.get("default")), shared, described
-        )
     ]
     types = value.get("type", "string" if "enum" in value else "")
     choices = f" Values: {', '.join(map(code, value['enum']))}." if "enum" in value else ""

@@ -1,7 +1,5 @@
 """docs/reference/commands.md: the help of both programs."""
 
-from __future__ import annotations
-
 import inspect
 import textwrap
 from collections.abc import Iterator
@@ -24,9 +22,7 @@ _INTRODUCTION = """
 def page() -> str:
     """Return the page."""
     programs = {"kubectl countersign": create_app(), "countersign": app}
-    blocks = (
-        block for name, each in programs.items() for block in _program(name, get_command(each))
-    )
+    blocks = (*_program(name, get_command(each)) for name, each in programs.items())
     return document("the commands' help", "Commands", _INTRODUCTION, blocks)
 
 
@@ -34,7 +30,7 @@ def _program(name: str, program: Any) -> Iterator[str]:
     commands = dict(_commands(name, program))
     rows = {each: _rows(command) for each, command in commands.items()}
     # Options that most commands have are listed once.
-    every = [row for found in rows.values() for row in found]
+    every = [*found for found in rows.values()]
     common = [row for row in dict.fromkeys(every) if every.count(row) > len(commands) / 2]
     yield f"## `{name}`"
     yield from _text(program.help)
@@ -120,4 +116,4 @@ def _choices(annotation: Any) -> list[str]:
         return [str(each.value) for each in members]
     if get_origin(annotation) is Literal:
         return list(map(str, get_args(annotation)))
-    return [choice for each in get_args(annotation) for choice in _choices(each)]
+    return [*_choices(each) for each in get_args(annotation)]

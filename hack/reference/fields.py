@@ -1,7 +1,5 @@
 """Describes the fields of an OpenAPI schema."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """docs/reference/labels.md, and the list of all keys with the prefix ``countersign.dev/``."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from enum import StrEnum
 from typing import NamedTuple

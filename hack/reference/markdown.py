@@ -1,7 +1,5 @@
 """Markdown that renders the same on GitHub and on the documentation site."""
 
-from __future__ import annotations
-
 import json
 import re
 import textwrap

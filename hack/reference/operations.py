@@ -1,7 +1,5 @@
 """docs/reference/operations.md: an example, the parameters, the risk and the undo of each type."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import yaml
@@ -43,7 +41,7 @@ def page() -> str:
     )
     names = sorted(OPERATIONS)
     index = paragraph(", ".join(f"[{name}](#{name.lower()})" for name in names))
-    sections = (block for name in names for block in _section(OPERATIONS[name]))
+    sections = (*_section(OPERATIONS[name]) for name in names)
     return document("the operations", "Operations", _INTRODUCTION, (other_kinds, index, *sections))
 
 

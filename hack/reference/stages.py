@@ -1,7 +1,5 @@
 """The table of stages, which the manual and the architecture page both show."""
 
-from __future__ import annotations
-
 import re
 
 from countersign.lifecycle.execution.watch.stages import ROLES, Roles

@@ -1,7 +1,5 @@
 """Entry point of the command ``countersign``."""
 
-from __future__ import annotations
-
 from countersign.cli.app import app
 
 

@@ -3,8 +3,6 @@
 Their messages are shown in the status of objects, so they explain what to do next.
 """
 
-from __future__ import annotations
-
 from http import HTTPStatus
 
 OUTCOME_UNKNOWN = "OutcomeUnknown"
@@ -107,22 +105,6 @@ class ConfigError(CountersignError):
 
 class StoreError(CountersignError):
     """The knowledge base cannot be read or written, or its settings are wrong."""
-
-
-def libraries_of(extra: str) -> str:
-    """List the libraries of an extra, as arguments of pip.
-
-    Not the extra itself: anyone could publish a package with this one's name.
-    """
-    from importlib.metadata import requires  # noqa: PLC0415 - slow, and rarely needed
-
-    listed = (each.split("; ") for each in requires("countersign-operator") or ())
-    return " ".join(f"'{each[0]}'" for each in listed if each[1:] == [f"extra == '{extra}'"])
-
-
-def to_install(extra: str) -> str:
-    """Explain how to install an extra where the operator or the server runs."""
-    return f"pip install {libraries_of(extra)}, or an image built from Countersign's Dockerfile"
 
 
 def is_transient(error: Exception) -> bool:

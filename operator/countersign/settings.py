@@ -1,7 +1,5 @@
 """Settings, from environment variables ``COUNTERSIGN_*``."""
 
-from __future__ import annotations
-
 import os
 import re
 import socket

@@ -1,7 +1,5 @@
 """A real Alertmanager, configured as in docs/guides/incidents.md."""
 
-from __future__ import annotations
-
 import re
 import textwrap
 from collections.abc import Iterator
@@ -29,7 +27,7 @@ DOCUMENTED = "https://approvals.example.com/alerts"
 def configuration(url: str, token_file: Path, namespace: str) -> str:
     """The documented configuration, with the addresses of this test, and without waiting for more alerts."""
     blocks = re.findall(
-        r"```yaml\n(.*?)```", Path("docs/guides/incidents.md").read_text("utf-8"), re.DOTALL
+        r"```yaml\n(.*?)```", Path("docs/guides/incidents.md").read_text(), re.DOTALL
     )
     [text] = [each for each in blocks if "webhook_configs" in each]
     text = textwrap.dedent(text).replace(DOCUMENTED, url).replace("shop|billing", namespace)

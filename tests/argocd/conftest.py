@@ -1,7 +1,5 @@
 """One Argo CD for all tests here; a namespace, a repository and an Application for each."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterator
 from pathlib import Path

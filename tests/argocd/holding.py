@@ -1,7 +1,5 @@
 """A Deployment that Argo CD manages, and waiting for self-heal without a refresh."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 

@@ -1,7 +1,5 @@
 """An Application without automated sync, and an executor service account that may sync it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

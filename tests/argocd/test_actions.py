@@ -1,7 +1,5 @@
 """Argo CD's own Lua scripts assess and change live requests as its server would."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess
@@ -26,7 +24,7 @@ class Overrides:
 
     def run(self, command: str, name: str, *args: str) -> str:
         live = self._folder / f"{name}.json"
-        live.write_text(json.dumps(self._shop.request(name)), "utf-8")
+        live.write_text(json.dumps(self._shop.request(name)))
         overrides = [str(self._argocd.program), "admin", "settings", "resource-overrides"]
         argv = [*overrides, command, str(live), *args, "--argocd-cm-path", str(CONFIG_MAP)]
         env = {**os.environ, "HOME": str(self._folder)}

@@ -1,7 +1,5 @@
 """A release that Helm installed and Argo CD adopted, with commits of a chart and of an updater."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass
 

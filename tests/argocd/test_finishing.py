@@ -1,7 +1,5 @@
 """The request of the GitOps guide, from its commit to the guide's last step."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 
@@ -11,7 +9,7 @@ import yaml
 from tests.argocd.syncing import settings
 from tests.support.services.gitops import merged, resource
 
-GUIDE = (Path(__file__).parents[2] / "docs/guides/gitops.md").read_text("utf-8")
+GUIDE = (Path(__file__).parents[2] / "docs/guides/gitops.md").read_text()
 
 
 def block(heading: str) -> str:

@@ -1,7 +1,5 @@
 """A held change outlasts the syncs of the real Argo CD, until Git or the deadline ends the hold."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime, timedelta

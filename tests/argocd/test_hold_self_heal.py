@@ -1,7 +1,5 @@
 """Verified requests with a hold, while the real Argo CD reacts to each of their writes."""
 
-from __future__ import annotations
-
 import math
 import os
 from concurrent.futures import ThreadPoolExecutor

@@ -1,7 +1,5 @@
 """A request is a hook, so that each sync asks for a new approval."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from tests.support.cluster.team import JsonObject, Team

@@ -1,7 +1,5 @@
 """A commit proposes a request, and Argo CD shows its outcome."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 

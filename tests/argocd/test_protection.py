@@ -1,7 +1,5 @@
 """Argo CD and other programs can still write in a protected namespace, but users cannot."""
 
-from __future__ import annotations
-
 import base64
 import json
 import uuid

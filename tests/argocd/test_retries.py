@@ -1,7 +1,5 @@
 """Neither a retry of Argo CD nor a request that returns gets around a decision."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.eventually import eventually

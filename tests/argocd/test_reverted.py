@@ -1,7 +1,5 @@
 """Argo CD reverts a change: the plan predicts it, and the request fails."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from tests.support.cluster.team import Team

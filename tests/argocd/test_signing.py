@@ -1,7 +1,5 @@
 """Signatures from merges and from users, and how Argo CD treats them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

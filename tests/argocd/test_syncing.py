@@ -1,7 +1,5 @@
 """Approved syncs and rollbacks, and where a change belongs in Git."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """kill -9 at each boundary of a sync and of a rollback, as in ``chaos/test_crash_matrix.py``."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack

@@ -1,7 +1,5 @@
 """Follows docs/guides/teams.md, on a cluster in which Argo CD installs Countersign."""
 
-from __future__ import annotations
-
 import base64
 import json
 import shutil
@@ -49,7 +47,7 @@ def bare() -> Iterator[Cluster]:
 
 
 def commit(repository: Repository, values: JsonObject) -> str:
-    (repository.folder / "values.yaml").write_text(yaml.safe_dump(values), "utf-8")
+    (repository.folder / "values.yaml").write_text(yaml.safe_dump(values))
     return repository.commit()
 
 

@@ -1,7 +1,5 @@
 """A sync wave waits for approval."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from tests.support.cluster.policies import apply_policy, delete_policies

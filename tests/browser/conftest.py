@@ -1,7 +1,5 @@
 """Chromium, and for each user the web UI that `kubectl countersign ui` serves."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import subprocess
@@ -66,7 +64,7 @@ def serve(cluster: Cluster) -> Iterator[Callable[[str], Site]]:
     running = []
 
     def start(user: str) -> Site:
-        command = [sys.executable, "-m", "countersign.cli.plugin.app", "ui", "--no-browser"]
+        command = [sys.executable, "-m", "countersign.cli.plugin", "ui", "--no-browser"]
         process = subprocess.Popen(
             [*command, "--context", user], stdout=subprocess.PIPE, text=True, env=cluster.env
         )

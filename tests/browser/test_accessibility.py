@@ -1,7 +1,5 @@
 """Each page, in light and dark and on a phone: accessible, with the keyboard alone, and fast."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

@@ -1,7 +1,5 @@
 """Users approve in the web UI, in a real browser."""
 
-from __future__ import annotations
-
 import pytest
 from playwright.sync_api import expect
 

@@ -1,7 +1,5 @@
 """From the link in a chat message to an approval, as a user with only a team's roles."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """A decision has to be confirmed, and a double tap does not confirm it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import product
 

@@ -1,7 +1,5 @@
 """The first screen shows what will happen, and the worst thing about it."""
 
-from __future__ import annotations
-
 import json
 import re
 from datetime import datetime, timedelta

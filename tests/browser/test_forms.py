@@ -3,8 +3,6 @@
 Each form meets each event twice: in a tab that gets updates, and in one that does not.
 """
 
-from __future__ import annotations
-
 from itertools import product
 
 import pytest

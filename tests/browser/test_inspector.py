@@ -3,8 +3,6 @@
 It is here because `make test-browser` installs the packages for Node.js.
 """
 
-from __future__ import annotations
-
 import json
 import subprocess
 from collections.abc import Iterator

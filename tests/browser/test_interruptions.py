@@ -1,7 +1,5 @@
 """The page during outages, after the end of a session, and when a request disappears."""
 
-from __future__ import annotations
-
 import pytest
 from playwright.sync_api import expect
 

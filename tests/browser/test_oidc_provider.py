@@ -1,7 +1,5 @@
 """The identity provider of the web UI tests: users log in, and the API server accepts them."""
 
-from __future__ import annotations
-
 import secrets
 import ssl
 from urllib.parse import urlencode

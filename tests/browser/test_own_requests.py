@@ -1,7 +1,5 @@
 """On a phone, an engineer approves their own request, and a colleague reviews it."""
 
-from __future__ import annotations
-
 from playwright.sync_api import expect
 
 from countersign.schema.resources import OWN_REQUESTS_ROLE

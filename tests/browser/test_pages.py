@@ -1,7 +1,5 @@
 """The other pages of the web UI, with the real API server."""
 
-from __future__ import annotations
-
 import csv
 import io
 import re

@@ -1,7 +1,5 @@
 """The web UI in the cluster: users log in, and the API server knows them by their names."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Callable, Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A request with several steps on a phone, from its plan to its rollback."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """The Telegram bot against telegram-test-api from npm, an emulator that we did not write."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor

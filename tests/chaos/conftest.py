@@ -1,7 +1,5 @@
 """The shared cluster without its operator, because these tests kill operators and servers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from contextlib import ExitStack
 from typing import Protocol

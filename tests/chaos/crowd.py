@@ -1,7 +1,5 @@
 """Many concurrent approvals. They use the API directly, because kubectl would dominate the load."""
 
-from __future__ import annotations
-
 import json
 import ssl
 from collections import Counter

@@ -1,7 +1,5 @@
 """Everything that happened to the objects of one kind, as a watch shows it."""
 
-from __future__ import annotations
-
 import json
 import threading
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """Random moments in an operator's work, measured in the requests it makes and not in seconds."""
 
-from __future__ import annotations
-
 import os
 import random
 import time

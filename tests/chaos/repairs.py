@@ -1,7 +1,5 @@
 """A request that repairs an incident, and the records that must exist exactly once at the end."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass
 from typing import Self

@@ -1,7 +1,5 @@
 """Every operation in its own namespace, for tests of faults around its effect."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 

@@ -1,7 +1,5 @@
 """The API server stops during an execution and starts again."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import Callable, Iterator

@@ -4,8 +4,6 @@ One run takes all operations to the same boundary, where the proxy holds them. T
 killed, and a new one has to recover from that state.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack

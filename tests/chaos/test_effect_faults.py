@@ -5,8 +5,6 @@ executing, one operation gets every fault. The others share its code, and get on
 an effect whose response is lost.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack

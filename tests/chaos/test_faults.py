@@ -1,7 +1,5 @@
 """A change is executed once, even if the network between the operator and the API server fails."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from typing import Any

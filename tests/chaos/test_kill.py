@@ -1,7 +1,5 @@
 """Repeated kill -9 of the operator while it executes approved requests."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from random import Random
 

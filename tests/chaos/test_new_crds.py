@@ -1,7 +1,5 @@
 """Right after the installation: the CRDs exist, but the API server is not ready for them."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

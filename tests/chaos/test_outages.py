@@ -1,7 +1,5 @@
 """A store and a channel are down during an execution, and receive everything afterward."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
@@ -65,7 +63,7 @@ def test_a_request_that_is_deleted_while_the_store_is_down_is_recorded_later(
 
     def entries() -> set[str]:
         shards = cluster.kubectl("-n", SYSTEM, "get", "configmaps", "-l", labels, "-o", "json")
-        return {key for each in json.loads(shards.stdout)["items"] for key in each.get("data", {})}
+        return {*each.get("data", {}) for each in json.loads(shards.stdout)["items"]}
 
     eventually(
         lambda: {repair.uid, repair.incident_uid} <= entries(),

@@ -4,8 +4,6 @@ One run takes a request to each boundary between two effects, where the proxy ho
 is killed with ``kill -9``, and a new one has to continue from that state.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 from collections.abc import Callable, Iterator

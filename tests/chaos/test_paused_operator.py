@@ -1,7 +1,5 @@
 """An operator that gets little CPU time does not take its own delay for an outage of a page."""
 
-from __future__ import annotations
-
 import signal
 import time
 from contextlib import ExitStack

@@ -1,7 +1,5 @@
 """A new operator process finds what is unfinished and leaves alone what is finished."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import ExitStack
 from dataclasses import dataclass

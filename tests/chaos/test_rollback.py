@@ -3,8 +3,6 @@
 As in `test_steps.py`, the proxy holds each request at another point, and one crash interrupts all.
 """
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor

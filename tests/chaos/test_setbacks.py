@@ -1,7 +1,5 @@
 """A new operator knows what was taken back, without reading it at its start."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 
 from countersign.api.approval_request_status import SETBACK_STATE

@@ -1,7 +1,5 @@
 """A leader that stalls in the middle of a step, and continues after another has taken over."""
 
-from __future__ import annotations
-
 import signal
 from contextlib import ExitStack
 from pathlib import Path

@@ -4,8 +4,6 @@ Each request has a namespace of its own, and the proxy holds it at another point
 interrupts all of them.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 from collections.abc import Callable, Iterator
@@ -89,7 +87,7 @@ def _around(actions: tuple[str, ...], part: str, step: int, effects: int) -> dic
 
 
 POINTS = {
-    **{k: v for n in range(4) for k, v in _around(SUCCEEDS, "steps", n, n).items()},
+    **{**_around(SUCCEEDS, "steps", n, n) for n in range(4)},
     "before the observation": Point(SUCCEEDS, after=False, records=sets("observedSince")),
     "in the observation": Point(SUCCEEDS, after=True, records=sets("observedSince")),
     "after the observation": Point(SUCCEEDS, after=False, records=sets("observation")),

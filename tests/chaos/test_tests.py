@@ -1,7 +1,5 @@
 """kill -9 around each write for the test of a repair. Its command runs exactly once."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Two operators: one leads and one waits or, in the worst case, both act as the leader."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 import httpx

@@ -1,7 +1,5 @@
 """Noise on real web servers, and a restart of the operator, roll nothing back."""
 
-from __future__ import annotations
-
 import functools
 import itertools
 import time

@@ -1,7 +1,5 @@
 """The operator's own watch of requests ends, or stops delivering events without an error."""
 
-from __future__ import annotations
-
 import pytest
 
 from devcluster import Cluster

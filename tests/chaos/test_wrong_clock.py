@@ -1,7 +1,5 @@
 """An operator on a machine whose clock is a month ahead, and the one that comes after it."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta

@@ -1,7 +1,5 @@
 """Helpers to run two operators that both lead."""
 
-from __future__ import annotations
-
 import httpx
 
 from devcluster import Cluster, OperatorProcess

@@ -1,7 +1,5 @@
 """A webhook without a Service: writes that the API server answers with an error of its own."""
 
-from __future__ import annotations
-
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 

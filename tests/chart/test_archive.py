@@ -1,7 +1,5 @@
 """The value `archive`: its objects, and the limits of its account on a real API server."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

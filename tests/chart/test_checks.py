@@ -1,7 +1,5 @@
 """Checks on metrics with a real Prometheus, which requires TLS and a password."""
 
-from __future__ import annotations
-
 import json
 import ssl
 from collections.abc import Iterator
@@ -103,7 +101,7 @@ def monitoring(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> It
         },
     }
     for name, content in files.items():
-        (folder / name).write_text(yaml.safe_dump(content), "utf-8")
+        (folder / name).write_text(yaml.safe_dump(content))
     command = [
         build(PROMETHEUS_BUNDLE) / "prometheus",
         *(f"--{name}.file={folder / name}" for name in files),
@@ -244,7 +242,7 @@ def test_the_chart_passes_the_address_the_credentials_and_the_ca(tmp_path: Path)
     }
     spec, env = pod(bearerTokenSecret="login", caConfigMap="trust")
     [mount], [volume] = spec["containers"][0]["volumeMounts"], spec["volumes"]
-    sources = [each for source in volume["projected"]["sources"] for each in source.values()]
+    sources = [*source.values() for source in volume["projected"]["sources"]]
     files = {each["name"]: f"{mount['mountPath']}/{each['items'][0]['path']}" for each in sources}
     assert mount["name"] == volume["name"]
     assert env == {"prometheus_token_file": files["login"], "prometheus_ca_file": files["trust"]}

@@ -1,7 +1,5 @@
 """The values that fit the chart into a platform: labels, routes, security contexts, a parent."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from collections.abc import Iterator
@@ -14,7 +12,7 @@ from countersign.notifications.config import ChannelType
 from tests.support.objects.manifests import MANIFESTS, documents
 from tests.support.services.helm import CHART, NAMESPACE, RELEASE, Helm, JsonObject
 
-SCHEMA = json.loads((CHART / "values.schema.json").read_text("utf-8"))
+SCHEMA = json.loads((CHART / "values.schema.json").read_text())
 HOST = "approvals.example.com"
 URL = {"env": "URL"}
 
@@ -38,10 +36,10 @@ def test_the_chart_can_be_a_dependency_of_a_release_in_another_namespace(
 ) -> None:
     parent = tmp_path / "platform"
     shutil.copytree(CHART, parent / "charts/countersign")
-    guide = (CHART.parents[1] / "docs/reference/installation.md").read_text("utf-8")
+    guide = (CHART.parents[1] / "docs/reference/installation.md").read_text()
     dependencies = guide.rpartition("```yaml\n")[2].partition("```")[0]
     about = "apiVersion: v2\nname: platform\nversion: 1.0.0\n"
-    (parent / "Chart.yaml").write_text(about + dependencies, "utf-8")
+    (parent / "Chart.yaml").write_text(about + dependencies)
     command = ("template", "platform", str(parent), "-n", "platform")
 
     values = {"global": {"region": "eu"}, "countersign": {"enabled": True, "createNamespace": True}}

@@ -4,8 +4,6 @@ Pods are simulated, so the operator and the relay run as processes with the char
 configuration. Telegram is a local server, and an MCP client plays the agent.
 """
 
-from __future__ import annotations
-
 import asyncio
 import base64
 import os
@@ -42,7 +40,7 @@ PHONE = 7
 
 
 def blocks(page: Path, language: str = "(?:sh|shell)") -> list[str]:
-    text = page.read_text("utf-8").replace("REGISTRY", "example")
+    text = page.read_text().replace("REGISTRY", "example")
     return re.findall(rf"(?ms)^```{language}\n(.*?)^```", text)
 
 
@@ -69,7 +67,7 @@ def running_pods(
     config["channels"]["sre"]["url"] = {"file": str(folder / "mounted-sre")}
     token = {"file": str(folder / "mounted-token")}
     config["bots"]["approvers"] |= {"apiUrl": telegram.url, "token": token}
-    (file := folder / "notifications.yaml").write_text(yaml.safe_dump(config), "utf-8")
+    (file := folder / "notifications.yaml").write_text(yaml.safe_dump(config))
     settings, port = {"COUNTERSIGN_NOTIFICATIONS": str(file)}, free_port()
     account = cluster.service_account_kubeconfig("countersign-system", "countersign-relay")
     own = {"KUBECONFIG": str(account), "COUNTERSIGN_PROBE_PORT": str(port)}
@@ -137,8 +135,8 @@ def test_an_agent_repairs_a_deployment_after_an_approval_in_telegram(tmp_path: P
 
         values = values_in(PRODUCTION)
         values["teams"]["shop"]["policy"]["urlChecks"][0]["url"] = page.url  # Pods are simulated.
-        (tmp_path / "values.yaml").write_text(yaml.safe_dump(values), "utf-8")
-        (tmp_path / "slack-url").write_text(f"{slack.url}\n", "utf-8")
+        (tmp_path / "values.yaml").write_text(yaml.safe_dump(values))
+        (tmp_path / "slack-url").write_text(f"{slack.url}\n")
         run(install)
         wait_for_release(cluster)  # A user takes longer to write the values.
         run(store_webhook + apply_values)
@@ -146,14 +144,14 @@ def test_an_agent_repairs_a_deployment_after_an_approval_in_telegram(tmp_path: P
         for_chat = yaml.safe_load(blocks(CHAT, "yaml")[0].replace("-1001234567890", str(GROUP)))
         values["operator"]["notifications"] |= for_chat["operator"]["notifications"]
         values["relay"] = for_chat["relay"]
-        (tmp_path / "values.yaml").write_text(yaml.safe_dump(values), "utf-8")
-        (tmp_path / "token").write_text(f"{TELEGRAM_TOKEN}\n", "utf-8")
+        (tmp_path / "values.yaml").write_text(yaml.safe_dump(values))
+        (tmp_path / "token").write_text(f"{TELEGRAM_TOKEN}\n")
         run(store_token + apply_values)
 
         with running_pods(cluster, tmp_path, telegram) as settings:
             assert "Namespace shop only warns" in run(checks)
             values["teams"]["shop"]["protection"]["mode"] = "refuse"
-            (tmp_path / "values.yaml").write_text(yaml.safe_dump(values), "utf-8")
+            (tmp_path / "values.yaml").write_text(yaml.safe_dump(values))
             run(apply_values)
             run(test_chat.splitlines()[0].partition(" -- ")[2], **settings)
             assert "linked to admin" in telegram.write(PHONE, run(link).strip())
@@ -167,7 +165,7 @@ def test_an_agent_repairs_a_deployment_after_an_approval_in_telegram(tmp_path: P
             ).accepted()
             shop.settled()
 
-            [action] = re.findall(r"`(kubectl set image [^`]+)`", AGENTS.read_text("utf-8"))
+            [action] = re.findall(r"`(kubectl set image [^`]+)`", AGENTS.read_text())
             name = asyncio.run(propose(add_server.partition(" -- ")[2], env, action))
             [message] = eventually(lambda: telegram.about(name), what="the message")
             beginning, middle, _ = blocks(CHAT, "text")[0].split("…")

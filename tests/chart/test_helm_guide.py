@@ -1,7 +1,5 @@
 """Follows docs/guides/helm.md with the real Helm and yq, and compares it with `helm upgrade`."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess
@@ -18,7 +16,7 @@ from tests.support.cluster.recommended_team import GUIDES
 from tests.support.cluster.team import temporary_team
 from tests.support.objects.workloads import config_map, workload
 
-GUIDE = (GUIDES / "helm.md").read_text("utf-8")
+GUIDE = (GUIDES / "helm.md").read_text()
 VALUES = "{image: {tag: '1'}, host: db, debug: true, ingress: true}"
 TEMPLATE = """
 apiVersion: apps/v1

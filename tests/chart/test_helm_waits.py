@@ -1,7 +1,5 @@
 """`helm --wait` for a chart that contains a request."""
 
-from __future__ import annotations
-
 import json
 from concurrent.futures import ThreadPoolExecutor
 

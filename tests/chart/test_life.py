@@ -1,7 +1,5 @@
 """Installations, upgrades and removals on a real API server, while users approve requests."""
 
-from __future__ import annotations
-
 import json
 import re
 import shutil
@@ -20,9 +18,9 @@ from tests.support.releases import released
 from tests.support.services.helm import CHART, NAMESPACE, RELEASE, Helm, JsonObject
 
 DOCS = CHART.parents[1] / "docs"
-INSTALL = (DOCS / "getting-started/install.md").read_text("utf-8")
+INSTALL = (DOCS / "getting-started/install.md").read_text()
 DOCUMENTED = "".join(
-    (DOCS / f"guides/{name}.md").read_text("utf-8") for name in ("uninstall", "upgrading")
+    (DOCS / f"guides/{name}.md").read_text() for name in ("uninstall", "upgrading")
 )
 CRD = "approvalrequests.countersign.dev"
 REQUEST = "restart-web"
@@ -96,7 +94,7 @@ def test_an_upgrade_in_the_middle_of_an_approval_loses_nothing_and_an_uninstall_
 ) -> None:
     older = shutil.copytree(CHART, tmp_path / "older")
     files = older / "files" / "cluster.yaml"
-    files.write_text(files.read_text("utf-8").replace("/version: ", "/version: 0-older-"), "utf-8")
+    files.write_text(files.read_text().replace("/version: ", "/version: 0-older-"))
     installed(cluster, helm, "install", "countersign", str(older), *NAMESPACE, "--create-namespace")
     assert version(cluster).startswith("0-older-")
     operator = cluster.start_operator()
@@ -139,7 +137,7 @@ def test_an_upgrade_closes_an_index_that_was_open_to_all_users(
         return cluster.kubectl("get", *binding, "-o=jsonpath={.subjects[*].name}").stdout
 
     older = shutil.copytree(CHART, tmp_path / "older")
-    with (older / "values.yaml").open("a", encoding="utf-8") as defaults:
+    with (older / "values.yaml").open("a") as defaults:
         defaults.write("namespaceReaders: [system:authenticated]\n")  # As in 0.4.0 and 0.5.0.
     helm.run("install", "countersign", str(older), *NAMESPACE, "--create-namespace")
     helm.run("upgrade", *RELEASE, "--reset-then-reuse-values")

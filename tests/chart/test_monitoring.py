@@ -1,7 +1,5 @@
 """The sample alerts and dashboard, on the operator's metrics in a real Prometheus."""
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess
@@ -30,7 +28,7 @@ from tests.support.services.http_receivers import Hook
 JsonObject = dict[str, Any]
 [MONITOR, RULES] = documents(MANIFESTS / "samples" / "prometheus.yaml")
 ALERTS = {rule["alert"]: rule["expr"] for rule in RULES["spec"]["groups"][0]["rules"]}
-DASHBOARD = json.loads((MANIFESTS / "samples" / "grafana-dashboard.json").read_text("utf-8"))
+DASHBOARD = json.loads((MANIFESTS / "samples" / "grafana-dashboard.json").read_text())
 PANELS = {
     f"{panel['title']} {target['refId']}": target["expr"]
     for panel in DASHBOARD["panels"]
@@ -45,19 +43,19 @@ QUIET = {"Failed attempts in the last hour A", "Failed attempts in the last hour
 def rules(tmp_path: Path) -> Path:
     """The rules as a file for Prometheus, as the sample describes."""
     file = tmp_path / "rules.yaml"
-    file.write_text(yaml.safe_dump(RULES["spec"]), "utf-8")
+    file.write_text(yaml.safe_dump(RULES["spec"]))
     return file
 
 
 def test_every_alert_fires_when_it_should(rules: Path) -> None:
     tests = rules.with_name("alerts.yaml")
-    tests.write_text(TESTS.read_text("utf-8"), "utf-8")
+    tests.write_text(TESTS.read_text())
     command = [build(PROMETHEUS_BUNDLE) / "promtool", "test", "rules", tests]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
     fired = {
         rule["alertname"]
-        for test in yaml.safe_load(TESTS.read_text("utf-8"))["tests"]
+        for test in yaml.safe_load(TESTS.read_text())["tests"]
         for rule in test["alert_rule_test"]
         if rule.get("exp_alerts")
     }
@@ -99,7 +97,7 @@ def prometheus(cluster: Cluster, rules: Path, tmp_path: Path) -> Iterator[str]:
             ],
         }
         file = tmp_path / "prometheus.yaml"
-        file.write_text(yaml.safe_dump(config), "utf-8")
+        file.write_text(yaml.safe_dump(config))
         command = [
             build(PROMETHEUS_BUNDLE) / "prometheus",
             f"--config.file={file}",

@@ -3,8 +3,6 @@
 The custom kinds have definitions without schemas or controllers.
 """
 
-from __future__ import annotations
-
 import json
 import shlex
 from copy import deepcopy
@@ -189,6 +187,6 @@ def test_policy_test_lists_what_an_entry_would_have_covered(shop, tmp_path):
     [policy] = Caller(shop.cluster).every("ApprovalPolicy", "")
     entry = {"kind": "Service", "fields": ["metadata.annotations.note"]}
     policy["spec"]["require"]["breakGlass"]["ownRequests"]["also"] = [entry]
-    (file := tmp_path / "policy.json").write_text(json.dumps(policy), "utf-8")
+    (file := tmp_path / "policy.json").write_text(json.dumps(policy))
     said = People(shop).run("admin", "policy", "test", str(file))
     assert "shop/note" in said.out.partition("could approve alone:")[2], said

@@ -1,7 +1,5 @@
 """Follows the emergency procedure of docs/guides/protection.md with the recommended team."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Iterator
@@ -18,7 +16,7 @@ from tests.support.eventually import eventually
 from tests.support.objects.workloads import config_map, workload
 from tests.support.services.helm import Helm, wait_for_release
 
-_PAGE = (GUIDES / "protection.md").read_text("utf-8")
+_PAGE = (GUIDES / "protection.md").read_text()
 SECTION = _PAGE.partition("## Turn protection off in an emergency")[2]
 BEGIN, END, WITHOUT_PLUGIN = (
     [line.strip() for line in block.strip().splitlines()]

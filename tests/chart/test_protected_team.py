@@ -1,7 +1,5 @@
 """The installation command of the manual keeps working while a team's namespace is protected."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex
@@ -20,7 +18,7 @@ from tests.support.services.helm import CHART, NAMESPACE, Helm, wait_for_release
 
 ON = {"enabled": True}
 PEERS = [{"namespaceSelector": {}}]
-AGENTS = (CHART.parents[1] / "docs/guides/agents.md").read_text("utf-8").replace("\\\n", "")
+AGENTS = (CHART.parents[1] / "docs/guides/agents.md").read_text().replace("\\\n", "")
 CALLERS = re.findall(
     r"^ *kubectl (create \S*role\S* countersign-server-callers.*)$", AGENTS, re.MULTILINE
 )
@@ -66,10 +64,10 @@ def switches(values, path=""):
 
 
 def test_this_file_turns_on_every_feature_of_the_chart():
-    defaults = yaml.safe_load((CHART / "values.yaml").read_text("utf-8"))
+    defaults = yaml.safe_load((CHART / "values.yaml").read_text())
     off = {path for path, is_on in switches(defaults) if not is_on}
     assert off - dict(switches(FEATURES)).keys() == {"createNamespace"}  # Only for a parent chart.
-    schema = json.loads((CHART / "values.schema.json").read_text("utf-8"))
+    schema = json.loads((CHART / "values.schema.json").read_text())
     of_team = schema["properties"]["teams"]["additionalProperties"]["properties"]
     recommended = yaml.safe_load(BLOCKS[0])["teams"]["shop"]
     assert of_team.keys() - {*recommended, *MORE_FOR_THE_TEAM} == {"manageNamespace"}

@@ -1,7 +1,5 @@
 """The chart's values for approval in chat."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """A team proposes all that Helm renders of its chart, which Helm has installed before."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """A team's own Helm 4 release can be upgraded after a request has changed and restored it."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

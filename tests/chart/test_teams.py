@@ -1,7 +1,5 @@
 """The value `teams` creates what `kubectl countersign setup` and `protect` create."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess
@@ -111,7 +109,7 @@ def own(entries: dict[str, str]) -> dict[str, str]:
 def test_every_name_of_an_operation_means_the_same_as_for_setup(helm: Helm) -> None:
     names = list(meanings())
     teams = {name: {"allow": [name], "manageNamespace": False} for name in names}
-    expected = [each for name in names for each in accounts.executor(name, Grants((name,)))]
+    expected = [*accounts.executor(name, Grants((name,))) for name in names]
     assert by_name(rendered(helm, teams)) == by_name(expected)
 
 

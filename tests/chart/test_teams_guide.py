@@ -1,7 +1,5 @@
 """Sets up the teams of the installation guide and of docs/guides/teams.md with Helm."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest
@@ -127,9 +125,7 @@ def test_thirty_teams_share_their_values_with_an_anchor(tmp_path: Path) -> None:
     example = BLOCKS[2]
     billing = example[example.index("  billing:") : example.index("  mail:")]
     file = tmp_path / "anchors.yaml"  # Helm itself must resolve the anchors.
-    file.write_text(
-        example + "".join(billing.replace("billing", f"t{n}") for n in range(27)), "utf-8"
-    )
+    file.write_text(example + "".join(billing.replace("billing", f"t{n}") for n in range(27)))
     objects = Helm(tmp_path, {"KUBECONFIG": str(tmp_path / "none")}).template("--values", str(file))
     expiry = {
         body["metadata"]["name"].removeprefix("team-"): body["spec"]["require"]["expiresAfter"]

@@ -1,7 +1,5 @@
 """What the chart makes of its values."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 from pathlib import Path
@@ -84,11 +82,11 @@ def test_the_objects_for_prometheus_are_those_of_the_sample(helm: Helm) -> None:
 def test_the_dashboard_is_that_of_the_sample(helm: Helm) -> None:
     objects = by_name(helm.template(values={"grafana": {"enabled": True}}))
     found = objects["ConfigMap countersign-dashboard"]["data"]["countersign.json"]
-    assert found == (MANIFESTS / "samples" / "grafana-dashboard.json").read_text("utf-8")
+    assert found == (MANIFESTS / "samples" / "grafana-dashboard.json").read_text()
 
 
 def test_the_documented_values_are_valid(helm: Helm) -> None:
-    text = (CHART.parents[1] / "docs/reference/installation.md").read_text("utf-8")
+    text = (CHART.parents[1] / "docs/reference/installation.md").read_text()
     block, _dependency = re.findall(r"```yaml\n(.*?)```", text, re.DOTALL)
     objects = by_name(helm.template(values=yaml.safe_load(block)))
     settings = environment(objects, "operator")

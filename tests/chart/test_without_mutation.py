@@ -1,7 +1,5 @@
 """Installs what Kubernetes 1.35 gets on a newer cluster, for platforms that forbid mutating policies."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess
@@ -20,7 +18,7 @@ from tests.support.services.helm import CHART, wait_for_release
 
 pytestmark = pytest.mark.extended
 
-PAGE = (GUIDES.parent / "reference/kubernetes.md").read_text("utf-8")
+PAGE = (GUIDES.parent / "reference/kubernetes.md").read_text()
 TEAM = {
     "allow": ["restart"],
     "proposers": ["developers"],

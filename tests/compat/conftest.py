@@ -1,7 +1,5 @@
 """A cluster that the first release has been used in, and this version's operator on it."""
 
-from __future__ import annotations
-
 import pytest
 
 from devcluster import Cluster
@@ -24,9 +22,7 @@ def cluster(cluster: Cluster) -> Cluster:
 def restored(cluster: Cluster) -> dict[str, JsonObject]:
     """Restore all objects. Returns our own as the API server serves them before an operator runs."""
     admin = Caller(cluster)
-    objects = [
-        each for name in ("others", "targets", "interrupted", "requests") for each in stored(name)
-    ]
+    objects = [*stored(name) for name in ("others", "targets", "interrupted", "requests")]
     for name in {each["metadata"].get("namespace") for each in objects} - {None}:
         body = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
         admin.create(body).accepted()

@@ -4,8 +4,6 @@ The release's own operator and plugin run ``scenario.py`` on a new control plane
 there goes to ``tests/compat/stored``, with the answers that the plugin gives about it.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import shutil
@@ -153,7 +151,7 @@ def _record_databases(
                 team = scenario.knowledge(users, kind)
             _archive(users, team, **store)
             answers[kind] = _answers(users, team, COUNTERSIGN_STORE_URL=url)
-            (folder / f"{kind}.sql").write_text("".join(f"{each}\n" for each in dump(url)), "utf-8")
+            (folder / f"{kind}.sql").write_text("".join(f"{each}\n" for each in dump(url)))
     return answers
 
 
@@ -232,7 +230,7 @@ def _objects(cluster: Cluster) -> list[JsonObject]:
 
 def _write(file: Path, documents: Iterable[JsonObject]) -> None:
     text = yaml.safe_dump_all(documents, allow_unicode=True, width=1000, default_flow_style=None)
-    file.write_text(text, "utf-8")
+    file.write_text(text)
 
 
 if __name__ == "__main__":

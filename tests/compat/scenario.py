@@ -1,7 +1,5 @@
 """What users do with a release, so that it stores something of every kind: see ``record.py``."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import os

@@ -1,7 +1,5 @@
 """Interfaces that take a running server, or a second to import. tests/unit/compat has the others."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 
@@ -64,7 +62,7 @@ def test_the_server_has_the_same_paths(
 def test_the_documented_program_proposes_an_action(
     upgraded: Cluster, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    page = (ROOT / "docs/reference/python-client.md").read_text("utf-8")
+    page = (ROOT / "docs/reference/python-client.md").read_text()
     [program] = re.findall(r"```python\n(.*?)```", page, re.DOTALL)
     team = Team.new(upgraded)
     team.deploy()

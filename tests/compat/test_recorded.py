@@ -1,7 +1,5 @@
 """What ``scenario.py`` has left with each release continues to work under this version."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import os
@@ -886,7 +884,7 @@ def items_of(answer: JsonObject | list[JsonObject]) -> list[JsonObject]:
 
 
 def dump(upgrade: Upgrade, store: str) -> str:
-    return (FOLDER / upgrade.release / f"{store}.sql").read_text("utf-8")
+    return (FOLDER / upgrade.release / f"{store}.sql").read_text()
 
 
 def test_config_maps_and_an_archive_file_give_the_same_answers(upgrade: Upgrade) -> None:

@@ -1,7 +1,5 @@
 """During an upgrade, the real operator of the latest release and this one take turns as leader."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """Objects of the first release continue to work under this version's operator."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from devcluster import Cluster

@@ -1,7 +1,5 @@
 """The real controllers of Argo Rollouts and Flux. Run these tests with `make test-delivery`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

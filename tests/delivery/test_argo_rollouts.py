@@ -1,7 +1,5 @@
 """Approved requests steer the real controller of Argo Rollouts."""
 
-from __future__ import annotations
-
 import json
 from itertools import count
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Approved requests steer the real kustomize-controller."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 
@@ -96,7 +94,7 @@ def test_the_guide_s_kustomization_waits_for_a_request_that_works(
 ) -> None:
     team = source.team
     team.deploy(replicas=1)
-    [example] = re.findall(r"```yaml\n(.*?)```", GUIDE.read_text("utf-8"), re.DOTALL)
+    [example] = re.findall(r"```yaml\n(.*?)```", GUIDE.read_text(), re.DOTALL)
     spec = yaml.safe_load(example)["spec"]
     assert "healthCheckExprs" not in spec
     team.patch("Kustomization", "app", {"spec": {"wait": spec["wait"]}})

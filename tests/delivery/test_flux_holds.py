@@ -1,7 +1,5 @@
 """A held change outlasts the drift correction of the real kustomize-controller."""
 
-from __future__ import annotations
-
 from tests.support.cluster.holds import held, in_git, lines, outcome, values
 from tests.support.services.flux import Source
 

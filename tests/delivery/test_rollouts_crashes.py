@@ -1,7 +1,5 @@
 """kill -9 at each boundary of each operation on an Argo Rollout: its command is given once."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 

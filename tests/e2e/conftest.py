@@ -1,7 +1,5 @@
 """Fixtures that several tests of the operator share."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

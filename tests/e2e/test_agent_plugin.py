@@ -14,7 +14,7 @@ from tests.support.cluster.agents import Agent
 from tests.support.cluster.team import Team
 
 ROOT = Path(__file__).parents[2]
-SKILL = (ROOT / "agent-plugin/skills/countersign/SKILL.md").read_text("utf-8")
+SKILL = (ROOT / "agent-plugin/skills/countersign/SKILL.md").read_text()
 [SERVER] = json.loads((ROOT / "agent-plugin/mcp.json").read_bytes())["mcpServers"].values()
 
 
@@ -40,7 +40,7 @@ def home(team, tmp_path):
     """A home directory with the agent's kubeconfig."""
     team.deploy(replicas=1)
     team.settled()
-    guide = (ROOT / "docs/guides/agents.md").read_text("utf-8")
+    guide = (ROOT / "docs/guides/agents.md").read_text()
     setup = run(team, tmp_path, re.search(r"kubectl countersign setup .*--save.*", guide)[0])
     assert setup.returncode == 0, setup.stderr
     return tmp_path

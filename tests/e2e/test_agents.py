@@ -1,7 +1,5 @@
 """Agents on a real API server: the MCP server that ``setup --agent`` prints."""
 
-from __future__ import annotations
-
 import asyncio
 import shlex
 from collections.abc import Iterator

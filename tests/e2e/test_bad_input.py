@@ -1,7 +1,5 @@
 """Whatever is sent in: it ends in a condition with a reason and a sentence, and the operator lives."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass
 from typing import Any

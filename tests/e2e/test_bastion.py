@@ -1,7 +1,5 @@
 """``manifests/samples/bastion.yaml``: what the API server allows with it. No ssh runs here."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import subprocess

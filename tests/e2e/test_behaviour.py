@@ -5,8 +5,6 @@ only mentioned) and without, with a blast radius and without. One operator execu
 concurrently, and each is then checked separately.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

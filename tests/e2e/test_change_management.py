@@ -1,7 +1,5 @@
 """A policy that requires a description and a ticket, as requesters and auditors meet it."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json

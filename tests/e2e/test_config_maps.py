@@ -1,7 +1,5 @@
 """The ConfigMap store on the real API server: the keys, texts and sizes that it accepts."""
 
-from __future__ import annotations
-
 import asyncio
 import uuid
 from collections.abc import AsyncIterator

@@ -1,7 +1,5 @@
 """How requests are decided, by users and by time."""
 
-from __future__ import annotations
-
 import json
 from datetime import UTC, datetime, timedelta
 

@@ -1,7 +1,5 @@
 """`make demo`, as a new user sees it."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import signal
@@ -218,7 +216,7 @@ def test_the_tour_shows_every_step_and_command_of_the_demo() -> None:
     tour = (ROOT / "docs/getting-started/tour.md").read_text()
     for number, step in enumerate(STORY.steps, 1):
         assert f"\n## {number}. {step.title}\n" in tour
-    actions = [action for step in STORY.steps for action in step.actions]
+    actions = [*step.actions for step in STORY.steps]
     commands = [action.command for action in actions if isinstance(action, Run)]
     missing = [command for command in commands if f"$ {command}\n" not in tour]
     assert missing == []

@@ -1,7 +1,5 @@
 """The YAML that the documentation shows is what the real API server takes."""
 
-from __future__ import annotations
-
 import re
 import textwrap
 from copy import deepcopy
@@ -49,7 +47,7 @@ def blocks() -> dict[str, Block]:
     """Every block of YAML, and what is piped into kubectl, by file and line."""
     found: dict[str, Block] = {}
     for path in (*sorted(ROOT.glob("README*.md")), *sorted((ROOT / "docs").glob("*/*.md"))):
-        text = path.read_text("utf-8")
+        text = path.read_text()
         matches = [(each, each[1]) for each in BLOCK.finditer(text)]
         matches += [(each, each[2]) for each in HEREDOC.finditer(text)]
         for match, block in matches:

@@ -1,7 +1,5 @@
 """What happens to the target, and how its outcome is judged."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

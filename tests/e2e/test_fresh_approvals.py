@@ -1,7 +1,5 @@
 """Approvals from Git count once, approvals that wait are checked again, and authors cannot approve."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json
@@ -221,7 +219,7 @@ def test_the_author_cannot_approve_by_any_route_but_can_deny(team):
 
 @pytest.mark.skipif(not shutil.which("jq"), reason="the job requires jq")
 def test_the_job_of_the_guide_names_the_author_of_a_merged_commit_or_fails(team, tmp_path):
-    [job] = re.findall(r"(?s)```yaml\n(jobs:.*?)```", GUIDE.read_text("utf-8"))
+    [job] = re.findall(r"(?s)```yaml\n(jobs:.*?)```", GUIDE.read_text())
     script = yaml.safe_load(job)["jobs"]["release"]["steps"][-1]["run"]
     subject, erin = "-x $(touch injected) Fix the cart", "oidc:erin@example.com"
     (tmp_path / "web.yaml").write_text(json.dumps(config_map("settings")))

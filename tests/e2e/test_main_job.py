@@ -1,7 +1,5 @@
 """The main job on the real control plane: propose, plan, approve, execute, verify, record."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Agents propose through the server in the cluster, with tokens of their service accounts."""
 
-from __future__ import annotations
-
 import itertools
 import time
 from collections.abc import Iterator

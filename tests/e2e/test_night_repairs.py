@@ -3,8 +3,6 @@
 tests/unit/policy/test_emergency.py has what is not covered.
 """
 
-from __future__ import annotations
-
 import json
 from copy import deepcopy
 

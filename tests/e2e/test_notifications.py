@@ -1,7 +1,5 @@
 """A channel and a database beside the real control plane: what is sent, and what is found later."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import hmac

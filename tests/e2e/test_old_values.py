@@ -4,8 +4,6 @@ Each story is a generator that yields before it waits, so that the requests of a
 the same time. `SEED=2` gives the changes other kinds of workloads.
 """
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import json
@@ -460,7 +458,7 @@ def _collect(world):
 
     def are_sent():
         statuses = (each.get("status", {}) for each in admin.every("ApprovalRequest"))
-        tasks = (task for status in statuses for task in status.get("effects", {}).items())
+        tasks = (*status.get("effects", {}).items() for status in statuses)
         return not any(name.startswith(MESSAGE) and t["state"] == "Pending" for name, t in tasks)
 
     eventually(are_sent, what="all messages to be sent")

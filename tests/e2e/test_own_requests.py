@@ -3,8 +3,6 @@
 Each abuse is tried against the real API server and the operator.
 """
 
-from __future__ import annotations
-
 import csv
 import io
 import json

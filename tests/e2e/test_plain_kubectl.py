@@ -1,7 +1,5 @@
 """Users who create, approve and follow requests with kubectl alone."""
 
-from __future__ import annotations
-
 import json
 from concurrent.futures import ThreadPoolExecutor
 

@@ -1,7 +1,5 @@
 """ApprovalPolicies on the real control plane: who has to approve what, and when it may run."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 from typing import Any

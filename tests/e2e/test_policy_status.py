@@ -1,7 +1,5 @@
 """What users see after they apply a policy: its warnings and its effect."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

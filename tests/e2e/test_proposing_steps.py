@@ -1,7 +1,5 @@
 """A repair of several steps is proposed, learned, repeated and undone as a whole."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

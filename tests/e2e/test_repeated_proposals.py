@@ -1,7 +1,5 @@
 """A repeated proposal is executed once, unless users want it again."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """What was rolled back, undone or overtaken does not return without an approver who was warned."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

@@ -1,7 +1,5 @@
 """Users who have roles only in a team's namespace find its requests, and nothing of other teams."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json
@@ -114,7 +112,7 @@ def test_a_list_fails_where_the_user_can_read_nothing(teams: Teams, command: str
 
 
 def test_list_watches_each_namespace(teams: Teams):
-    command = [sys.executable, "-m", "countersign.cli.plugin.app", "list", "-A", "-w", "-o", "name"]
+    command = [sys.executable, "-m", "countersign.cli.plugin", "list", "-A", "-w", "-o", "name"]
     command += ["--as=lead", f"--as-group={teams.group}"]
     env = teams.shop.cluster.env
     with subprocess.Popen(command, env=env, stdout=subprocess.PIPE, text=True) as process:

@@ -1,7 +1,5 @@
 """An allowed action can be undone, without a second user if a policy permits it."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.cluster.caller import request_object

@@ -1,7 +1,5 @@
 """The image, which is built before the first test that needs it."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.services.images import build

@@ -1,7 +1,5 @@
 """The container image, as pods run it: with a read-only file system, as any user."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 from pathlib import Path

@@ -1,7 +1,5 @@
 """From the first and the latest release to this version, while requests are open."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import ExitStack
 from dataclasses import dataclass

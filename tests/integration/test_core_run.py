@@ -1,7 +1,5 @@
 """What `make test` prints, with ``tests/support/core_run.py``."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

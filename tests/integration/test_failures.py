@@ -1,7 +1,5 @@
 """What pytest prints about a failure, with the plugin of ``tests/support/failures.py``."""
 
-from __future__ import annotations
-
 import re
 
 from tests.support.harnesses.pytest_runs import output_of_pytest

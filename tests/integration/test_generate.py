@@ -18,4 +18,4 @@ def test_one_run_brings_a_changed_crd_into_the_chart(tmp_path, monkeypatch):
 
     generate.main()
 
-    assert "Zebra" in (tmp_path / "charts/countersign/files/cluster.yaml").read_text("utf-8")
+    assert "Zebra" in (tmp_path / "charts/countersign/files/cluster.yaml").read_text()

@@ -1,7 +1,5 @@
 """The incident repository behaves the same on the real API server and on the fake one."""
 
-from __future__ import annotations
-
 import json
 import uuid
 from collections.abc import AsyncIterator

@@ -1,7 +1,5 @@
 """The leader election, in its thread, on a real API server."""
 
-from __future__ import annotations
-
 import asyncio
 import uuid
 from threading import Event

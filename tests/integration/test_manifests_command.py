@@ -1,7 +1,5 @@
 """``countersign manifests`` prints the same objects as `kubectl kustomize`."""
 
-from __future__ import annotations
-
 import subprocess
 from importlib.metadata import version
 from pathlib import Path

@@ -4,8 +4,6 @@ If a new template violates a rule of ``baseline`` or ``restricted`` that the old
 plan has to name a danger. `SEED=1000 COUNT=5000` tries other changes.
 """
 
-from __future__ import annotations
-
 import os
 import random
 import re
@@ -72,7 +70,7 @@ SOURCES = [
 
 
 def containers(spec):
-    return [container for name in LISTS for container in spec[name]]
+    return [*spec[name] for name in LISTS]
 
 
 def set_one(chance, holder, choices):

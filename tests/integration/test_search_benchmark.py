@@ -1,7 +1,5 @@
 """The corpus of the search benchmark, and how well the ranking alone answers its questions."""
 
-from __future__ import annotations
-
 from collections import Counter
 from statistics import mean
 

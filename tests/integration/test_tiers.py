@@ -1,7 +1,5 @@
 """Which tests a run leaves out, and what it says about skips, with ``tests/support/tiers.py``."""
 
-from __future__ import annotations
-
 from tests.support.harnesses.pytest_runs import output_of_pytest
 
 TESTS = """

@@ -1,7 +1,5 @@
 """The plugin reads YAML as kubectl does, including anchors, aliases and merge keys."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

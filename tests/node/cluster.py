@@ -3,8 +3,6 @@
 It uses kind if Docker is running, and otherwise confined nodes. Arguments are passed to pytest.
 """
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 import sys

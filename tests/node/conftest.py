@@ -1,7 +1,5 @@
 """The cluster of `make test-node`, in which the chart is installed and the operator runs as pods."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """The cluster of the recommended team, as its administrator leaves it on the day before."""
 
-from __future__ import annotations
-
 import base64
 import json
 import re
@@ -23,7 +21,7 @@ SAMPLES = GUIDES.parents[1] / "manifests/samples"
 _ROW = re.compile(r"^\| (?P<task>[^|`]+?) \| `(?P<command>[^`]+)`", re.MULTILINE)
 COMMANDS = {
     re.sub(r"\[(.*)\]\(.*\)", r"\1", row["task"]): row["command"]
-    for row in _ROW.finditer((GUIDES / "everyday.md").read_text("utf-8"))
+    for row in _ROW.finditer((GUIDES / "everyday.md").read_text())
 }
 """The command of each task on the page Everyday tasks."""
 _STARTING = threading.Semaphore(2)
@@ -74,7 +72,7 @@ class Day:
         return f"http://{self.get('service/web')['spec']['clusterIP']}:8080/page"
 
     def write(self, name: str, *objects: dict) -> str:
-        (self.folder / name).write_text("\n---\n".join(map(json.dumps, objects)), "utf-8")
+        (self.folder / name).write_text("\n---\n".join(map(json.dumps, objects)))
         return name
 
     def deploy(self, *objects: dict, namespace: str = "shop") -> None:

@@ -1,7 +1,5 @@
 """Installs the Helm chart in the cluster that `cluster.py` has created, and runs the tests."""
 
-from __future__ import annotations
-
 import os
 import secrets
 import subprocess

@@ -1,7 +1,5 @@
 """Commands in containers, and Jobs with their logs."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -4,8 +4,6 @@ Each task runs the command of the page Everyday tasks. They run at the same time
 policy observes every change for two minutes.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import shlex
@@ -26,7 +24,7 @@ from tests.support.eventually import eventually
 from tests.support.objects.workloads import config_map, cron_job
 from tests.support.services.helm import RELEASE, Helm
 
-SKILL = (SAMPLES.parents[1] / "agent-plugin/skills/countersign/SKILL.md").read_text("utf-8")
+SKILL = (SAMPLES.parents[1] / "agent-plugin/skills/countersign/SKILL.md").read_text()
 TASKS = []
 task = TASKS.append
 
@@ -220,7 +218,7 @@ def roll_back_a_helm_release(day):
         container(body := deployment("released"))["image"] = f"localhost/web:{number}"
         day.write("chart/templates/all.yaml", body, config_map("released", release=number))
         helm.run("upgrade", "--install", "shop", str(day.folder / "chart"), "--wait")
-    job = (SAMPLES / "helm-rollback.yaml").read_text("utf-8")
+    job = (SAMPLES / "helm-rollback.yaml").read_text()
     (day.folder / "helm-rollback.yaml").write_text(job.replace("registry.example.com", "localhost"))
 
     key = day.propose(day.command("Roll back a Helm release"))
@@ -238,7 +236,7 @@ def roll_back_a_helm_release(day):
 
 @task
 def read_why_helm_has_failed(day):
-    job = (SAMPLES / "helm-rollback.yaml").read_text("utf-8")
+    job = (SAMPLES / "helm-rollback.yaml").read_text()
     job = job.replace("registry.example.com", "localhost").replace("shop-1", "absent-1")
     (day.folder / "absent.yaml").write_text(job.replace("rollback, shop", "rollback, absent"))
     day.approve(key := day.propose("kubectl countersign propose -f absent.yaml"), ("lee", "lena"))
@@ -361,7 +359,7 @@ def test_the_guide_for_audits_copies_the_file_of_the_archive(cluster, tmp_path):
     Helm(tmp_path, cluster.env).run(
         "upgrade", *RELEASE, "--reuse-values", values={"archive": archive}
     )
-    sample = (SAMPLES / "archive-reader.yaml").read_text("utf-8")
+    sample = (SAMPLES / "archive-reader.yaml").read_text()
     sample = re.sub(r"busybox:\S+", "localhost/web:1", sample)
     writer = yaml.safe_load(sample.replace("archive-reader", "archive-writer"))
     writer["spec"]["containers"][0] |= {
@@ -373,10 +371,10 @@ def test_the_guide_for_audits_copies_the_file_of_the_archive(cluster, tmp_path):
         "wait", "pod/archive-writer", "--for=jsonpath={.status.phase}=Succeeded", "--timeout=120s"
     )
     (tmp_path / "manifests/samples").mkdir(parents=True)
-    (tmp_path / "manifests/samples/archive-reader.yaml").write_text(sample, "utf-8")
-    guide = (SAMPLES.parents[1] / "docs/guides/audit.md").read_text("utf-8")
+    (tmp_path / "manifests/samples/archive-reader.yaml").write_text(sample)
+    guide = (SAMPLES.parents[1] / "docs/guides/audit.md").read_text()
     [commands] = re.findall(r"```sh\n(kubectl apply -f \S+archive-reader.*?)```", guide, re.DOTALL)
 
     subprocess.run(["sh", "-ec", commands], cwd=tmp_path, env=cluster.env, check=True)
 
-    assert (tmp_path / "requests.jsonl").read_text("utf-8") == "{}\n"
+    assert (tmp_path / "requests.jsonl").read_text() == "{}\n"

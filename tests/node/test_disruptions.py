@@ -1,7 +1,5 @@
 """Tests that stop the operator's pods or a kubelet. They run one at a time, after all others."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 from collections.abc import Iterator

@@ -3,8 +3,6 @@
 The first step is left out, because the suite has built the image and given it to the nodes.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess
@@ -19,14 +17,14 @@ from tests.support.cluster.recommended_team import INSTALL
 from tests.support.cluster.team import Team
 from tests.support.services.helm import CHART
 
-GUIDE = INSTALL.read_text("utf-8").replace("REGISTRY", "localhost")
+GUIDE = INSTALL.read_text().replace("REGISTRY", "localhost")
 
 
 @pytest.mark.timeout(900)
 def test_a_first_team_is_installed_and_makes_a_change(cluster, tmp_path):
     _, install, apply_values, first_change, bindings = re.findall(r"(?s)```shell\n(.*?)```", GUIDE)
     [values] = re.findall(r"(?s)```yaml\n(.*?)```", GUIDE)
-    (tmp_path / "values.yaml").write_text(values, "utf-8")
+    (tmp_path / "values.yaml").write_text(values)
     (tmp_path / "charts").symlink_to(CHART.parent)
     path = f"{build(HELM_BUNDLE)}{os.pathsep}{cluster.env['PATH']}"
     env = {**os.environ, **cluster.env, "PATH": path, "HOME": str(tmp_path)}

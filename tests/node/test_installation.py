@@ -1,7 +1,5 @@
 """The chart's pods, in a namespace that enforces the restricted Pod Security Standard."""
 
-from __future__ import annotations
-
 from tests.node.suite import AS_ON_OPENSHIFT
 from tests.support.cluster.plugin import People
 from tests.support.cluster.team import Team

@@ -1,7 +1,5 @@
 """A protected namespace, with kubelets and controllers that have only their usual permissions."""
 
-from __future__ import annotations
-
 from tests.node.workloads import deployment
 from tests.support.cluster.plugin import People
 from tests.support.cluster.team import Team

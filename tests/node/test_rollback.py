@@ -1,7 +1,5 @@
 """Releases that fail in ways that only a real kubelet shows, and their rollback."""
 
-from __future__ import annotations
-
 import json
 
 from tests.node.workloads import deployment

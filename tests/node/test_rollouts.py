@@ -1,7 +1,5 @@
 """Changes to a Deployment whose containers start, or fail to."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

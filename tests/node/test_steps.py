@@ -1,7 +1,5 @@
 """Steps wait for real containers, and the verdict rests on them."""
 
-from __future__ import annotations
-
 import re
 from datetime import datetime, timedelta
 

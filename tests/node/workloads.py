@@ -1,7 +1,5 @@
 """Small images that contain only BusyBox, and workloads that run them."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 import json

@@ -4,8 +4,6 @@ Each argument lists the files and folders of one part. A part collects only thos
 pytest's own workers would collect all tests.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess
@@ -59,7 +57,7 @@ class _Part:
 
 
 def _progress(parts: list[_Part], seconds: float) -> str:
-    results = [result for part in parts for result in part.results]
+    results = [*part.results for part in parts]
     done, failed = (
         len({r["test"] for r in results}),
         sum(r["outcome"] in _FAILURES for r in results),
@@ -89,7 +87,7 @@ def _follow(parts: list[_Part], started: float) -> None:
 
 
 def _announce_failures(parts: list[_Part], erase: str) -> None:
-    for test in (test for part in parts for test in part.new_failures()):
+    for test in (*part.new_failures() for part in parts):
         print(f"{erase}Failed test: {test}", flush=True)  # `.ci/run` looks for these lines.
 
 
@@ -97,7 +95,7 @@ def _summary(parts: list[_Part], seconds: float) -> Iterator[str]:
     """Yield pytest's own report of each part that has failed, and then the results of all."""
     broken = [part for part in parts if part.process.returncode]
     yield from (part.output.read_text("utf-8", "replace") for part in broken)
-    results = [result for part in parts for result in part.results]
+    results = [*part.results for part in parts]
     reasons = [result["reason"] for result in results if result["outcome"] == "skipped"]
     if advice := advice_on_skips(reasons):
         yield advice

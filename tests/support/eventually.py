@@ -1,7 +1,5 @@
 """Waiting for conditions on a real control plane."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import signal

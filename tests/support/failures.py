@@ -1,7 +1,5 @@
 """A pytest plugin that names each failed test immediately, and adds what helps to find the cause."""
 
-from __future__ import annotations
-
 import os
 import shlex
 from collections.abc import Generator

@@ -1,7 +1,5 @@
 """One test for a whole table."""
 
-from __future__ import annotations
-
 import functools
 import inspect
 from collections.abc import Callable, Iterable, Iterator

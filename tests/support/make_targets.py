@@ -1,7 +1,5 @@
 """The folders of tests that have targets of their own in the Makefile."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 PROJECT = Path(__file__).parents[2]

@@ -3,8 +3,6 @@
 A Hypothesis profile's ``max_examples`` is a percentage here. See ``tests/conftest.py``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from hypothesis import settings

@@ -1,7 +1,5 @@
 """A pytest plugin that writes each result to a file, from which `core_run.py` shows the progress."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass
 from pathlib import Path
@@ -37,5 +35,5 @@ class _Writer:
             self._write(outcome=outcome, test=report.nodeid, reason=skip_reason(report))
 
     def _write(self, **fields: object) -> None:
-        with self.file.open("a", encoding="utf-8") as file:
+        with self.file.open("a") as file:
             file.write(f"{json.dumps(fields)}\n")

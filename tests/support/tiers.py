@@ -3,8 +3,6 @@
 CONTRIBUTING.md describes the markers ``core``, ``slow`` and ``extended``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Generator, Iterable
 
 import pytest

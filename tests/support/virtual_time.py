@@ -1,7 +1,5 @@
 """Time that passes only when all tasks wait: an event loop for tests of waiting code."""
 
-from __future__ import annotations
-
 import asyncio
 import functools
 import selectors

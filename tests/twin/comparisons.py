@@ -1,7 +1,5 @@
 """Runs a comparison for each seed, and reports its faults with commands that reproduce them."""
 
-from __future__ import annotations
-
 import difflib
 import os
 import shlex

@@ -3,8 +3,6 @@
 Simulated pods read nothing. But all objects are in one etcd, whose revisions order their changes.
 """
 
-from __future__ import annotations
-
 import json
 import threading
 from collections.abc import Iterator

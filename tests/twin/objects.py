@@ -1,7 +1,5 @@
 """The objects that exist before a generated repair. `NODE` stands for the twin's own node."""
 
-from __future__ import annotations
-
 import json
 
 from tests.support.cluster.users import RBAC

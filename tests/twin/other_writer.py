@@ -1,7 +1,5 @@
 """Changes by another writer, to fields that no repair touches. Each has `theirs` in its name."""
 
-from __future__ import annotations
-
 import json
 import random
 

@@ -1,7 +1,5 @@
 """Generates repairs: lists of kubectl commands, valid or not, and the files that they name."""
 
-from __future__ import annotations
-
 import json
 import random
 import shlex

@@ -3,8 +3,6 @@
 No command races with a controller, so a script always stops at the same place.
 """
 
-from __future__ import annotations
-
 import json
 import random
 import shlex
@@ -171,7 +169,7 @@ class _Generator:
         chosen = self._random.sample(changes, self._pick(1, 2, 2, 3, 3))
         if self._chance(0.04):
             chosen.append(self._dependent_objects)
-        commands = [command for change in chosen for command in change()]
+        commands = [*change() for change in chosen]
         others = [self._passing_check, self._passing_check, self._read, self._read, self._aside]
         extras = self._random.choices([*others, self._aside], k=self._pick(0, 1, 2, 3, 4))
         for probability, extra in (

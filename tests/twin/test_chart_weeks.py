@@ -3,8 +3,6 @@
 `SEED=1000 COUNT=40 .venv/bin/pytest tests/twin/test_chart_weeks.py` tries other weeks.
 """
 
-from __future__ import annotations
-
 import os
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
@@ -49,5 +47,5 @@ def test_a_pipeline_releases_a_chart_as_helm_does(cluster, operator, tmp_path, c
 
 
 def test_the_fixed_week_has_most_kinds_of_changes():
-    kinds = {kind for commit in generate(FIXED).commits for kind in commit.changes}
+    kinds = {*commit.changes for commit in generate(FIXED).commits}
     assert KINDS_OF_CHANGES - kinds == {"remove a hook"}

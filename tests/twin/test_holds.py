@@ -9,8 +9,6 @@
 `make test-twin SEED=1000 COUNT=200` tries other sequences.
 """
 
-from __future__ import annotations
-
 import json
 import random
 import re

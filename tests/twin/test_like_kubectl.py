@@ -3,8 +3,6 @@
 `make test-twin SEED=1000 COUNT=200` tries other repairs.
 """
 
-from __future__ import annotations
-
 import re
 from functools import partial
 
@@ -139,7 +137,7 @@ def test_random_repairs_agree_with_kubectl(cluster, operator, tmp_path, capsys):
 
 
 def test_the_repairs_use_every_operation_that_kubectl_has():
-    commands = {command for seed in range(400) for command in generate(seed).commands}
+    commands = {*generate(seed).commands for seed in range(400)}
     parsed = (parse(command) for command in commands)
     used = {operation.type for operation in parsed if isinstance(operation, Operation)}
     assert any(command.startswith("kubectl apply") for command in commands)

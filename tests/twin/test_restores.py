@@ -3,8 +3,6 @@
 `make test-twin SEED=1000 COUNT=200` tries other repairs.
 """
 
-from __future__ import annotations
-
 import random
 from dataclasses import replace
 

@@ -12,8 +12,6 @@ These differences are kept on purpose:
   rollouts that bash overtakes, and revision numbers are not compared.
 """
 
-from __future__ import annotations
-
 import math
 import subprocess
 import textwrap

@@ -5,8 +5,6 @@ A release that returns warns its approver, and no other does.
 `SEED=1000 COUNT=40 .venv/bin/pytest tests/twin/test_weeks.py` tries other weeks.
 """
 
-from __future__ import annotations
-
 import os
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor

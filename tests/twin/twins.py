@@ -1,7 +1,5 @@
 """A namespace with the objects of a repair, in which kubectl or Countersign runs it."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

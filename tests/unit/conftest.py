@@ -1,7 +1,5 @@
 """What each unit test begins with."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Iterator
 from unittest.mock import patch

@@ -30,7 +30,7 @@ def test_the_manifests_have_only_the_fields_that_were_validated_against_the_sche
 
 
 def test_the_skill_is_short_and_named_after_its_folder():
-    before, header, body = SKILL.read_text("utf-8").split("---\n", 2)
+    before, header, body = SKILL.read_text().split("---\n", 2)
     fields = yaml.safe_load(header)
     assert (before, fields["name"]) == ("", SKILL.parent.name)
     assert 0 < len(fields["description"]) <= 1024
@@ -41,7 +41,7 @@ def test_the_skill_is_short_and_named_after_its_folder():
 async def test_the_skill_names_only_tools_and_arguments_that_exist():
     tools = await create_server(None).list_tools()
     known = {name for tool in tools for name in (tool.name, *tool.input_schema["properties"])}
-    named = set(re.findall(r"`([a-z_]+)(?:=\w+)?`", SKILL.read_text("utf-8")))
+    named = set(re.findall(r"`([a-z_]+)(?:=\w+)?`", SKILL.read_text()))
     assert "propose_action" in named
     assert named - known == {"shop", "web"}, "only the names in its examples"
 

@@ -1,7 +1,5 @@
 """Every interface shows once what blocks a request."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """`.ci/run`, in a repository of its own where make is a stand-in."""
 
-from __future__ import annotations
-
 import itertools
 import json
 import os
@@ -33,11 +31,11 @@ class Ci:
             self.program(name, "")
 
     def program(self, name: str, script: str) -> None:
-        (self.folder / name).write_text(f"#!/bin/sh\n{script}\n", "utf-8")
+        (self.folder / name).write_text(f"#!/bin/sh\n{script}\n")
         (self.folder / name).chmod(0o755)
 
     def last_options(self) -> list[str]:
-        return (self.folder / "options").read_text("utf-8").split()
+        return (self.folder / "options").read_text().split()
 
     def run(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         command = [self.script, *arguments]
@@ -71,9 +69,9 @@ def test_all_runs_every_suite_once_and_github_has_a_job_for_each(ci):
     targets = itertools.chain(*WITH_A_TARGET.values())
     assert sorted(started) == sorted({*ALWAYS, *targets, "test-oldest", "test-node"})
     assert sorted(json.loads(ci.run("--list").stdout)) == sorted(started)
-    makefile = (PROJECT / "Makefile").read_text("utf-8")
+    makefile = (PROJECT / "Makefile").read_text()
     assert [suite for suite in started if f"\n{suite}:" not in makefile] == []
-    jobs = yaml.safe_load((PROJECT / ".github/workflows/ci.yaml").read_text("utf-8"))["jobs"]
+    jobs = yaml.safe_load((PROJECT / ".github/workflows/ci.yaml").read_text())["jobs"]
     assert ".ci/run --list" in jobs["list"]["steps"][-1]["run"]
     assert "needs.list.outputs.suites" in jobs["suite"]["strategy"]["matrix"]["suite"]
 
@@ -101,7 +99,7 @@ def test_it_continues_after_failures_and_ends_with_their_list(ci):
     assert re.findall(r": FAILED (.*)", ending) == [f"{name}.py::test_a[x y]" for name in failing]
     assert re.findall(r"output of (.*)", run.stdout) == list(failing)
     for suite in table:
-        assert f"output of {suite}\n" in (ci.folder / f".ci/logs/{suite}.log").read_text("utf-8")
+        assert f"output of {suite}\n" in (ci.folder / f".ci/logs/{suite}.log").read_text()
 
 
 @pytest.mark.parametrize(
@@ -121,7 +119,7 @@ def test_a_failed_test_is_named_while_its_suite_runs_and_a_signal_stops_the_suit
 
 
 def test_the_table_for_contributors_names_every_suite(ci):
-    page = (PROJECT / "CONTRIBUTING.md").read_text("utf-8")
+    page = (PROJECT / "CONTRIBUTING.md").read_text()
     rows = "".join(line for line in page.splitlines() if line.startswith("|"))
     suites = json.loads(ci.run("--list").stdout)
     assert [suite for suite in suites if not re.search(f"[` ]{suite}`", rows)] == []

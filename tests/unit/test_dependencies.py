@@ -1,7 +1,5 @@
 """The packages and version bounds in pyproject.toml."""
 
-from __future__ import annotations
-
 import re
 import sys
 import tomllib
@@ -17,19 +15,21 @@ from packaging.version import Version
 pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parents[2]
-SETTINGS = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))
+SETTINGS = tomllib.loads((ROOT / "pyproject.toml").read_text())
 PROJECT = SETTINGS["project"]
 FOR_USERS = [*PROJECT["dependencies"], *chain(*PROJECT["optional-dependencies"].values())]
 FOR_DEVELOPERS = [text for text in SETTINGS["dependency-groups"]["dev"] if isinstance(text, str)]
-LOCKED = dict(re.findall(r"(?m)^([\w-]+)==(\S+)", (ROOT / "requirements.lock").read_text("utf-8")))
-IMPORT = re.compile(r"(?m)^ *(?:from (?=[\w.]+ import )|import (?=[\w.]+(?: as |  #|$)))(\w+)")
+LOCKED = dict(re.findall(r"(?m)^([\w-]+)==(\S+)", (ROOT / "requirements.lock").read_text()))
+IMPORT = re.compile(
+    r"(?m)^ *(?:lazy )?(?:from (?=[\w.]+ import )|import (?=[\w.]+(?: as |  #|$)))(\w+)"
+)
 OWN_MODULES = {"countersign", "benchmarks", "devcluster", "hack", "tests"}
 
 
 def imported_modules(folder: str) -> set[str]:
     """The top-level modules of other projects that the code in a folder imports."""
     files = (ROOT / folder).rglob("*.py")
-    modules = {name for file in files for name in IMPORT.findall(file.read_text("utf-8"))}
+    modules = {*IMPORT.findall(file.read_text()) for file in files}
     return modules - OWN_MODULES - sys.stdlib_module_names
 
 

@@ -1,7 +1,5 @@
 """The documented settings, metrics and phases match the operator's."""
 
-from __future__ import annotations
-
 import functools
 import re
 from pathlib import Path
@@ -32,7 +30,7 @@ WORDS = {
 def documented() -> dict[str, str]:
     """Each setting and its default, from the table."""
     found: dict[str, str] = {}
-    page = (DOCS / "reference/settings.md").read_text("utf-8")
+    page = (DOCS / "reference/settings.md").read_text()
     for names, defaults in ROW.findall(page.partition("\n## Server")[0]):
         several = re.findall(r"`COUNTERSIGN_(\w+)`", names)
         each = [defaults] if len(several) == 1 else defaults.split(", ")
@@ -57,7 +55,7 @@ def test_every_metric_is_documented_and_no_other() -> None:
         f"{each.name}_total" if each.type == "counter" else each.name
         for each in (*PrometheusMeter().registry.collect(), *RelayMeter().registry.collect())
     }
-    text = (DOCS / "reference/metrics.md").read_text("utf-8")
+    text = (DOCS / "reference/metrics.md").read_text()
     assert set(re.findall(r"`(countersign_\w+)[`{]", text)) == families
 
 
@@ -69,7 +67,7 @@ def test_the_documentation_never_installs_the_package_by_its_name() -> None:
     installs = re.compile(
         r"(?:pipx? (?:install|download)|pipx inject \S+)\s(?:-\S+\s)*'?countersign"
     )
-    assert [str(each) for each in files if installs.search(each.read_text("utf-8"))] == []
+    assert [str(each) for each in files if installs.search(each.read_text())] == []
 
 
 def test_every_link_between_pages_leads_to_a_file_and_a_heading() -> None:
@@ -88,7 +86,7 @@ def test_the_chinese_readme_has_the_same_structure() -> None:
     """It has the same headings, commands, pictures and links. Only comments are translated."""
 
     def structure(name: str) -> tuple[list[str], ...]:
-        text = (DOCS.parent / name).read_text("utf-8")
+        text = (DOCS.parent / name).read_text()
         blocks = "".join(re.findall(r"```shell\n(.*?)```", text, re.DOTALL))
         commands = [line.partition("#")[0] for line in blocks.splitlines()]
         assert commands
@@ -101,7 +99,7 @@ def test_the_chinese_readme_has_the_same_structure() -> None:
 
 
 def test_the_diagram_of_phases_has_every_transition() -> None:
-    text = (DOCS / "concepts/overview.md").read_text("utf-8")
+    text = (DOCS / "concepts/overview.md").read_text()
     drawn = set(re.findall(r"^ +(\w+) --> (\w+)", text, re.MULTILINE))
     assert drawn == {(old, new) for old, following in TRANSITIONS.items() for new in following}
 
@@ -110,14 +108,14 @@ def test_the_index_lists_every_decision_with_its_title() -> None:
     folder = DOCS / "contributing/decisions"
     expected = []
     for page in sorted(folder.glob("0*.md")):
-        head = re.match(r"# (.*)\n", page.read_text("utf-8"))
+        head = re.match(r"# (.*)\n", page.read_text())
         assert head, page
         expected.append(f"- [{head[1]}]({page.name})")
-    assert re.findall(r"(?m)^- \[.*", (folder / "README.md").read_text("utf-8")) == expected
+    assert re.findall(r"(?m)^- \[.*", (folder / "README.md").read_text()) == expected
 
 
 def test_the_files_that_the_architecture_names_exist() -> None:
-    text = (DOCS / "contributing/architecture.md").read_text("utf-8")
+    text = (DOCS / "contributing/architecture.md").read_text()
     names = re.findall(r"`(\w+/[\w/]+\.py)`", text)
     assert len(names) > 12
     source = DOCS.parent / "operator/countersign"
@@ -125,7 +123,7 @@ def test_the_files_that_the_architecture_names_exist() -> None:
 
 
 def _without_code(page: Path) -> str:
-    return re.sub(r"^```.*?^```", "", page.read_text("utf-8"), flags=re.DOTALL | re.MULTILINE)
+    return re.sub(r"^```.*?^```", "", page.read_text(), flags=re.DOTALL | re.MULTILINE)
 
 
 @functools.cache

@@ -1,7 +1,5 @@
 """The reference lists the settings that the server has."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 
@@ -21,4 +19,4 @@ def default(field: FieldInfo) -> str:
 
 def test_every_setting_of_the_server_is_documented_with_its_default() -> None:
     expected = {name.upper(): default(field) for name, field in ServerSettings.model_fields.items()}
-    assert dict(ROW.findall(PAGE.read_text("utf-8"))) == expected
+    assert dict(ROW.findall(PAGE.read_text())) == expected

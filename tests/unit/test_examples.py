@@ -1,7 +1,5 @@
 """Every example works: in the documentation, in help texts and in error messages."""
 
-from __future__ import annotations
-
 import ast
 import re
 import shlex
@@ -61,14 +59,14 @@ def shown() -> Iterator[str]:
     """All commands in the documentation and in the help of our programs."""
     skills = ROOT.glob("agent-plugin/skills/*/SKILL.md")
     for page in (ROOT / "README.md", *skills, *sorted((ROOT / "docs").glob("*/*.md"))):
-        text = re.sub(r"^.* \[OPTIONS\].*$", "", page.read_text("utf-8"), flags=re.MULTILINE)
+        text = re.sub(r"^.* \[OPTIONS\].*$", "", page.read_text(), flags=re.MULTILINE)
         for block in re.findall(r"```\w*\n(.*?)```", text, re.DOTALL):
             yield from _at_line_starts(block, r"(?:\$ )?")
             yield from re.findall(r"^ *action: (kubectl [^;\n]*)$", block, re.MULTILINE)
         prose = re.sub(r"```.*?```", "", text, flags=re.DOTALL)
         yield from re.findall(r"`((?:kubectl|countersign|flux) [^`]+)`", prose)
     for file in (ROOT / "operator/countersign/cli").rglob("*.py"):
-        for node in ast.walk(ast.parse(file.read_text("utf-8"))):
+        for node in ast.walk(ast.parse(file.read_text())):
             if isinstance(node, ast.AsyncFunctionDef | ast.FunctionDef):
                 yield from _at_line_starts(ast.get_docstring(node) or "", " +")
 
@@ -113,7 +111,7 @@ def test_our_programs_accept_every_command_that_is_shown(command: str) -> None:
     if arguments and name in group.commands:
         given = group.commands[name].make_context(name, arguments).params
         texts = [given["text"]] if name == "parse" else given.get("action") or ()
-        steps = (step for text in texts for step in text.split(" && "))
+        steps = (*text.split(" && ") for text in texts)
         assert all(
             isinstance(parse(each), Rejection) is (each in SHOWN_AS_REJECTED) for each in steps
         )

@@ -3,8 +3,6 @@
 One thread serves the whole cluster, so one slow text would block all requests.
 """
 
-from __future__ import annotations
-
 import gc
 import json
 import time

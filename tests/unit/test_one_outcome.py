@@ -4,8 +4,6 @@ Each timeline runs once, as the repair of an incident. The simulated pods, objec
 oracle, for each status that the operator writes.
 """
 
-from __future__ import annotations
-
 import asyncio
 import re
 from dataclasses import dataclass
@@ -130,7 +128,7 @@ def check_health(timeline, harness, moment):
     if health == "Failing":
         has_failed_check = bool(timeline.metric and any(timeline.metric))
         is_page_down = timeline.url is PAGES["a page that stays down"]
-        recent = (pair for cluster in harness.workloads for pair in counts(cluster, moment, DOUBT))
+        recent = (*counts(cluster, moment, DOUBT) for cluster in harness.workloads)
         lacks_pods = any(serving < max(desired, 1) for serving, desired in recent)
         # A wrong selector is rolled back before the simulation's next second.
         lacks_pods |= timeline.workloads[0].change == "Service selector" and any(moment.has_values)

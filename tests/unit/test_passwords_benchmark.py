@@ -1,7 +1,5 @@
 """What `benchmarks.passwords` counts, on a folder whose objects are known."""
 
-from __future__ import annotations
-
 import yaml
 
 from benchmarks.passwords.__main__ import main
@@ -23,7 +21,7 @@ def test_it_counts_each_object_once_and_leaves_out_secrets_and_templates(tmp_pat
         "values.yaml": "replicas: 3\n",
     }
     for name, text in files.items():
-        (tmp_path / name).write_text(text, "utf-8")
+        (tmp_path / name).write_text(text)
     main([tmp_path])
     rejected, total = capsys.readouterr().out.splitlines()
     assert rejected.startswith(f"{tmp_path / 'a.yaml'}: ConfigMap/database: ")

@@ -1,7 +1,5 @@
 """The generated reference pages are complete."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path
@@ -32,7 +30,7 @@ def test_the_list_of_labels_and_annotations_has_exactly_the_keys_that_are_in_use
     ]
     # After a dot, it is a resource and a name: approvalrequest.countersign.dev/restart-web.
     key = re.compile(r"(?<!\.)(?:countersign\.dev|\{GROUP\})/([a-z][\w-]*)")
-    used = {name for each in files for name in key.findall(each.read_text("utf-8"))}
+    used = {*key.findall(each.read_text()) for each in files}
     assert {each.name for each in labels.KEYS} == used - {VERSION}
 
 
@@ -76,8 +74,8 @@ def test_a_chart_value_has_the_description_of_the_schema_and_the_default(tmp_pat
     }
     chart = tmp_path / "charts/countersign"
     chart.mkdir(parents=True)
-    (chart / "values.schema.json").write_text(json.dumps(schema), "utf-8")
-    (chart / "values.yaml").write_text("replicas: 0\n", "utf-8")
+    (chart / "values.schema.json").write_text(json.dumps(schema))
+    (chart / "values.yaml").write_text("replicas: 0\n")
 
     page = chart_values.page(tmp_path)
 

@@ -1,7 +1,5 @@
 """What `make release-files` writes."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 import sys
@@ -15,7 +13,7 @@ from hack import release
 from hack.release import PROJECT, ROOT, VERSION, krew_manifest, notes, plugin, write_chart
 
 REPOSITORY = "https://github.com/acme/countersign"
-CHART = yaml.safe_load((ROOT / "charts/countersign/Chart.yaml").read_text("utf-8"))
+CHART = yaml.safe_load((ROOT / "charts/countersign/Chart.yaml").read_text())
 
 
 def test_the_notes_are_the_changes_of_the_version_with_links_that_work_anywhere() -> None:
@@ -52,9 +50,9 @@ def test_krew_installs_a_program_and_the_wheel_that_it_needs(tmp_path: Path) -> 
 
 def test_only_the_released_chart_names_the_repository_and_the_registry(tmp_path: Path) -> None:
     write_chart(tmp_path / "chart", REPOSITORY, "ghcr.io/acme")
-    values = yaml.safe_load((tmp_path / "chart/values.yaml").read_text("utf-8"))
+    values = yaml.safe_load((tmp_path / "chart/values.yaml").read_text())
     assert values["image"]["repository"] == "ghcr.io/acme/countersign"
-    chart = yaml.safe_load((tmp_path / "chart/Chart.yaml").read_text("utf-8"))
+    chart = yaml.safe_load((tmp_path / "chart/Chart.yaml").read_text())
     assert (chart.pop("home"), chart.pop("sources")) == (REPOSITORY, [REPOSITORY])
     assert yaml.safe_load(chart["annotations"].pop("artifacthub.io/images")) == [
         {"name": "countersign", "image": f"ghcr.io/acme/countersign:{VERSION}"}
@@ -66,7 +64,7 @@ def test_artifact_hub_gets_the_license_and_every_crd() -> None:
     annotations = CHART["annotations"]
     assert annotations["artifacthub.io/license"] == PROJECT["license"]
     listed = yaml.safe_load(annotations["artifacthub.io/crds"])
-    crds = yaml.safe_load_all((ROOT / "crds/countersign.dev.yaml").read_text("utf-8"))
+    crds = yaml.safe_load_all((ROOT / "crds/countersign.dev.yaml").read_text())
     assert {(each["name"], each["kind"], each["version"]) for each in listed} == {
         (crd["metadata"]["name"], crd["spec"]["names"]["kind"], version["name"])
         for crd in crds

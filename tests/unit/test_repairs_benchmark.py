@@ -1,7 +1,5 @@
 """The cases and the rules of the benchmark of repairs, which is run by hand."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from benchmarks.repairs.__main__ import counts, problems

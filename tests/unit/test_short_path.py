@@ -1,7 +1,5 @@
 """A first team needs five short pages, and finds the product's real messages when it is stuck."""
 
-from __future__ import annotations
-
 import ast
 import re
 from pathlib import Path
@@ -9,12 +7,12 @@ from pathlib import Path
 import pytest
 
 DOCS = Path(__file__).parents[2] / "docs"
-INSTALL = (DOCS / "getting-started/install.md").read_text("utf-8")
+INSTALL = (DOCS / "getting-started/install.md").read_text()
 
 
 def test_the_installation_uses_at_most_15_terms_of_the_glossary() -> None:
     """Commands and their comments count too, because a newcomer has to read them."""
-    glossary = (DOCS / "reference/glossary.md").read_text("utf-8")
+    glossary = (DOCS / "reference/glossary.md").read_text()
     _heading, *terms = re.findall(r"^\| (.+?) \|", glossary, re.MULTILINE)
     assert "Request" in terms
     text = " ".join(INSTALL.split())
@@ -23,8 +21,8 @@ def test_the_installation_uses_at_most_15_terms_of_the_glossary() -> None:
 
 
 def test_the_five_pages_of_a_first_team_have_at_most_5000_words() -> None:
-    [row] = re.findall(r"(?m)^\| A first team .*", (DOCS / "README.md").read_text("utf-8"))
-    pages = [(DOCS / path).read_text("utf-8") for path in re.findall(r"\]\((.*?)\)", row)]
+    [row] = re.findall(r"(?m)^\| A first team .*", (DOCS / "README.md").read_text())
+    pages = [(DOCS / path).read_text() for path in re.findall(r"\]\((.*?)\)", row)]
     assert len(pages) == 5
     assert sum(len(page.split()) for page in pages) <= 5000
 
@@ -46,11 +44,11 @@ def texts_in(source: str) -> list[str]:
 
 @pytest.mark.slow
 def test_each_heading_of_the_troubleshooting_guide_is_a_message_of_the_product() -> None:
-    guide = (DOCS / "guides/troubleshooting.md").read_text("utf-8")
+    guide = (DOCS / "guides/troubleshooting.md").read_text()
     headings = re.findall(r"(?m)^### (.*)", guide)
     assert len(headings) >= 12
     files = (DOCS.parent / "operator/countersign").rglob("*.py")
-    messages = "\n".join(text for file in files for text in texts_in(file.read_text("utf-8")))
+    messages = "\n".join(text for file in files for text in texts_in(file.read_text()))
 
     def exists(heading: str) -> bool:
         parts = (re.escape(part.strip()) for part in heading.strip("`").split("…") if part)

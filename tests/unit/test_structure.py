@@ -1,7 +1,5 @@
 """Rules about the tree that import contracts cannot express."""
 
-from __future__ import annotations
-
 import ast
 import re
 from pathlib import Path
@@ -28,14 +26,12 @@ def test_only_the_model_the_planner_and_the_journal_know_where_steps_are_recorde
     stored = re.compile(
         r"\bis_sequence\b|(?<!`)\b(status\.progress|result\.steps|status\.undo)\b(?!`)"
     )
-    names = (
-        str(file.relative_to(SOURCE)) for file in FILES if stored.search(file.read_text("utf-8"))
-    )
+    names = (str(file.relative_to(SOURCE)) for file in FILES if stored.search(file.read_text()))
     assert [name for name in names if not name.startswith(KNOW_THE_FORMAT)] == []
 
 
 def test_one_module_reads_the_statuses_of_containers() -> None:
-    readers = [file for file in FILES if "ontainerStatuses" in file.read_text("utf-8")]
+    readers = [file for file in FILES if "ontainerStatuses" in file.read_text()]
     assert readers == [SOURCE / "cluster/pods.py"]
 
 
@@ -46,7 +42,7 @@ MAY_NAME_OPERATIONS = {
 
 
 def operation_classes():
-    classes = {base for operation in OPERATIONS.values() for base in operation.__mro__}
+    classes = {*operation.__mro__ for operation in OPERATIONS.values()}
     return {cls.__name__ for cls in classes if issubclass(cls, Operation)} - {"Operation"}
 
 
@@ -109,7 +105,7 @@ def test_code_outside_operations_asks_for_properties_and_not_for_types() -> None
         (name, line)
         for name, file in files.items()
         if not name.startswith("operations/")
-        for line in type_tests(file.read_text("utf-8"))
+        for line in type_tests(file.read_text())
     }
     unexpected = sorted(test for test in tests if test[0] not in MAY_NAME_OPERATIONS)
     assert unexpected == [], "add a property to Definition or Operation, and ask for that"

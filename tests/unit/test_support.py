@@ -1,7 +1,5 @@
 """The helpers of the tests: ``for_each`` reports every failure, and the audit trail is complete."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from pathlib import Path

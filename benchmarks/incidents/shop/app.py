@@ -1,7 +1,5 @@
 """The shop's application, which counts orders in Redis. Its pods mount this file."""
 
-from __future__ import annotations
-
 import os
 import random
 import socket

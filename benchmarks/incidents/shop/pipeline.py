@@ -1,7 +1,5 @@
 """Makes a change as many teams do today: kubectl, `rollout status`, and a restore if that fails."""
 
-from __future__ import annotations
-
 import json
 import shlex
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Opens a shop in a namespace of its own, runs one incident, and reports the result."""
 
-from __future__ import annotations
-
 import json
 import shlex
 import threading
@@ -123,7 +121,7 @@ def _create(team: Team, node: str) -> JsonObject:
     services = {name: team.create(_service(name))["spec"] for name in _PORTS}
     # Confined nodes have no DNS.
     hosts = [{"ip": spec["clusterIP"], "hostnames": [name]} for name, spec in services.items()]
-    text = (_FOLDER / "shop.yaml").read_text("utf-8")
+    text = (_FOLDER / "shop.yaml").read_text()
     text = text.replace("<node>", node).replace("<namespace>", team.namespace)
     for body in yaml.safe_load_all(text):
         if "spec" in body:
@@ -131,7 +129,7 @@ def _create(team: Team, node: str) -> JsonObject:
             pod |= {"hostAliases": hosts, "terminationGracePeriodSeconds": 3}
             pod["containers"][0]["resources"] = _RESOURCES
         team.create(body)
-    data = {"app.py": (_FOLDER / "app.py").read_text("utf-8")}
+    data = {"app.py": (_FOLDER / "app.py").read_text()}
     team.create(
         {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "app"}, "data": data}
     )

@@ -1,7 +1,5 @@
 """An incident of the shop as data, and the comparison of its result with its expectation."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Literal, get_args
@@ -128,7 +126,7 @@ class Scenario(_Fields):
 
 def read(file: Path) -> list[Scenario]:
     """Read a list of incidents. Raises OSError, YAMLError or ValidationError."""
-    return TypeAdapter(list[Scenario]).validate_python(yaml.safe_load(file.read_text("utf-8")))
+    return TypeAdapter(list[Scenario]).validate_python(yaml.safe_load(file.read_text()))
 
 
 def outcome_of(status: JsonObject) -> Outcome:

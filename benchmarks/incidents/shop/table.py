@@ -1,7 +1,5 @@
 """Compares the three ways to make a change, over the incidents that ran in all of them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from statistics import median
 

@@ -4,8 +4,6 @@ It hooks only aiohttp and asyncio, so it measures all versions of the operator i
 On SIGUSR1, it writes the counters to the file ``$PROBE_FILE``, and resets them.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import os
@@ -43,7 +41,7 @@ def _time_turn(loop: asyncio.BaseEventLoop) -> None:
 def _report(*_: object) -> None:
     file = Path(os.environ["PROBE_FILE"])
     draft = file.with_suffix(".new")
-    draft.write_text(json.dumps(_counters), "utf-8")
+    draft.write_text(json.dumps(_counters))
     _counters.clear()
     draft.replace(file)
 

@@ -1,7 +1,5 @@
 """The custom resource ApprovalRequest, with the facts that follow from its spec and status."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta

@@ -1,7 +1,5 @@
 """The spec of an ApprovalRequest. Only ``MUTABLE_SPEC_FIELDS`` can be changed."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import Any
 

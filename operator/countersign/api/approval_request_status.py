@@ -1,7 +1,5 @@
 """The status of an ApprovalRequest."""
 
-from __future__ import annotations
-
 from datetime import date
 from typing import Literal
 

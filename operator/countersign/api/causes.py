@@ -4,8 +4,6 @@ Other code only reports the cause, and ``response_to`` decides. docs/reference/v
 same table.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import StrEnum
 

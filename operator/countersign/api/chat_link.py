@@ -1,7 +1,5 @@
 """The custom resource ChatLink. Its CRD is part of the relay: ``manifests/relay/links.yaml``."""
 
-from __future__ import annotations
-
 import hashlib
 from datetime import datetime, timedelta
 

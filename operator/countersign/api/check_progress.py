@@ -1,7 +1,5 @@
 """``status.progress.checks``: what a check on metrics has measured so far."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping
 from datetime import datetime

@@ -1,7 +1,5 @@
 """The output and exit code of a command in a container."""
 
-from __future__ import annotations
-
 from pydantic import Field
 
 from countersign.cluster.interface import OUTPUT_LIMIT, Printed

@@ -1,7 +1,5 @@
 """The conditions in the status of an ApprovalRequest. Its phase is derived from them."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import datetime
 from enum import StrEnum

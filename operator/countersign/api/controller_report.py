@@ -1,7 +1,5 @@
 """``status.controllerReports``: what other controllers say about the objects that steps changed."""
 
-from __future__ import annotations
-
 from pydantic import Field
 
 from countersign.operations.model.plan import MAX_STEPS

@@ -1,7 +1,5 @@
 """Durations in the format of Go and Kubernetes: ``30s``, ``5m``, ``1h30m``."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 from typing import Annotated

@@ -1,7 +1,5 @@
 """Builds the Kubernetes Events that the operator posts."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, Literal, Protocol

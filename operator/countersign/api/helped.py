@@ -1,7 +1,5 @@
 """Whether a successful request helped: ``status.helped``."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 from pydantic import Field

@@ -1,7 +1,5 @@
 """``status.hold``: whether a request's changes are still protected from GitOps syncs."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import Literal
 

@@ -1,7 +1,5 @@
 """The metadata of an object."""
 
-from __future__ import annotations
-
 from typing import Annotated, Any
 
 from pydantic import BeforeValidator, Field

@@ -4,8 +4,6 @@
 fields, so that a later release can add some without making requests unreadable for this one.
 """
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 from pydantic import Field

@@ -1,7 +1,5 @@
 """The phases of an ApprovalRequest. ``phase_of`` derives them from its conditions."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 

@@ -1,7 +1,5 @@
 """The custom resource Playbook."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import Any
 

@@ -1,7 +1,5 @@
 """``status.progress``: the record of an execution."""
 
-from __future__ import annotations
-
 from enum import Enum, auto
 from typing import Annotated, Literal
 
@@ -333,7 +331,7 @@ class ExecutionProgress(Model):
     @property
     def spared_steps(self) -> tuple[int, ...]:
         """The indexes of the steps that the rollback spares, because they have helped."""
-        return tuple(sorted({i for workload in self.improved or () for i in workload.kept_steps}))
+        return tuple(sorted({*workload.kept_steps for workload in self.improved or ()}))
 
     @property
     def ended_jobs(self) -> set[int]:

@@ -4,8 +4,6 @@ Helm 4 and Flux read ``Reconciling`` and ``Stalled``, and ``kubectl wait`` can w
 ``manifests/argocd/health.lua`` makes the same decision for Argo CD.
 """
 
-from __future__ import annotations
-
 from datetime import datetime
 from enum import Enum, auto
 

@@ -1,7 +1,5 @@
 """The review of a break-glass approval: what the reviewer writes, and what the operator records."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from enum import StrEnum
 from typing import Literal

@@ -1,7 +1,5 @@
 """The signatures of an ApprovalRequest."""
 
-from __future__ import annotations
-
 import hashlib
 from datetime import UTC, datetime
 from typing import Literal

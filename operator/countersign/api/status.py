@@ -1,7 +1,5 @@
 """Parts of an ApprovalRequest's status."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from enum import StrEnum
 from typing import Literal

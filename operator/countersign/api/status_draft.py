@@ -1,7 +1,5 @@
 """Builds the next status of an ApprovalRequest."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import datetime

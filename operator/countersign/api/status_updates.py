@@ -1,7 +1,5 @@
 """Builds the patches that update an object's status, and parses the API server's responses."""
 
-from __future__ import annotations
-
 from http import HTTPStatus
 
 from pydantic import ValidationError

@@ -1,7 +1,5 @@
 """The steps of a request with their states."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Literal
 

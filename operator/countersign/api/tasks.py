@@ -1,7 +1,5 @@
 """The follow-up tasks of an ApprovalRequest in its status, where they are called effects."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from enum import StrEnum

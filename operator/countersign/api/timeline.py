@@ -1,7 +1,5 @@
 """The timeline in the status of an ApprovalRequest."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from datetime import datetime
 

@@ -4,8 +4,6 @@ Nothing is migrated in place: admission keeps a finished status from changing, a
 original JSON. Reading never changes the digest of a plan, so its approvals stay valid.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """``status.progress.urlChecks``: how a URL has answered before and after a change."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import Literal, NamedTuple
 

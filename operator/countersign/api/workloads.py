@@ -1,7 +1,5 @@
 """The health of the workloads that a request changes: ``status.workloads``."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 from pydantic import Field

@@ -1,9 +1,6 @@
 """The program ``countersign``: the operator and its tools."""
 
-from __future__ import annotations
-
 import asyncio
-import gc
 import os
 import re
 import sys
@@ -15,19 +12,31 @@ from typing import Annotated
 
 import typer
 from pydantic import ValidationError
-from pydantic_settings import SettingsError
+lazy from pydantic_settings import SettingsError
 
-from countersign.cli import version_option
 from countersign.cli.manifests import manifests
 from countersign.cli.parse import parse_command
 from countersign.cli.pflag import PROGRAM_OPTIONS, PflagCommand
 from countersign.cli.plugin.commands import search as knowledge
 from countersign.cli.plugin.options import command
 from countersign.cli.plugin.output.screen import Screen
+from countersign.cli.version import version_option
 from countersign.errors import ApiError, ConfigError, CountersignError, StoreError
-from countersign.settings import EnvironmentSettings, Settings
+from countersign.loading import load, needing_extra
+from countersign.runtime.lean_imports import lean_imports
 from countersign.text.suggestions import set_cluster_name
 from countersign.text.untrusted import one_line
+lazy from countersign.cli.archive import ArchiveOptions, archive_requests
+lazy from countersign.manifests.crds import manifest
+lazy from countersign.relay.process import run as run_relay
+lazy from countersign.relay.trial import try_bots
+lazy from countersign.runtime.bootstrap import opened_store
+lazy from countersign.runtime.operator import run as run_operator
+lazy from countersign.server.cluster import run as run_server
+lazy from countersign.server.settings import ServerSettings
+lazy from countersign.settings import EnvironmentSettings, Settings
+lazy from countersign.stores.opening import open_store
+lazy from countersign.stores.store import StoreOptions
 
 _UNPARSED = re.compile(r'error parsing value for field "(\w+)"')
 
@@ -45,11 +54,8 @@ def run() -> None:
 
     Configure it with COUNTERSIGN_* environment variables. See docs/reference/settings.md.
     """
-    gc.disable()  # Imports create no garbage; looking for it takes a tenth of the start.
-    from countersign.runtime.operator import run as run_operator
-
-    gc.freeze()
-    gc.enable()
+    with lean_imports():
+        load(run_operator)
     settings = read_settings(Settings)
     with _exits_with_2(ConfigError, StoreError):
         raise typer.Exit(run_operator(settings))
@@ -60,10 +66,10 @@ def server() -> None:
     """Serve the web UI in the cluster.
 
     Configure it with COUNTERSIGN_SERVER_* environment variables. See docs/reference/settings.md.
+    It needs the Python extra server, which the image has.
     """
-    from countersign.server.cluster import run as run_server
-    from countersign.server.settings import ServerSettings
-
+    with _exits_with_2(ConfigError), needing_extra("server", "This command"):
+        load(run_server)
     settings = read_settings(ServerSettings)
     with _exits_with_2(ConfigError, ApiError):
         run_server(settings)
@@ -75,8 +81,6 @@ def relay() -> None:
 
     It reads the operator's notification settings. See docs/guides/chat.md.
     """
-    from countersign.relay.process import run as run_relay
-
     settings = read_settings(Settings)
     with _exits_with_2(ConfigError):
         asyncio.run(run_relay(settings))
@@ -97,8 +101,6 @@ async def try_chat(
     the link of a real one, edits it, and replies to it. The command explains what is misconfigured,
     and exits with status 1 if a bot does not work.
     """
-    from countersign.relay.trial import try_bots
-
     settings, failed = read_settings(Settings), False
     set_cluster_name(settings.cluster_name)
     with _exits_with_2(ConfigError):
@@ -120,8 +122,6 @@ async def search(wanted: knowledge.SearchOptions) -> None:
     Reads the store that COUNTERSIGN_STORE selects (docs/guides/knowledge.md), and otherwise works
     like kubectl countersign search. Exits with status 1 if nothing is found.
     """
-    from countersign.runtime.bootstrap import opened_store
-
     settings = read_settings(Settings)
     with _exits_with_2(CountersignError):
         async with opened_store(settings) as store:
@@ -145,9 +145,6 @@ def migrate() -> None:
 
 
 async def _migrate(url: str) -> None:
-    from countersign.stores.opening import open_store
-    from countersign.stores.store import StoreOptions
-
     store = open_store("sql", StoreOptions(url=url))
     try:
         await store.prepare()
@@ -194,8 +191,6 @@ async def archive(
     Requires permissions that the operator does not have. See docs/guides/operating.md for these,
     and for the requests that stay in the cluster.
     """
-    from countersign.cli.archive import ArchiveOptions, archive_requests
-
     settings = read_settings(Settings)
     options = ArchiveOptions(older_than, commands_older_than, to, discard)
     with _exits_with_2(CountersignError):
@@ -208,8 +203,6 @@ app.command(cls=PflagCommand)(manifests)
 @app.command(cls=PflagCommand)
 def crds() -> None:
     """Print only the CRDs. To install Countersign, use countersign manifests."""
-    from countersign.manifests.crds import manifest
-
     print(manifest(), end="")
 
 

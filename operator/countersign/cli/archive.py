@@ -1,7 +1,5 @@
 """The command ``countersign archive``."""
 
-from __future__ import annotations
-
 from contextlib import AsyncExitStack
 from dataclasses import dataclass
 from datetime import timedelta

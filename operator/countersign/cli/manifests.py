@@ -1,7 +1,5 @@
 """The command ``countersign manifests``."""
 
-from __future__ import annotations
-
 import re
 from typing import Annotated
 
@@ -11,6 +9,9 @@ from countersign.cli.plugin.options import ClusterOptions, Context, Kubeconfig, 
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
 from countersign.manifests import bundle
+lazy from countersign.client.installation.bindings import index_readers
+lazy from countersign.client.installation.enforcement import has_mutating_policies
+lazy from countersign.cluster.connection import Call
 
 _VERSION = re.compile(r"v?([0-9]{1,3})\.([0-9]{1,3})(?:[.+-]\S*)?")
 _GROUP = {"apiGroup": "rbac.authorization.k8s.io", "kind": "Group"}
@@ -80,10 +81,6 @@ async def _ask(where: ClusterOptions) -> tuple[bool, list[bundle.JsonObject] | N
 
     Raises ``ClientError``.
     """
-    from countersign.client.installation.bindings import index_readers
-    from countersign.client.installation.enforcement import has_mutating_policies
-    from countersign.cluster.connection import Call
-
     try:
         async with where.connect() as client:
             found = await client.connection.request(Call("GET", "/version"))

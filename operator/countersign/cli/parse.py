@@ -1,7 +1,5 @@
 """The command ``countersign parse``."""
 
-from __future__ import annotations
-
 import json
 import sys
 from typing import Annotated
@@ -11,6 +9,7 @@ import typer
 from countersign.cli.plugin.output.screen import Screen
 from countersign.operations.model.operation import Operation
 from countersign.parsing import Foreign, Rejection, RejectionClass, parse
+lazy from countersign.parsing.render import describe
 
 _REJECTED = 2
 """Exit status if the action is rejected or cannot be executed."""
@@ -61,8 +60,6 @@ def _parse_line(line: bytes) -> Operation | Foreign | Rejection:
 
 
 def _print(outcome: Operation | Foreign | Rejection) -> None:
-    from countersign.parsing.render import describe
-
     match outcome:
         case Rejection():
             fields = {"refused": outcome.rejected.value, "message": outcome.message}

@@ -1,7 +1,5 @@
 """Reads options as kubectl does: also ``-n=shop``, ``-A=true`` and ``--watch=false``."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import islice
 from typing import Any

@@ -1,7 +1,5 @@
 """Reads what users propose: a text, the options of an operation, or a request in a file."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex
@@ -130,7 +128,7 @@ def from_files(
     if has_objects(files):
         options = {"forceConflicts": force_conflicts, "clientSide": client_side or None}
         return _apply({"manifest": combined(files), "createOnly": create_only or None, **options})
-    documents = [each for file in files for each in _documents(file)]
+    documents = [*_documents(file) for file in files]
     if len(files) > 1 and documents:
         name = next(each.name for each in files if _documents(each))
         name = next((each.name for each in files if any(map(_is_request, _documents(each)))), name)
@@ -180,7 +178,7 @@ def _as_new_proposal(body: JsonObject) -> JsonObject:
 
 def has_objects(files: Sequence[ManifestFile]) -> bool:
     """Whether files contain objects to apply, rather than a request. Raises ``ClientError``."""
-    documents = [each for file in files for each in _documents(file)]
+    documents = [*_documents(file) for file in files]
     if len(documents) == 1 and isinstance(documents[0], dict) and not documents[0].get("kind"):
         return False  # It may be meant as a request.
     return bool(documents) and not any(map(_is_request, documents))

@@ -4,8 +4,6 @@ The API server returns only a message for a denied request, so these cannot be f
 plugins match them too: do not reword them in ``manifests/cluster/admission``.
 """
 
-from __future__ import annotations
-
 MISSING_USER_FIELDS = {
     "requestedBy": "spec.requestedBy is empty",
     "submittedBy": "spec.submittedBy says who created",

@@ -3,13 +3,11 @@
 The models are imported when they are needed, because that takes longer than most requests.
 """
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Callable, Collection, Iterable, Sequence
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from datetime import UTC, datetime
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from countersign.api.phase import Phase
 from countersign.client import person
@@ -37,13 +35,10 @@ from countersign.errors import ApiError
 from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL, PLAYBOOK_PLURAL, PLURAL
 from countersign.text.suggestions import place_options, suggested
 from countersign.timing.clock import Clock, ServerClock
-
-if TYPE_CHECKING:
-    from countersign.api.approval_request import ApprovalRequest
-    from countersign.api.incident import Incident
-    from countersign.api.playbook import Playbook
-    from countersign.schema.models import Model
-
+lazy from countersign.api.approval_request import ApprovalRequest
+lazy from countersign.api.incident import OPEN_INCIDENTS, Incident
+lazy from countersign.api.playbook import Playbook
+lazy from countersign.schema.models import Model
 
 MANAGER = "kubectl-countersign"
 """The user agent, and the field manager of everything but signatures."""
@@ -189,25 +184,17 @@ class Client:
     # --- Playbooks and incidents --------------------------------------------------------------
 
     async def playbook(self, namespace: str, name: str) -> Playbook:
-        from countersign.api.playbook import Playbook
-
         return read_as(Playbook, await self._get(PLAYBOOK_PLURAL, namespace, name))
 
     async def incident(self, namespace: str, name: str) -> Incident:
-        from countersign.api.incident import Incident
-
         return read_as(Incident, await self._get(INCIDENT_PLURAL, namespace, name))
 
     async def playbooks(self, namespace: str) -> list[Playbook]:
         """The playbooks of a namespace, the newest first."""
-        from countersign.api.playbook import Playbook
-
         return await self._list(PLAYBOOK_PLURAL, namespace, None, Playbook)
 
     async def open_incidents(self, namespace: str, newest: int | None = None) -> list[Incident]:
         """The incidents of a namespace that are open, the newest first."""
-        from countersign.api.incident import OPEN_INCIDENTS, Incident
-
         return await self._list(INCIDENT_PLURAL, namespace, newest, Incident, OPEN_INCIDENTS)
 
     async def _list[Found: Model](

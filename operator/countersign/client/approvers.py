@@ -1,7 +1,5 @@
 """Determines whether the user's own signature would count, and why not."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
 

@@ -1,7 +1,5 @@
 """Creates, reads and deletes ChatLinks. Functions raise ``ApiError``."""
 
-from __future__ import annotations
-
 import asyncio
 import secrets
 from collections.abc import Iterable

@@ -3,8 +3,6 @@
 docs/guides/clusters.md describes the rules.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
@@ -16,7 +14,7 @@ from typing import Any, cast
 from countersign.client.api import Client
 from countersign.client.errors import ClientError, UnknownClusterError, UnreachableError
 from countersign.client.namespaces import index_object
-from countersign.client.transport.gather import gather, send
+from countersign.client.transport.gather import gather
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings
@@ -173,16 +171,14 @@ def _unnamed(clusters: dict[str | None, Cluster]) -> list[str]:
 async def naming_cluster(client: Client) -> AsyncIterator[None]:
     """Give the name of the client's cluster to messages and suggested commands, if it is readable.
 
-    It is usually read alongside the first request, so that it takes no round trip of its own. With
-    a login program, it is read first. The block is then entered while that program still runs, so
-    that the command can load its modules meanwhile.
+    It is read alongside the first request, so that it takes no round trip of its own. The block is
+    entered while a login program still runs, so that the command can load its modules meanwhile.
     """
+    await client.connection.start_login()
     direct = Client(client.connection, client.namespace)
     reading = asyncio.create_task(_learn(direct, set_cluster_name("")))
     client.connection = cast("Connection", _AfterName(client.connection, reading))
     try:
-        if direct.connection.runs_login:
-            await send(reading)
         yield
         await reading
     finally:
@@ -216,8 +212,6 @@ class _AfterName:
         return getattr(self._connection, name)
 
     async def request(self, call: Call) -> JsonObject:
-        if self._connection.runs_login:  # Otherwise, a login that fails would be started twice.
-            await asyncio.shield(self.reading)
         try:
             response = await self._connection.request(call)
         except ApiError:

@@ -1,7 +1,5 @@
 """Errors whose messages tell users what to do, also for errors of the API server."""
 
-from __future__ import annotations
-
 import re
 from http import HTTPStatus
 

@@ -1,7 +1,5 @@
 """``Goal``, in a module of its own: command lines need it before they import anything slow."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 

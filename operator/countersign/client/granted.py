@@ -4,8 +4,6 @@ The API server only answers whether a given subject has a permission. Other auth
 those of cloud providers, do not show whom they allow.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator
 from dataclasses import dataclass
 
@@ -75,11 +73,10 @@ class Grants:
             if place not in self._bindings:
                 self._bindings[place] = await self._read(place)
         return {
-            subject
+            *binding.subjects
             for place in places
             for binding in self._bindings[place]
             if (defaults or not binding.is_default) and any(map(wanted, binding.rules))
-            for subject in binding.subjects
         }
 
     async def read_ahead(self, namespaces: Collection[str]) -> None:

@@ -5,8 +5,6 @@ name, and those through which RBAC lets the user approve. Any selection is safe,
 accepts only the user's own groups, and a missing group grants nothing.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from countersign.client.api import Client
@@ -17,6 +15,7 @@ from countersign.client.transport.gather import gather
 from countersign.cluster.access import granting_groups
 from countersign.operations.model.risk import Risk
 from countersign.schema.resources import permission_to_approve
+lazy from countersign.client.permitted import PermittedReader
 
 _RECENT_REQUESTS = 50
 
@@ -32,22 +31,20 @@ async def for_chat_link(client: Client, person: Person) -> Person:
     """Return the user with the groups that any approval of theirs can need. Raises ``ApiError``."""
     if not person.has_too_many_groups:
         return person
-    from countersign.client.permitted import PermittedReader  # noqa: PLC0415 - it loads slowly
-
     recent, policies, indexed = await gather(
         read_permitted(client, lambda where: client.requests(where, newest=_RECENT_REQUESTS)),
         PermittedReader(client).policies(),
         indexed_namespaces(client),
     )
-    items = [item for found in recent.results.values() for item in found]
+    items = [*found for found in recent.results.values()]
     if recent.namespaces is None:  # The newest requests of all namespaces can omit a quiet one.
         quiet = (indexed or set()) - {item["metadata"]["namespace"] for item in items}
         lists = await gather(*(client.requests(name, newest=1) for name in sorted(quiet)))
-        items += (item for found in lists for item in found)
+        items += (*found for found in lists)
     # Most teams may not read policies, but their requests show which groups those name.
     requests = list(filter(None, map(read_or_none, items)))
-    named = {group for request in requests for group in request.status.policy_groups}
-    named |= {group for policy in policies or () for group in policy.require.named_groups}
+    named = {*request.status.policy_groups for request in requests}
+    named |= {*policy.require.named_groups for policy in policies or ()}
     namespaces = {client.namespace, *(request.metadata.namespace for request in requests)}
     tiers = [Tier(risk, namespace) for namespace in namespaces for risk in Risk]
     return person.within(named | await _approver_groups(client, person, tiers))
@@ -56,4 +53,4 @@ async def for_chat_link(client: Client, person: Person) -> Person:
 async def _approver_groups(client: Client, person: Person, tiers: Iterable[Tier]) -> set[str]:
     permissions = (permission_to_approve(tier.risk, tier.namespace) for tier in tiers)
     reviews = (granting_groups(client.connection, each, person.groups) for each in permissions)
-    return {group for groups in await gather(*reviews) for group in groups}
+    return {*groups for groups in await gather(*reviews)}

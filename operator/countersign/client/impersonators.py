@@ -1,7 +1,5 @@
 """Tells from RBAC rules who can act as a user or a service account."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from countersign.client.granted import ACCOUNT, GROUP, USER, Grants, Subject, allows

@@ -1,7 +1,5 @@
 """The requests that wait for a user's approval or review, for the web UI and ``list --to-sign``."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime

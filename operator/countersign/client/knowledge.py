@@ -1,12 +1,9 @@
 """Opens the knowledge base with the user's own credentials."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import AsyncIterator, Callable
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from countersign.client.errors import UnreachableError
 from countersign.errors import StoreError
@@ -14,9 +11,7 @@ from countersign.schema.resources import DEFAULT_NAMESPACE, NAMESPACE_VARIABLE
 from countersign.stores.archive import Archive
 from countersign.stores.opening import open_archive, open_store
 from countersign.stores.store import Store, StoreOptions
-
-if TYPE_CHECKING:
-    from countersign.client.api import Client  # Slow to import, and not needed for a database.
+lazy from countersign.client.api import Client
 
 DATABASE = "COUNTERSIGN_STORE_URL"
 NAMESPACE = NAMESPACE_VARIABLE

@@ -3,8 +3,6 @@
 docs/contributing/decisions/0025-namespace-index.md explains how they are found.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import time
@@ -116,7 +114,7 @@ async def read_permitted[Read](
     others = (indexed or set()) - {client.namespace}
     allowed = await (cache or PermissionCache()).allowed_in(client, permission, others)
     results = await gather(*map(attempt, (client.namespace, *allowed)))
-    merged = {name: value for result in results for name, value in result.items()}
+    merged = {**result for result in results}
     return Permitted(merged, lacks_index=indexed is None)
 
 

@@ -1,7 +1,5 @@
 """Reads what the user may read, and reports what that leaves out."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
 from http import HTTPStatus
 

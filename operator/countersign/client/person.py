@@ -1,7 +1,5 @@
 """Who the user is, and what they may approve."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 

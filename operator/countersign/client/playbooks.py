@@ -1,13 +1,11 @@
 """Proposes playbooks for incidents, and reads the playbook and incident of a request."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Coroutine, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
 from http import HTTPStatus
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.incident import Incident, IncidentPhase
@@ -27,9 +25,11 @@ from countersign.parsing.bastion import BASTION_NAMESPACE, bastion_command
 from countersign.parsing.render import action_text
 from countersign.text.suggestions import suggested
 from countersign.text.untrusted import clip
-
-if TYPE_CHECKING:
-    from countersign.policy.requirement import TrustScore
+lazy from countersign.client.steps import ProposedStep, Runbook, steps_body
+lazy from countersign.incidents.matching import describe, differences, fill
+lazy from countersign.incidents.playbooks import extract_playbook
+lazy from countersign.incidents.trust import trust_by_playbook
+lazy from countersign.policy.requirement import TrustScore
 
 _CHOICES_SHOWN = 5
 _SHOWN = 60
@@ -71,9 +71,6 @@ async def repair_body(
             f"Nothing was proposed: {'; '.join(objections)}. To propose it regardless, add "
             "--anyway. Approvers will see that you did."
         )
-    from countersign.client.steps import ProposedStep, Runbook, steps_body
-    from countersign.incidents.matching import describe, fill
-
     try:
         steps = [ProposedStep.of(fill(each, playbook, incident)) for each in operations]
     except RejectedError as error:
@@ -223,8 +220,6 @@ def _short(step: PlaybookStep) -> str:
 
 def fits(playbook: Playbook, incident: Incident) -> bool:
     """Whether a playbook is in use, and meant for such an incident."""
-    from countersign.incidents.matching import differences
-
     retired = playbook.spec.state is PlaybookState.RETIRED
     return not retired and not differences(playbook.spec.symptoms, incident.spec.signals)
 
@@ -234,8 +229,6 @@ def _objections(playbook: Playbook, incident: Incident, *, dry_run: bool) -> lis
 
     A dry run may be about an incident that is over.
     """
-    from countersign.incidents.matching import differences
-
     found = []
     if incident.phase is not IncidentPhase.OPEN and not dry_run:
         found.append(f"incident {incident.metadata.name} is already {incident.phase}")
@@ -268,8 +261,6 @@ class Links:
         plan = request.current_plan
         if plan is None or self.playbook_name is None or isinstance(self.playbook, str):
             return None
-        from countersign.incidents.trust import trust_by_playbook
-
         return trust_by_playbook(request, plan, self.playbook, now)
 
 
@@ -304,8 +295,6 @@ async def _draft(client: Client, request: ApprovalRequest, links: Links) -> Play
     if saved is None or saved.state is not TaskState.DONE or not isinstance(incident, Incident):
         return None
     found = [links.playbook]
-    from countersign.incidents.playbooks import extract_playbook
-
     if extracted := extract_playbook(incident, request, client.now()):
         found += [await _read_or_explain(client.playbook(request.metadata.namespace, extracted[0]))]
     source = incident_name(request, action_text(request))

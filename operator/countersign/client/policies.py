@@ -1,7 +1,5 @@
 """Explains what a request needs, from the policies and objects that the user may read."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Creates requests, and cancels or undoes them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
@@ -42,6 +40,7 @@ from countersign.parsing.request_secrets import secret_problem
 from countersign.schema.resources import API_VERSION, KIND
 from countersign.text.suggestions import suggested
 from countersign.text.untrusted import clip, one_line
+lazy from countersign.parsing.runbook import parse_steps
 
 _MAX_PREFIX = 48
 """Leaves space for suffixes, which names of other objects add to that of the request."""
@@ -191,8 +190,6 @@ def _same_terms(*specs: JsonObject) -> bool:
 
 def operations_of(spec: JsonObject, namespace: str) -> list[Operation | Wait] | None:
     """The operations and waits that a request proposes, in order; None if one is not valid."""
-    from countersign.parsing.runbook import parse_steps  # It loads all operations.
-
     written = spec.get("steps") or [spec]
     try:
         steps = [RequestStep.model_validate(each) for each in written]

@@ -1,7 +1,5 @@
 """Reviews a break-glass approval after its request has finished."""
 
-from __future__ import annotations
-
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.review import Verdict
 from countersign.client.api import Client

@@ -1,7 +1,5 @@
 """Signs requests and withdraws signatures."""
 
-from __future__ import annotations
-
 import hashlib
 from enum import StrEnum
 from http import HTTPStatus

@@ -3,8 +3,6 @@
 The operator reads them again only after the approval, so approvers read them as themselves.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 
 from countersign.api.approval_request import ApprovalRequest
@@ -82,7 +80,7 @@ async def _new_setback(client: Client, request: ApprovalRequest) -> str | None:
         return None
     try:
         pages = client.pages(request.metadata.namespace, f"{SETBACK_STATE}=Active")
-        items = [item async for page in pages for item in page]
+        items = [*page async for page in pages]
     except ApiError:
         return None
     others = filter(None, map(read_or_none, related(items, plan.steps)))

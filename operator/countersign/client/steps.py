@@ -1,7 +1,5 @@
 """Reads the steps that a user proposes, and writes them into the body of a request."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager

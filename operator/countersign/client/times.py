@@ -1,7 +1,5 @@
 """Formats times for display."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 _UNITS = (("d", 86_400), ("h", 3600), ("m", 60), ("s", 1))

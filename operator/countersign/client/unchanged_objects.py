@@ -3,8 +3,6 @@
 They are compared with the requester's own permissions, so no one gains any. In doubt, one stays.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from countersign.client.api import Client

@@ -4,8 +4,6 @@ Only the operator can plan it. The preview reverses the plan of the request, and
 that no longer have the values that the request has set.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from itertools import groupby

@@ -1,7 +1,5 @@
 """Asks the API server whether a subject has a permission."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable
 from typing import Any

@@ -3,8 +3,6 @@
 The operator trusts ``spec.keep``, and a link to an incident in another namespace, only if it has.
 """
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 from countersign.cluster.interface import JsonObject

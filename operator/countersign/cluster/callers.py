@@ -6,8 +6,6 @@ constrained impersonation. ``manifests/server/callers`` limits what that can be,
 policy rejects every signature that is made this way.
 """
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

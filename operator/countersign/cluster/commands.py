@@ -4,8 +4,6 @@ The first byte of each message is the number of its channel. The last message, o
 ``Status`` with the exit code.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Sequence

@@ -3,8 +3,6 @@
 ``https.py`` and ``kubectl.py`` contain the two kinds of connections. Objects are plain JSON.
 """
 
-from __future__ import annotations
-
 import asyncio
 import copy
 import json
@@ -82,6 +80,8 @@ class Response:
     """The next line of the body; empty at its end."""
 
 
+SENDING_SECONDS = 0.01
+"""How long the event loop gets to pass a request to kubectl, before slow imports block it."""
 Headers = list[tuple[str, str]]
 _READY, _DISCOVERY = Call("GET", "/readyz"), Call("GET", "/api")
 _WATCH = (("watch", "true"), ("allowWatchBookmarks", "true"))
@@ -101,8 +101,6 @@ class Connection(ABC):
 
     server: str
     """The URL of the API server."""
-    runs_login = False
-    """Whether each request starts a login program, until one of them has succeeded."""
 
     def __init__(
         self,
@@ -145,6 +143,12 @@ class Connection(ABC):
     @abstractmethod
     async def close(self) -> None:
         """Close all connections."""
+
+    async def start_login(self) -> None:  # noqa: B027 - only kubectl has logins in the background
+        """Start the user's login program, if there is one. Requests then wait for its result."""
+
+    async def wait_for_login(self) -> None:  # noqa: B027 - as above
+        """Wait for the login that was started, if any."""
 
     def acting_as(
         self, *, token: str = "", user: str | None = None, groups: Sequence[str] = ()

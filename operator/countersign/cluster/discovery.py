@@ -1,7 +1,5 @@
 """Discovery of custom kinds, by any name that kubectl accepts."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress

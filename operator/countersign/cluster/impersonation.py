@@ -1,7 +1,5 @@
 """Implements ``Cluster`` and ``Api`` by impersonating service accounts."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager

@@ -1,7 +1,5 @@
 """Kubernetes' own kinds. Discovery finds all others (``discovery.py``)."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from functools import partial
 

@@ -7,8 +7,6 @@ The official client's leader election cannot release a Lease, needs two requests
 and writes local times without a time zone.
 """
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Reads the end of a container's log."""
 
-from __future__ import annotations
-
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import OUTPUT_LIMIT, ObjectPath, ServiceAccount
 from countersign.text.untrusted import ending

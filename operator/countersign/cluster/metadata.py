@@ -1,7 +1,5 @@
 """Reads the metadata that any object has: its name, labels, owner and deletion."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from countersign.cluster.interface import JsonObject

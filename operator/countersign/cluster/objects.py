@@ -3,8 +3,6 @@
 Fields may be missing or have a wrong type; then these functions return the default.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import Any

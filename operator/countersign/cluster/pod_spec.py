@@ -1,7 +1,5 @@
 """What the spec of a pod declares: its probes and ports, and the objects that it uses."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator
@@ -55,7 +53,7 @@ class PodSpec:
             for container in containers
             for port in listed(container, "ports")
         ]
-        probed = {port for container in containers for port in _probed_ports(container)}
+        probed = {*_probed_ports(container) for container in containers}
         self.probed_ports = probed.union(*(names for names in ports if names & probed))
         """The names and numbers of the ports on which a ready pod is known to listen."""
         self.known_ports = probed.union(*ports)

@@ -4,8 +4,6 @@ A namespace can have thousands of pods, and one parsed pod takes about 85 KB. Co
 therefore keeps only these values.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass

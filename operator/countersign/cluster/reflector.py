@@ -5,8 +5,6 @@ does not report when all objects have been listed, nor that one was deleted whil
 broken.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator
 from http import HTTPStatus

@@ -4,8 +4,6 @@ They are headers of its responses, and kubectl prints them. An operation makes s
 they are collected for all of them.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager

@@ -3,8 +3,6 @@
 This needs no models, which take far longer to validate than most plans take to make.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 
 from countersign.cluster.interface import JsonObject

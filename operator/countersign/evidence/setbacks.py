@@ -3,8 +3,6 @@
 docs/contributing/rules/setbacks.md has the reasons for these rules.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta

@@ -11,8 +11,6 @@ An entry can have placeholders:
   beginning of an entry it has to be known.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections import defaultdict

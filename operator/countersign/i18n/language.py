@@ -10,8 +10,6 @@ semicolons, colons and commas. Users can write something that looks like a text 
 but a translation has all values of the original, so nothing can be hidden by that.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import MAXYEAR, datetime

@@ -1,7 +1,5 @@
 """``Phrase``: a text for users whose values are filled in after it has been translated."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 

@@ -1,7 +1,5 @@
 """Recognizes recurring anomalies by the labels of their alerts."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

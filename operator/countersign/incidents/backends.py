@@ -1,7 +1,5 @@
 """What incidents and the tasks after an execution are read from and written to."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from countersign.cluster.interface import Cluster

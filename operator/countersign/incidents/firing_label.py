@@ -1,7 +1,5 @@
 """The label that records when an incident's alerts were last reported as firing."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 from countersign.schema.resources import GROUP

@@ -1,7 +1,5 @@
 """Creates the knowledge entries of executions and incidents, and the record of an execution."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Iterable, Iterator

@@ -4,8 +4,6 @@ An admission policy checks the permissions of the user who creates such a reques
 follows only links that this policy has checked.
 """
 
-from __future__ import annotations
-
 import re
 
 LINK_POLICY = "countersign-incident-links"

@@ -1,7 +1,5 @@
 """Matches playbooks to an incident, and describes them to approvers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 

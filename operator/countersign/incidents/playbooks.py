@@ -1,7 +1,5 @@
 """Creates playbooks from successful repairs, and counts how often they succeed."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from datetime import datetime

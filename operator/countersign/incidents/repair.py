@@ -4,8 +4,6 @@ The functions are tasks that follow an execution. They are idempotent, and raise
 called again later.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable
 

@@ -1,7 +1,5 @@
 """Reads and writes Incidents and Playbooks."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from datetime import date, datetime
 from http import HTTPStatus

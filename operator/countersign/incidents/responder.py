@@ -5,8 +5,6 @@ The operator has no permission to create requests. It does so as the service acc
 who has to approve the request, as for any other.
 """
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Collection, Iterable
 
 from countersign.api.approval_request import ApprovalRequest

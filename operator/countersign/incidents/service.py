@@ -3,8 +3,6 @@
 ``tasks.py`` writes the part of the status that is about repairs.
 """
 
-from __future__ import annotations
-
 from collections.abc import Awaitable
 from functools import partial
 

@@ -5,8 +5,6 @@ or a ConfigMap key stays only if it is plainly harmless. An action without any o
 it was written.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import shlex
@@ -26,6 +24,7 @@ from countersign.parsing.rejection import Foreign, ParseError
 from countersign.parsing.render import action_text, render
 from countersign.parsing.request_secrets import public_action
 from countersign.text.documents import DocumentError, documents
+lazy from countersign.parsing.runbook import parse_steps
 
 _HAS_VALUES = re.compile(
     rf"(?:\$\w+/)?(?:{COMMAND_FIELD.pattern}|{VARIABLES_FIELD.pattern})"  # Or a patch's directive.
@@ -61,7 +60,7 @@ def shared_action(request: ApprovalRequest) -> str:
 def may_be_quoted(request: ApprovalRequest) -> bool:
     """Whether an error or the output of a request can quote a value that is not harmless."""
     is_strict = _is_strict(request)
-    for text, meaning in (part for parts in _parts_of_steps(request) for part in parts):
+    for text, meaning in (*parts for parts in _parts_of_steps(request)):
         if not isinstance(meaning, Operation):
             if _shared_part(text, meaning, is_strict=is_strict) != text:
                 return True
@@ -97,8 +96,6 @@ def _is_strict(request: ApprovalRequest) -> bool:
 
 def _parts_of_steps(request: ApprovalRequest) -> Iterator[list[tuple[str, object]]]:
     """Yield the commands of each step, as their text and what it was parsed as."""
-    from countersign.parsing.runbook import parse_steps  # noqa: PLC0415 - it loads all operations
-
     steps = [
         step.operation if step.action is None and step.operation else step.action or ""
         for step in request.spec.all_steps

@@ -5,8 +5,6 @@ encoded. So their messages are left out as a whole. What the operator states abo
 its own fields stays, such as the reason of a failure, the counts of pods and the rollback.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

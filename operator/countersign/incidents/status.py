@@ -1,7 +1,5 @@
 """Links requests to incidents, and computes the status of incidents."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from datetime import datetime

@@ -3,8 +3,6 @@
 Policies use it in ``autoApprove.trustAtLeast``. docs/concepts/trust.md explains the rules.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta

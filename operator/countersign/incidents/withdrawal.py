@@ -1,7 +1,5 @@
 """Withdraws the success of a finished request, after an undo or a low score."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest

@@ -1,7 +1,5 @@
 """Explains errors of the API server: why an operation fails, and what to change."""
 
-from __future__ import annotations
-
 import re
 from http import HTTPStatus
 

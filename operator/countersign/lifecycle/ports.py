@@ -3,8 +3,6 @@
 They call these interfaces, so that they import nothing from incidents, notifications or stores.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import Protocol
 

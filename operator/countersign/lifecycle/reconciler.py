@@ -6,8 +6,6 @@ of ``reconcile`` makes one transition and writes the status, until there is noth
 ``approval/transitions.py`` computes its status.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager

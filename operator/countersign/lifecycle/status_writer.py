@@ -1,7 +1,5 @@
 """Reads requests, and writes statuses and Events, as the operator's own service account."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@ The CRDs come from the models. All others are in ``cluster.yaml`` and ``operator
 ``make generate`` builds from the folders of the same names in ``manifests/``.
 """
 
-from __future__ import annotations
-
 import json
 from importlib.resources import files
 from typing import Any
@@ -13,6 +11,7 @@ from typing import Any
 import yaml
 
 from countersign.schema.resources import INDEX_READER
+lazy from countersign.manifests.crds import all_crds
 
 JsonObject = dict[str, Any]
 OLDEST_KUBERNETES = (1, 31)
@@ -39,8 +38,6 @@ def objects(
     the operator's Deployment is included. ``index_readers`` are the subjects of the
     binding for the namespace index.
     """
-    from countersign.manifests.crds import all_crds  # noqa: PLC0415 - the models are slow to import
-
     crds = json.loads(json.dumps(all_crds()))  # Shared parts would become YAML anchors.
     for each in crds:
         each["metadata"]["labels"] |= _LABELS

@@ -3,8 +3,6 @@
 Kubernetes needs structural schemas: without references, and without ``anyOf`` for optional fields.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Sequence
 from importlib.metadata import version

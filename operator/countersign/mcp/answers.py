@@ -1,7 +1,5 @@
 """What the tools return."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any, Literal
 
@@ -304,7 +302,7 @@ def in_git(request: ApprovalRequest, origins: tuple[Origin, ...]) -> tuple[InGit
     steps = request.status.plan.steps if request.status.plan else ()
 
     def changes(target: str) -> tuple[Change, ...]:
-        found = [each for step in steps if step.described == target for each in step.in_full]
+        found = [*step.in_full for step in steps if step.described == target]
         return tuple(map(_short, found[:_MAX_CHANGES]))
 
     return tuple(InGit(origin=each, changes=changes(each.target)) for each in origins)
@@ -338,7 +336,7 @@ def _summary(request: ApprovalRequest) -> dict[str, Any]:
 
 
 def _plan(plan: Plan, view: RequestView, *, brief: bool) -> PlanAnswer:
-    changes = [change for step in plan.steps for change in step.in_full]
+    changes = [*step.in_full for step in plan.steps]
     steps, per_step = view.reported_steps, _MAX_STEP_CHANGES
     if brief and steps:
         changes, per_step = [], max(per_step, _MAX_CHANGES // len(steps))

@@ -1,7 +1,5 @@
 """Describes a denial with the arguments of the tools. Its status names the plugin's options."""
 
-from __future__ import annotations
-
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import PolicyDenial
 

@@ -1,7 +1,5 @@
 """The MCP server over Streamable HTTP. Agents send tokens of their service accounts."""
 
-from __future__ import annotations
-
 from urllib.parse import urlsplit
 
 from mcp.server.auth.middleware.auth_context import get_access_token

@@ -1,7 +1,5 @@
 """The tools with which agents learn what is wrong, and what has helped before."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from contextlib import nullcontext
 from itertools import islice

@@ -1,7 +1,5 @@
 """Offers to open a request in the web UI for the user, if the agent's program can open pages."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import deque
 from collections.abc import AsyncIterator

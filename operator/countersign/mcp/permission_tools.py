@@ -1,7 +1,5 @@
 """The tool with which agents learn what they may propose."""
 
-from __future__ import annotations
-
 from mcp.server.mcpserver import Context
 from pydantic import Field
 

@@ -1,7 +1,5 @@
 """The tools with which agents propose actions and follow them."""
 
-from __future__ import annotations
-
 import re
 import time
 from collections.abc import Awaitable, Callable, Sequence

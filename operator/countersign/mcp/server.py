@@ -4,8 +4,6 @@ Some clients pass those schemas to the model. Each has to be complete, so six to
 a request.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager

@@ -1,7 +1,5 @@
 """The server with all tools for agents."""
 
-from __future__ import annotations
-
 import inspect
 from importlib.metadata import version
 from typing import Any

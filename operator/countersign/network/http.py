@@ -3,8 +3,6 @@
 URLs, headers and bodies contain secrets. No log and no error repeats them.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import re
@@ -16,7 +14,7 @@ from functools import partial
 from http.cookiejar import CookieJar, DefaultCookiePolicy
 from pathlib import Path
 
-import httpx
+lazy import httpx
 
 from countersign.errors import CountersignError
 from countersign.network.proxies import proxy_for

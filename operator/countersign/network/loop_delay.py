@@ -1,7 +1,5 @@
 """Measures how late the event loop runs, as it does when the process waits for a CPU."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Self
 

@@ -4,8 +4,6 @@ Errors end up in the status of requests. They repeat neither the address, nor cr
 from a response, which can contain the labels of other teams' series.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from base64 import b64encode

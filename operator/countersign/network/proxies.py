@@ -1,7 +1,5 @@
 """Finds the proxy for a URL in the environment, as kubectl and curl do."""
 
-from __future__ import annotations
-
 import urllib.request
 from collections.abc import Callable
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Serves a web application on a port: the health probes, or the web UI."""
 
-from __future__ import annotations
-
 import errno
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager

@@ -3,8 +3,6 @@
 No request has credentials, no redirect is followed, and no body is read.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter
 from collections.abc import Mapping

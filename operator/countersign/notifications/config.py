@@ -1,7 +1,5 @@
 """The configuration file of notifications: channels, routes and references to secrets."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator
 from enum import StrEnum
@@ -185,7 +183,7 @@ class NotificationConfig(_ConfigModel):
         if both := sorted(self.channels.keys() & self.bots.keys()):
             raise ValueError(f"{', '.join(both)} is the name of both a channel and a bot")
         known = self.channels.keys() | self.bots.keys()
-        named = {name for route in self.routes for name in route.channels}
+        named = {*route.channels for route in self.routes}
         if unknown := sorted(named - known):
             raise ValueError(f"no channel is named {', '.join(unknown)}")
         if unused := sorted(known - named):

@@ -1,7 +1,5 @@
 """The Events that warn of what went wrong after an execution, and of weakened protection."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

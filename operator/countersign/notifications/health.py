@@ -1,18 +1,13 @@
 """Which channels and bots are failing. The leader publishes it in metrics and on its Lease."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
-from typing import TYPE_CHECKING
 
 from pydantic import ValidationError
 
 from countersign.schema.models import LeanModel, Time
 from countersign.text.untrusted import clip
-
-if TYPE_CHECKING:
-    from countersign.telemetry.metrics import PrometheusMeter
-    from countersign.timing.clock import Clock
+lazy from countersign.telemetry.metrics import PrometheusMeter
+lazy from countersign.timing.clock import Clock
 
 _ERROR_LIMIT = 300
 

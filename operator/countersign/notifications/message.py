@@ -3,8 +3,6 @@
 Texts are untrusted. They are reduced to one line here, and each channel escapes them.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import datetime
 from enum import StrEnum

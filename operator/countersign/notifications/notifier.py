@@ -4,8 +4,6 @@ The queues are only in memory. A message that is not delivered when the process 
 Pending in the status of its request, and the next process sends it.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field

@@ -4,8 +4,6 @@ A message is added to the status first and sent after that has been written, so 
 sends it if this one ends. Its result becomes part of the next status.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager

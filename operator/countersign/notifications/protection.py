@@ -1,7 +1,5 @@
 """Detects that the protection of a namespace was weakened, and creates the message about it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum

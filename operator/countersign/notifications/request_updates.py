@@ -3,8 +3,6 @@
 Channels send each item once. Bots draw the latest one, and reply to those that need attention.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta

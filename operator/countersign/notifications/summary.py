@@ -1,7 +1,5 @@
 """The view of a request for notifications: in single lines, and with a bounded diff."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from itertools import islice
 

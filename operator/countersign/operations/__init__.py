@@ -14,8 +14,6 @@ classes above, ``impact`` assesses risk and blast radius, ``objects`` reads and 
 and ``holds`` decides which fields a hold keeps.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, MutableMapping
 from functools import cache

@@ -4,8 +4,6 @@ With ``clientSide``, a new object is created and an existing one gets one merge 
 stamp and kubectl's copy of the manifest.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """SyncApplication and RollbackApplication: like ``argocd app sync`` and ``argocd app rollback``."""
 
-from __future__ import annotations
-
 import re
 from abc import abstractmethod
 from collections.abc import Iterator, Sequence

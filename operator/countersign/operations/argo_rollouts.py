@@ -4,8 +4,6 @@ Each plan contains the Rollout's pod template hash and step, so that an approval
 later revision or step.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta

@@ -1,7 +1,5 @@
 """CordonNode and UncordonNode: keep new pods off a node, and allow them again."""
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 from countersign.cluster.interface import JsonObject, PatchType

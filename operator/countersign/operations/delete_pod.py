@@ -1,7 +1,5 @@
 """DeletePod: delete one pod, like ``kubectl delete pod``."""
 
-from __future__ import annotations
-
 from typing import Annotated
 
 from pydantic import Field

@@ -1,7 +1,5 @@
 """DeleteResource: delete one object of any kind, like ``kubectl delete``."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Annotated, Literal
 

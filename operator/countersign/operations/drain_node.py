@@ -5,8 +5,6 @@ disruption budget prevents that, it is tried again later. Pods come and go on a 
 approval covers the kinds of pods that are evicted, not individual pods.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime

@@ -1,7 +1,5 @@
 """EvictPod: delete one pod if its PodDisruptionBudgets allow it."""
 
-from __future__ import annotations
-
 from http import HTTPStatus
 
 from pydantic import Field

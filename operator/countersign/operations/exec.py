@@ -3,8 +3,6 @@
 Nothing shows afterward whether a command has run. So it is never repeated after an interruption.
 """
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Sequence
 from typing import Annotated, Any

@@ -5,8 +5,6 @@ its ``spec.suspend`` is set. When the annotation ``reconcile.fluxcd.io/requested
 reconciles the object immediately, and then copies the value to ``status.lastHandledReconcileAt``.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress

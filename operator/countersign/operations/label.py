@@ -3,8 +3,6 @@
 They change the object's own metadata, not that of a pod template.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from datetime import datetime

@@ -4,8 +4,6 @@ A patch must not change the object's identity, the stamp or the preconditions, a
 values of a Secret.
 """
 
-from __future__ import annotations
-
 import re
 from http import HTTPStatus
 from typing import Annotated, Any, Literal

@@ -1,7 +1,5 @@
 """PauseRollout and ResumeRollout: stop a Deployment from replacing pods, and let it continue."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from countersign.cluster.interface import JsonObject

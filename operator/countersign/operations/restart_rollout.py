@@ -1,7 +1,5 @@
 """RestartRollout: replace all pods of a workload, like ``kubectl rollout restart``."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from countersign.cluster.interface import JsonObject

@@ -4,8 +4,6 @@ The earlier templates of a Deployment are stored in ReplicaSets, those of a Stat
 in ControllerRevisions. They are read first; the rest is one patch.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """RunJob: run the Job of a CronJob now, like ``kubectl create job --from``."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from datetime import timedelta
 from typing import Any

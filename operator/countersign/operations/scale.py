@@ -7,8 +7,6 @@ spec increments. If it is one higher and the number is as planned, an earlier at
 object. If it is any other, the plan is stale.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime

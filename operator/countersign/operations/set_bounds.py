@@ -4,8 +4,6 @@ kubectl has no command for it: ``kubectl autoscale`` only creates autoscalers. C
 ``kubectl set bounds``, with the flags of ``kubectl autoscale``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import datetime
 from typing import Annotated

@@ -1,7 +1,5 @@
 """SetEnv: set and remove environment variables of containers, like ``kubectl set env``."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """SetImage: change the images of containers, like ``kubectl set image``."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from datetime import datetime

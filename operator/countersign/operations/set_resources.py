@@ -1,7 +1,5 @@
 """SetResources: change limits and requests of containers, like ``kubectl set resources``."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass

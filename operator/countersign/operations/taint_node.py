@@ -1,7 +1,5 @@
 """TaintNode: add and remove taints of a node, like ``kubectl taint``."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Sequence

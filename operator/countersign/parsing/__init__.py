@@ -12,15 +12,11 @@ Read the modules in this order:
 - ``render`` writes an operation as a command.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
-from typing import TYPE_CHECKING
 
 from countersign.parsing.rejection import Foreign, Rejection, RejectionClass
-
-if TYPE_CHECKING:
-    from countersign.operations.model.operation import Operation
+lazy from countersign.operations.model.operation import Operation
+lazy from countersign.parsing import reading
 
 __all__ = ["Foreign", "Rejection", "RejectionClass", "bare_action", "parse"]
 
@@ -31,14 +27,9 @@ def parse(text: str) -> Operation | Foreign | Rejection:
 
     The latest results are kept, because each step of a request needs its action.
     """
-    # Imported here because it is slow, and commands that only show requests do not need it.
-    from countersign.parsing.reading import read  # noqa: PLC0415
-
-    return read(text)
+    return reading.read(text)
 
 
 def bare_action(text: str) -> str:
     """Remove prompts, bullets, labels and quotes around an action."""
-    from countersign.parsing import reading  # noqa: PLC0415 - as above
-
     return reading.bare_action(text)

@@ -1,7 +1,5 @@
 """Reads the arguments of ``argocd``, which names namespaces differently than kubectl."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Rewrites ``ssh HOST COMMAND`` as a command for the pod of ``manifests/samples/bastion.yaml``."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Mapping
 from typing import Any

@@ -1,7 +1,5 @@
 """Checks that a text contains only characters that approvers can see."""
 
-from __future__ import annotations
-
 import itertools
 import re
 import unicodedata

@@ -4,8 +4,6 @@ built-in kinds are known by all their names. Any other word is kept as it is: wh
 is made, the API server is asked which kind it means.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 

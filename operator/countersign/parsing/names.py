@@ -1,7 +1,5 @@
 """Checks names of objects, namespaces and containers, and label selectors."""
 
-from __future__ import annotations
-
 import re
 
 from countersign.operations.model.parameters import CONTAINER_PATTERN, NAME_PATTERN

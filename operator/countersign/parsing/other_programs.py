@@ -1,7 +1,5 @@
 """Parses ``ssh HOST COMMAND`` and ``helm rollback``, and recognizes other programs. None is run."""
 
-from __future__ import annotations
-
 import argparse
 import re
 from collections.abc import Mapping, Sequence

@@ -5,8 +5,6 @@ arguments, and any common English words among the names of objects, are rejected
 quoted.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from itertools import pairwise

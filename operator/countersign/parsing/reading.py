@@ -5,8 +5,6 @@ quotes, a label such as "Action:", and the ID of an incident. Any other words ar
 surround a command and do not affect its meaning, the error suggests the command without them.
 """
 
-from __future__ import annotations
-
 import json
 import re
 
@@ -22,6 +20,7 @@ from countersign.parsing.script import without_comments
 from countersign.parsing.secret_data import NO_SECRETS, creates_secret
 from countersign.parsing.shell import USE_STEPS
 from countersign.parsing.verbs import COMMANDS
+lazy from countersign.parsing.plain_language import sentences
 
 _PROMPT = r"""(?:\([\w.-]{1,40}\)\s?)?(?:
         (?: \[[\w.:~/-]{1,63}(?:@[\w.-]{1,63}(?:[\x20:][\w.~/-]{0,80})?)?\]
@@ -105,9 +104,6 @@ def _read(text: str) -> Operation | Foreign:
     try:
         if commands.is_command(action):
             return commands.read_command(action)
-        # Imported here because loading the grammar takes half a second.
-        from countersign.parsing.plain_language import sentences  # noqa: PLC0415
-
         return sentences.read(action)
     except ProseError as error:
         raise _among_words(action, error) from error

@@ -1,7 +1,5 @@
 """The results of parsing a text that is not an operation, and helpers for their messages."""
 
-from __future__ import annotations
-
 import unicodedata
 from collections.abc import Iterable
 from dataclasses import dataclass

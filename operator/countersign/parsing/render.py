@@ -8,8 +8,6 @@
 - The API version of built-in kinds is left out, and deleting a pod is always a DeletePod.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

@@ -3,8 +3,6 @@
 A value that the requester has stated to be no password is accepted, but is not sent anywhere else.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import partial
@@ -28,6 +26,7 @@ from countersign.parsing.secret_data import (
     operation_has_secret_data,
     text_has_secret_data,
 )
+lazy from countersign.parsing.runbook import parse_steps
 
 _ACTIONS = ("action", "operation", "steps")
 _NAMES_SHOWN = 5
@@ -88,8 +87,6 @@ def _how_to_admit(names: Iterable[str]) -> str:
 
 def _parsed_steps(spec: Mapping[str, Any]) -> Iterator[tuple[Mapping[str, Any], Operation | None]]:
     """Yield each part of a spec that can have an action, with the operation of its text."""
-    from countersign.parsing.runbook import parse_steps  # noqa: PLC0415 - it loads all operations
-
     steps = spec.get("steps")
     for step in (spec, *(steps if isinstance(steps, list) else ())):
         if isinstance(step, Mapping):
@@ -126,7 +123,7 @@ def public_action(request: ApprovalRequest) -> str:
     Only the plan shows whose value a JSON patch replaces in a list of variables.
     """
     steps = request.status.plan.steps if request.status.plan else ()
-    changes = (change for step in steps if step.operation.is_free_form for change in step.in_full)
+    changes = (*step.in_full for step in steps if step.operation.is_free_form)
     is_private = request.spec.not_passwords or exposed_secret(request)
     if is_private or any(contains_secret(c.after, keys_of(c.field)) for c in changes):
         return HIDDEN
@@ -148,7 +145,7 @@ def public_request(request: ApprovalRequest) -> ApprovalRequest:
 
 def _hiding(request: ApprovalRequest) -> Callable[[str], str]:
     steps = _parsed_steps(request.spec.to_json(only=set(_ACTIONS)))
-    in_steps = (password for step in steps for password in _passwords(*step))
+    in_steps = (*_passwords(*step) for step in steps)
     values = sorted({each.value for each in (*in_steps, *passwords_in(request.spec.description))})
     if len(values) > _MOST_SEARCHED:
         return lambda _: HIDDEN

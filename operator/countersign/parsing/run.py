@@ -3,8 +3,6 @@
 kubectl has no dry run for this form, so the manifest is built here, as kubectl builds it.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable
 

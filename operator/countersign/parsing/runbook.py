@@ -4,8 +4,6 @@ The checks are ``sleep``, and kubectl's ``wait``, ``rollout status`` and ``get``
 lines have nothing to approve, so ``parse`` rejects them.
 """
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Finds the quotes, comments, separators and here-documents of a script, as a shell would."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass

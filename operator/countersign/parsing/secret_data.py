@@ -5,8 +5,6 @@ proposal is valid. Objects are inspected where the text can be parsed; otherwise
 searched.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import Any

@@ -4,8 +4,6 @@ Quotes and backslashes are read. Operators, substitutions and variables outside 
 because the approved text does not contain what they run or expand to.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass

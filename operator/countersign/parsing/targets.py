@@ -1,7 +1,5 @@
 """Parses the objects of a command: ``deploy/web``, ``deploy web api``, ``pods -l app=web``."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 
 from countersign.cluster.kinds import is_cluster_scoped

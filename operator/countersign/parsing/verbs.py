@@ -4,8 +4,6 @@
 ``kubectl apply``, which is recognized but cannot be executed.
 """
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Callable

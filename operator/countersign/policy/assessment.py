@@ -5,8 +5,6 @@ whether it can be approved automatically. ``decide.py`` turns that into a decisi
 ``explain.py`` into an explanation for users.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import MAXYEAR, datetime
@@ -112,7 +110,7 @@ class Assessment:
     @property
     def named_groups(self) -> tuple[str, ...]:
         """The groups that the matching policies name, for ``status.policyGroups``."""
-        named = (group for policy in self.policies for group in policy.require.named_groups)
+        named = (*policy.require.named_groups for policy in self.policies)
         return tuple(dict.fromkeys(named))[:MAX_POLICY_GROUPS]
 
     @cached_property
@@ -194,11 +192,7 @@ class Assessment:
         if names := ", ".join(self.context.unknown_namespaces(self.facts)):
             message = f"Waiting for the labels of namespace {names}, which policies select on."
             found.append(Blocker(reason="NamespaceUnknown", message=message))
-        required = [
-            blocker
-            for each in self.policies
-            for blocker in each.require.blockers(self._review(each))
-        ]
+        required = [*each.require.blockers(self._review(each)) for each in self.policies]
         if all(each.partial or each.require.max_hold is None for each in self.policies):
             required += too_long(self.plan, DEFAULT_POLICY, DEFAULT_MAX_HOLD)
         return (*found, *sorted(required, key=lambda each: not isinstance(each, Denial)))
@@ -209,11 +203,7 @@ class Assessment:
 
         Examples are ``spec.notBefore``, freeze windows, cooldowns and rate limits.
         """
-        found = [
-            delay
-            for each in self._delaying_policies
-            for delay in each.require.delays(self._review(each))
-        ]
+        found = [*each.require.delays(self._review(each)) for each in self._delaying_policies]
         moment = self.request.spec.not_before
         if moment is not None and self.now < moment:
             message = f"waits until {format_seconds(moment)}, as its requester has asked"

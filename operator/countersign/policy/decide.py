@@ -4,8 +4,6 @@ These functions are pure. ``lifecycle/approval/stage.py`` carries out the decisi
 requests.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import datetime
 

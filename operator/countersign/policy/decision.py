@@ -1,7 +1,5 @@
 """The possible decisions about what to do next with a request."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from datetime import datetime
 

@@ -4,8 +4,6 @@ That user is an approver or, under ``ownRequests``, the requester. Each policy t
 approves must allow it. docs/reference/threats.md has the reasons for the limits on requesters.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property

@@ -9,8 +9,6 @@ Without any such deadline, a request has seven days in which it could start. Its
 is left of them, because past freezes and suspensions cannot be read from today's policies.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import MAXYEAR, datetime, timedelta

@@ -1,7 +1,5 @@
 """Explains which signatures a request needs, and what else it waits for."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import datetime, timedelta
 from typing import Literal

@@ -1,7 +1,5 @@
 """The few facts about a request that policies need, also of earlier requests."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta

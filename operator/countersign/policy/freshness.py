@@ -3,8 +3,6 @@
 ``lifecycle/approval/signature_checks.py`` makes those checks, and stores them in the status.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import datetime, timedelta
 

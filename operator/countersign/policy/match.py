@@ -1,7 +1,5 @@
 """Selects the requests that an ApprovalPolicy applies to."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase

@@ -1,7 +1,5 @@
 """Finds what is valid in a policy, but probably does not do what its author meant."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 
@@ -21,7 +19,7 @@ def likely_mistakes(policy: ParsedPolicy) -> list[str]:
 def _names_with_commas(policy: ParsedPolicy) -> Iterator[str]:
     """Warn of user names that are probably lists. Distinguished names (CN=alice,O=shop) are not."""
     requesters = policy.match.requesters if policy.match else None
-    names = [name for each in policy.require.thresholds for name in each.users]
+    names = [*each.users for each in policy.require.thresholds]
     for name in (*names, *(requesters.users if requesters else ())):
         if "," in name and "=" not in name:
             yield f'"{name}" is read as one user name. List each user separately.'

@@ -4,8 +4,6 @@ This is a list of what is allowed, because a list of what is forbidden lets thro
 no one has thought of. docs/reference/policies.md has the same table, and threats.md the reasons.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Replays finished requests, to find out what other policies would have changed."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, insort
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator
@@ -350,7 +348,7 @@ class ApprovalIndex:
     """
 
     def __init__(self, policies: Iterable[ParsedPolicy], namespaces: NamespaceLabels) -> None:
-        self._limits = [limit for each in policies for limit in _limits(each)]
+        self._limits = [*_limits(each) for each in policies]
         self._namespaces = namespaces
         self._of_target = defaultdict[_Target, list[PastApproval]](list)
 

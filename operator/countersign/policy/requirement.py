@@ -12,8 +12,6 @@ The requirements themselves are in
 ``PolicyRequire`` in ``approval_policy.py`` lists them all.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta

@@ -1,7 +1,5 @@
 """Finds what the safeguards of a plan do not cover. Such a plan is not approved automatically."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from countersign.api.approval_request_spec import DEFAULT_TIMEOUT, Verify

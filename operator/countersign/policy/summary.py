@@ -1,7 +1,5 @@
 """What a policy does at a glance, for its status and ``kubectl get``."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from countersign.cluster.objects import matches as labels_match

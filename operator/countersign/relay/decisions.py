@@ -3,8 +3,6 @@
 These checks show users early what would not count. Admission and the operator enforce them.
 """
 
-from __future__ import annotations
-
 import asyncio
 import re
 from collections.abc import Awaitable, Iterator

@@ -1,7 +1,5 @@
 """The relay's process: one connection for each app, probes and metrics."""
 
-from __future__ import annotations
-
 import asyncio
 import signal
 from contextlib import suppress

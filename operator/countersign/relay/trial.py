@@ -1,7 +1,5 @@
 """``countersign test-chat``: makes the calls that real messages and clicks need."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """The body of Kopf's daemon: attempts to execute a request whenever it is approved."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import suppress
 from dataclasses import dataclass

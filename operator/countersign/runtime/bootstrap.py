@@ -1,7 +1,5 @@
 """Creates all parts of the operator from its settings."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Reads all that is stored, to find the size of the requests and unreadable objects."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from collections import Counter

@@ -5,8 +5,6 @@ every transition except one: it leaves an approved request to Kopf's daemon, whi
 ``execute``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from contextlib import AbstractAsyncContextManager, nullcontext
 from dataclasses import dataclass

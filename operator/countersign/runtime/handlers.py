@@ -3,8 +3,6 @@
 docs/contributing/decisions/0018-kopf.md explains why the action runs in a daemon.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import kopf

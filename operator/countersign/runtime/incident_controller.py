@@ -1,7 +1,5 @@
 """Reconciles incidents when they are created or changed."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -3,8 +3,6 @@
 ``handlers.py`` has the handlers. docs/contributing/decisions/0018-kopf.md explains the design.
 """
 
-from __future__ import annotations
-
 import asyncio
 import math
 from collections.abc import Collection, Iterable

@@ -1,7 +1,5 @@
 """Runs the leader election in a thread of its own, so that no request can delay a renewal."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 import uuid

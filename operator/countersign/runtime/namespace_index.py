@@ -3,8 +3,6 @@
 docs/contributing/decisions/0025-namespace-index.md explains who can read the names.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Mapping
 from contextlib import suppress

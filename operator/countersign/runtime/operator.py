@@ -1,7 +1,5 @@
 """The operator's process: health probes, leader election, Kopf, and graceful shutdown."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import signal

@@ -1,7 +1,5 @@
 """Writes into the status of policies what they do, and whether they can be applied."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable
 from datetime import datetime

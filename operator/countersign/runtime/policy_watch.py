@@ -1,7 +1,5 @@
 """Watches policies and what they depend on."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Coroutine, Iterable, Sequence
 from datetime import timedelta

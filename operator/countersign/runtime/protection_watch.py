@@ -1,7 +1,5 @@
 """Reports with an Event and a notification that the protection of a namespace was weakened."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import deque
 from collections.abc import Awaitable, Callable, Sequence

@@ -3,8 +3,6 @@
 Teams lower protection above all while the operator is down, and that has to be reported too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from pydantic import TypeAdapter

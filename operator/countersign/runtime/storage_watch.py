@@ -1,7 +1,5 @@
 """Measures what accumulates: the requests in etcd, and the time that the knowledge base covers."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """What the operator keeps in memory about a request that is not complete."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Mapping
 from dataclasses import dataclass, field

@@ -5,8 +5,6 @@ is not used, because it also takes requests from lists. A list can be older than
 would then bring back a request that has been answered, whose alert would never end.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from datetime import datetime
 

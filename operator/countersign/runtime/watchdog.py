@@ -1,7 +1,5 @@
 """Ends the process if its event loop hangs. Outside a pod, no liveness probe does that."""
 
-from __future__ import annotations
-
 import asyncio
 import faulthandler
 import signal

@@ -1,7 +1,5 @@
 """A work queue like that of controller-runtime: each key is reconciled by one task at a time."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, Collection
 from typing import Any

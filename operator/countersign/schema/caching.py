@@ -1,7 +1,5 @@
 """Caches what follows from an immutable model, for as long as that model exists."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import wraps
 from weakref import ref

@@ -1,7 +1,5 @@
 """What the operator has found by reading all that is stored."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 from pydantic import Field

@@ -1,7 +1,5 @@
 """Base classes, field types and schema functions for the models of the custom resources."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from datetime import UTC, datetime

@@ -1,7 +1,5 @@
 """Warnings, advice and the causes of failures as data, which each interface lays out."""
 
-from __future__ import annotations
-
 from typing import Self
 
 from pydantic import Field

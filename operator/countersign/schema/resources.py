@@ -1,7 +1,5 @@
 """Names of and in our custom resources, for modules that must not import the slow models."""
 
-from __future__ import annotations
-
 GROUP = "countersign.dev"
 """The API group of our kinds, and the prefix of our labels and annotations."""
 VERSION = "v1alpha1"

@@ -1,7 +1,5 @@
 """Does what a form of a request's page has shown, or nothing."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import UTC, datetime
 from http import HTTPStatus

@@ -6,8 +6,6 @@ alerts with the same labels are the same one if their times overlap. The key of 
 identify them: it contains the matchers of the route.
 """
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections import defaultdict
@@ -15,7 +13,6 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
 from http import HTTPStatus
-from itertools import chain
 
 import structlog
 from aiohttp import web
@@ -261,7 +258,7 @@ def updated(recorded: Iterable[Signal], reported: Iterable[Signal]) -> tuple[Sig
             same.append(each)
         elif same[number].ends_at is None:
             same[number] = same[number].model_copy(update={"ends_at": each.ends_at})
-    first, *others = chain.from_iterable(signals.values())
+    first, *others = (*alerts for alerts in signals.values())
     others.sort(key=lambda signal: signal.ends_at is not None)
     kept = (first, *others[: _MAX_SIGNALS - 1])
     return tuple(each.model_copy(update={"summary": public(each.summary)}) for each in kept)

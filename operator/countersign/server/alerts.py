@@ -1,7 +1,5 @@
 """Reads the messages of Alertmanager and Grafana: the alerts in each namespace."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Mapping, Sequence

@@ -1,7 +1,5 @@
 """The web application: routes, actions, and protection against other web pages."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Awaitable, Collection, Mapping

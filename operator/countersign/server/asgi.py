@@ -1,7 +1,5 @@
 """Serves an ASGI application on the same port as the web UI."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator
 from functools import partial

@@ -3,8 +3,6 @@
 Coordinates are percentages of the plot, from its top left corner.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta

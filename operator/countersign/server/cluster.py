@@ -1,7 +1,5 @@
 """Serves the web UI in the cluster."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import signal
@@ -10,10 +8,9 @@ from http import HTTPStatus
 import structlog
 from aiohttp import web
 
-from countersign.cluster.connection import Connection
 from countersign.cluster.transport.credentials import load_configuration
 from countersign.cluster.transport.https import HttpsConnection
-from countersign.errors import ConfigError, to_install
+from countersign.loading import needing_extra
 from countersign.network.http import HttpClient
 from countersign.network.serving import serving
 from countersign.server.alertmanager import PATH as ALERTS
@@ -25,6 +22,8 @@ from countersign.server.authentication.sessions import Cookies
 from countersign.server.settings import ServerSettings
 from countersign.telemetry.logs import set_up_logs
 from countersign.text.suggestions import set_cluster_name
+lazy from countersign.mcp.http import create_app as create_mcp_app
+lazy from countersign.server.asgi import mount
 
 log = structlog.get_logger()
 _TIMEOUT = 30.0
@@ -58,7 +57,8 @@ async def _run(settings: ServerSettings) -> None:
         receiver = AlertReceiver(connection, settings.url, settings.alert_labels)
         add_api(app, {ALERTS}, receiver.receive)
     if settings.mcp:
-        _serve_agents(app, connection, settings.url)
+        with needing_extra("mcp", "COUNTERSIGN_SERVER_MCP"):
+            mount(app, create_mcp_app(connection, settings.url))
     advice = "Change COUNTERSIGN_SERVER_PORT or COUNTERSIGN_SERVER_HOST."
     try:
         async with serving(app, settings.host, settings.port, advice=advice):
@@ -67,18 +67,6 @@ async def _run(settings: ServerSettings) -> None:
     finally:
         await client.close()
         await connection.close()
-
-
-def _serve_agents(app: web.Application, connection: Connection, url: str) -> None:
-    """Add the MCP server. Raises ``ConfigError`` if its libraries are not installed."""
-    try:
-        from countersign.mcp.http import create_app as create_mcp_app  # noqa: PLC0415 - optional
-        from countersign.server.asgi import mount  # noqa: PLC0415
-    except ModuleNotFoundError as error:
-        raise ConfigError(
-            f"COUNTERSIGN_SERVER_MCP needs {error.name}: {to_install('mcp')}."
-        ) from error
-    mount(app, create_mcp_app(connection, url))
 
 
 async def _healthz(_: web.Request) -> web.Response:

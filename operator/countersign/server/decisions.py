@@ -1,7 +1,5 @@
 """What the top of a request's page says about decisions, also before the operator has seen them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from countersign.api.approval_request import ApprovalRequest

@@ -1,7 +1,5 @@
 """A row in a list of requests: what has become of the request, and who has approved it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from countersign.api.approval_request import ApprovalRequest

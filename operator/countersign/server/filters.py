@@ -1,7 +1,5 @@
 """Which requests a user asks for. The list, its search and its export all use ``Filter.wants``."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, replace

@@ -4,8 +4,6 @@ A form sends back what it has shown. The server acts only if the page would show
 button never does something else than it has said.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime

@@ -1,7 +1,5 @@
 """The list of all requests, and the same as a file for auditors."""
 
-from __future__ import annotations
-
 import csv
 import io
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """The first page: the requests that wait for the user's signature."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta

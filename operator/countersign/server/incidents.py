@@ -1,7 +1,5 @@
 """Incidents: their alerts, the requests for them, and the playbooks that fit."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from contextlib import aclosing
 from dataclasses import dataclass, replace
@@ -237,7 +235,7 @@ async def _playbooks(user: User) -> list[Playbook]:
 
     async def read_in(namespace: str | None) -> list[JsonObject]:
         call = Call("GET", ObjectPath(API_VERSION, PLAYBOOK_PLURAL, namespace).url)
-        return [item async for page in listing.pages(user.client.connection, call) for item in page]
+        return [*page async for page in listing.pages(user.client.connection, call)]
 
     permitted = await read_permitted(user.client, read_in, user.permissions, PLAYBOOK_PLURAL)
     return readable(Playbook, reversed(listing.oldest_first(permitted.results.values())))

@@ -1,7 +1,5 @@
 """Serves the web UI on the user's own machine, with the credentials of their kubeconfig."""
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager

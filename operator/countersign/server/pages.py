@@ -1,7 +1,5 @@
 """What all pages have in common: who looks at them, the language, the menu, and what is stopped."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -197,7 +195,7 @@ def _stops(
     They come from the requests that they block, and from readable policies, which may block none
     yet.
     """
-    blocks = (block for request in pending for block in request.blocks)
+    blocks = (*request.blocks for request in pending)
     stops = {block.policy: block.message for block in blocks if block.reason == SUSPENDED}
     return stops | {policy.name: policy.require.suspend_message for policy in policies}
 

@@ -1,7 +1,5 @@
 """What the buttons of a playbook would propose for an incident."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Fits the result of a request into a card and a row, and finds what became of each object."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from itertools import accumulate
 from math import ceil

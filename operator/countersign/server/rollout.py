@@ -1,7 +1,5 @@
 """Why the pods of a running change are not ready, as far as the user may read them."""
 
-from __future__ import annotations
-
 from collections import Counter
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """The Policies page: the rules of one namespace, the other policies, and protected namespaces."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
@@ -78,7 +76,7 @@ async def rules(user: User, chosen: str | None = None) -> str:
         is_missing=labels.complete and namespace not in labels.known,
         is_readable=policies is not None,
         rules=[_rule(policy, applies=applies[policy.name]) for policy in policies or ()],
-        freezes=[found for policy in applying for found in _freezes(policy, now)],
+        freezes=[*_freezes(policy, now) for policy in applying],
         protected=protected,
     )
 

@@ -1,7 +1,5 @@
 """The settings of the server, from environment variables ``COUNTERSIGN_SERVER_*``."""
 
-from __future__ import annotations
-
 from typing import Annotated, ClassVar, Literal
 
 from pydantic import AfterValidator, Field, SecretStr, field_validator, model_validator

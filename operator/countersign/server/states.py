@@ -1,7 +1,5 @@
 """The words for a health, and for the state of an object's change."""
 
-from __future__ import annotations
-
 from countersign.api.outcome import Health
 from countersign.server import words
 from countersign.server.words import page_text

@@ -4,8 +4,6 @@
 not translated.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect
 from contextvars import ContextVar

@@ -1,7 +1,5 @@
 """The interface of archives, which keep whole requests after their deletion from the cluster."""
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from collections.abc import AsyncIterator, Collection, Sequence
 from datetime import datetime

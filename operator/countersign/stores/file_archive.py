@@ -1,7 +1,5 @@
 """The archive in a file of JSON lines, each a whole request."""
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import AsyncIterator, Collection, Iterator, Sequence
@@ -11,6 +9,7 @@ from io import BufferedRandom, BufferedReader, TextIOWrapper
 from itertools import islice
 from pathlib import Path
 from typing import Any
+lazy import fcntl
 
 from countersign.cluster.interface import JsonObject
 from countersign.errors import StoreError
@@ -58,8 +57,6 @@ class FileArchive(Archive):
 
     def _open(self) -> BufferedRandom:
         """Open the file for this process alone, and find out what is there."""
-        import fcntl  # noqa: PLC0415 - Windows does not have it, and only reads
-
         file = self._path.open("a+b")
         try:
             fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)

@@ -3,15 +3,19 @@
 Only the backend in use is imported: the libraries for SQL are optional, and slow to import.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from countersign.cluster.connection import Connection
-from countersign.errors import StoreError, to_install
+from countersign.errors import StoreError
+from countersign.loading import needing_extra
 from countersign.stores.archive import Archive
 from countersign.stores.file_archive import FileArchive
 from countersign.stores.store import Store, StoreOptions
+lazy from countersign.stores.configmap.store import ConfigMapStore
+lazy from countersign.stores.configmap.store import open_store as in_config_maps
+lazy from countersign.stores.sql import archive as sql_archive
+lazy from countersign.stores.sql import store as sql_store
+lazy from countersign.stores.switching import copy_once
 
 STORES = ("configmap", "sql")
 """The values of ``COUNTERSIGN_STORE``."""
@@ -20,28 +24,16 @@ STORES = ("configmap", "sql")
 def open_store(name: str, options: StoreOptions) -> Store:
     """Create one of ``STORES``, without connecting to it yet. Raises ``StoreError``."""
     if name == "configmap":
-        from countersign.stores.configmap.store import open_store as in_config_maps
-
         return in_config_maps(options)
-    try:
-        from countersign.stores.sql.store import open_store as in_database
-    except ModuleNotFoundError as error:
-        problem = f"COUNTERSIGN_STORE={name} needs {error.name}: {to_install('sql')}."
-        raise StoreError(problem) from error
-    return in_database(options)
+    with needing_extra("sql", "The database", StoreError):
+        return sql_store.open_store(options)
 
 
 async def take_over_config_maps(store: Store, connection: Connection, namespace: str) -> None:
     """If the store is a database, copy into it what ConfigMaps still have."""
-    from countersign.stores.configmap.store import ConfigMapStore
-    from countersign.stores.configmap.store import open_store as in_config_maps
-
     if isinstance(store, ConfigMapStore):
         return
-    from countersign.stores.sql.store import SqlStore
-    from countersign.stores.switching import copy_once
-
-    if isinstance(store, SqlStore):
+    if isinstance(store, sql_store.SqlStore):
         await copy_once(in_config_maps(StoreOptions(connection, namespace)), store)
 
 
@@ -52,8 +44,5 @@ def open_archive(url: str, file: Path | None = None, *, migrate: bool = True) ->
     """
     if file is not None:
         return FileArchive(file)
-    try:
-        from countersign.stores.sql.archive import open_archive as in_database
-    except ModuleNotFoundError as error:
-        raise StoreError(f"The database needs {error.name}: {to_install('sql')}.") from error
-    return in_database(url, migrate=migrate)
+    with needing_extra("sql", "The database", StoreError):
+        return sql_archive.open_archive(url, migrate=migrate)

@@ -1,7 +1,5 @@
 """The records in stores, and their serialisation."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import re

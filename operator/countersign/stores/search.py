@@ -6,8 +6,6 @@ English words are reduced to their stems, and camel case is also split, so that 
 than in a tag or in the content.
 """
 
-from __future__ import annotations
-
 import heapq
 import math
 import operator
@@ -108,8 +106,8 @@ class _RelevantTerms:
 
     def __init__(self, wanted: Sequence[str]) -> None:
         self._wanted = wanted
-        self._same = {each for term in wanted for each in same_terms(term)}
-        parts = {each for term in self._same for each in trigrams(term)}
+        self._same = {*same_terms(term) for term in wanted}
+        parts = {*trigrams(term) for term in self._same}
         self._has_part = re.compile("|".join(map(re.escape, parts))).search
         self._unsure = [term for term in wanted if needs_similar(term, ())]
         """The terms of the query for which similar ones are needed, unless an entry has them."""

@@ -1,14 +1,12 @@
 """The interface of all stores. The tests in tests/integration/stores/ run against each of them."""
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import TYPE_CHECKING
 
 from countersign.api.status import KnowledgeReference, TimelineEvent
+from countersign.cluster.connection import Connection
 from countersign.stores.records import (
     Execution,
     ExecutionFilter,
@@ -17,9 +15,6 @@ from countersign.stores.records import (
     Occurrence,
 )
 from countersign.stores.search import Query
-
-if TYPE_CHECKING:
-    from countersign.cluster.connection import Connection  # Slow to import.
 
 
 class Store(ABC):

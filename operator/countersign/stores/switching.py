@@ -1,7 +1,5 @@
 """Takes the knowledge and the trust along when the store changes from ConfigMaps to a database."""
 
-from __future__ import annotations
-
 import asyncio
 
 import structlog

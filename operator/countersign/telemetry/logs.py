@@ -1,7 +1,5 @@
 """Logging: coloured on a terminal, JSON elsewhere."""
 
-from __future__ import annotations
-
 import logging
 import sys
 from collections.abc import Callable, Iterator

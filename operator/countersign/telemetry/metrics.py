@@ -1,7 +1,5 @@
 """Prometheus metrics ``countersign_*``."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Mapping
 from typing import NamedTuple

@@ -3,19 +3,16 @@
 It does not use structlog, which the plugin does not set up: that would write to standard output.
 """
 
-from __future__ import annotations
-
 import logging
 import time
 from collections import defaultdict
 from collections.abc import Mapping
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+lazy from pydantic import ValidationError
 
 from countersign.text.untrusted import clip
-
-if TYPE_CHECKING:
-    from pydantic import ValidationError  # Slow to import.
 
 _LOG = logging.getLogger(__name__)
 _MOST_NAMED = 20

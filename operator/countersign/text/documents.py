@@ -9,8 +9,6 @@ because that is how file modes are written.
 libyaml only returns events, so tags cannot construct objects, and a limit stops the parser.
 """
 
-from __future__ import annotations
-
 import json
 import math
 import re
@@ -293,7 +291,7 @@ def _merged(key: yaml.Event, value: Any) -> dict[str, Any]:
             f"line {_line(key)} merges something that is not a map; write {_MERGE_KEY} only "
             "before a map or a list of maps"
         )
-    return {name: inner for each in reversed(maps) for name, inner in each.items()}
+    return {**each for each in reversed(maps)}
 
 
 def _parse_json(text: str) -> list[Any]:

@@ -3,8 +3,6 @@
 Errors never contain a part of the file, which may be secret.
 """
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import BinaryIO

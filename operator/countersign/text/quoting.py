@@ -1,7 +1,5 @@
 """Quotes the words of a command as a person would, so that a shell reads the same words."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """What an unquoted YAML scalar means to kubectl, and whether all parsers agree on that."""
 
-from __future__ import annotations
-
 import math
 import re
 

@@ -4,8 +4,6 @@ A command is often copied to a terminal whose current context is another cluster
 its cluster, if that has a name. A process sets the name once, before it starts its tasks.
 """
 
-from __future__ import annotations
-
 import re
 import shlex
 from contextvars import ContextVar

@@ -1,7 +1,5 @@
 """Makes untrusted texts safe to show, and short enough for a field."""
 
-from __future__ import annotations
-
 import functools
 import re
 import unicodedata

@@ -1,7 +1,5 @@
 """The current time, according to the API server."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Mapping
 from datetime import UTC, datetime

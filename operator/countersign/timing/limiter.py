@@ -5,8 +5,6 @@ processed all at once, renewals of its Lease would be delayed until the Lease is
 connections would fill the memory.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager

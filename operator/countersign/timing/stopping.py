@@ -1,7 +1,5 @@
 """Runs coroutines that can be stopped."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Coroutine
 from functools import cached_property

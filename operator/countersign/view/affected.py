@@ -1,7 +1,5 @@
 """What a plan says about the workloads and Services in which its steps take effect."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from countersign.i18n.language import Language

@@ -1,7 +1,5 @@
 """Who has approved a request, and who can give the missing approvals."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from countersign.api.approval_request import ApprovalRequest

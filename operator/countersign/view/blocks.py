@@ -1,7 +1,5 @@
 """What keeps a pending request from starting, according to its status."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from countersign.api.approval_request import ApprovalRequest

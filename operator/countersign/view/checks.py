@@ -1,7 +1,5 @@
 """Checks on metrics and URLs: what is checked, and what was measured."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import timedelta
 

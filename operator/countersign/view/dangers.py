@@ -1,7 +1,5 @@
 """The worst that a plan does, in a few short sentences."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from countersign.i18n.language import Language

@@ -1,7 +1,5 @@
 """What a plan does to pods and fields, in a few short sentences."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """The first line about a request that has not started. ``view/result`` tells of all others."""
 
-from __future__ import annotations
-
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase

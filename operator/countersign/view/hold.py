@@ -1,7 +1,5 @@
 """The section of the view about a hold."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterator
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """A manifest as YAML, however its requester has written it."""
 
-from __future__ import annotations
-
 import yaml
 
 from countersign.errors import RejectedError

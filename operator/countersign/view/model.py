@@ -3,8 +3,6 @@
 All texts are translated, but not escaped: they can contain anything that a requester wrote.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from enum import IntEnum, auto
 from functools import cached_property
@@ -183,7 +181,7 @@ class NetChange:
     @property
     def is_exact(self) -> bool:
         """Whether the net change shows every change in full, so that steps would repeat it."""
-        lines = [line for changed in self.objects for line in changed.lines]
+        lines = [*changed.lines for changed in self.objects]
         return bool(lines) and not self.rest and all(line.is_exact for line in lines)
 
     @property

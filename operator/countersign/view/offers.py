@@ -1,7 +1,5 @@
 """What a user can do with a request now. Interfaces lay it out as buttons, commands or tools."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 

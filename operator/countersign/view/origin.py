@@ -1,7 +1,5 @@
 """Where a change belongs in Git, as the client has read it with one viewer's permissions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from pydantic import Field

@@ -1,7 +1,5 @@
 """Shows the health and the state of the change with the same words in every interface."""
 
-from __future__ import annotations
-
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.outcome import ChangeState, Health
 from countersign.evidence.results.outcome import outcome_of

@@ -1,7 +1,5 @@
 """A policy in sentences, with its exact values, for the web UI and the plugin."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import timedelta
 
@@ -63,7 +61,7 @@ def rules_of(policy: ParsedPolicy, language: Language = ENGLISH) -> list[str]:
     """Return a text for each thing that a policy requires or allows, the strictest first."""
     require = policy.require
     groups = (_restrictions, _approvers, _exemptions, _safeguards, _times)
-    rules = (rule for group in groups for rule in group(require, language))
+    rules = (*group(require, language) for group in groups)
     return [language.sentences(language.word(own) for own in rule if own) for rule in rules]
 
 

@@ -1,7 +1,5 @@
 """``view_of``: the one function that decides what users are shown of a request."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime

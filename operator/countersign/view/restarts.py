@@ -1,7 +1,5 @@
 """The workloads that would not read a changed ConfigMap, and the commands that restart them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from countersign.cluster.metadata import Workload

@@ -1,7 +1,5 @@
 """Says that one user has decided on a request, and what has become of the review of that."""
 
-from __future__ import annotations
-
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.review import ReviewState
 from countersign.i18n.language import ENGLISH, Language

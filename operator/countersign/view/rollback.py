@@ -1,7 +1,5 @@
 """The section about the rollback: what happens after a failure, or what has happened."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from datetime import timedelta
 

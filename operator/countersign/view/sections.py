@@ -1,7 +1,5 @@
 """The sections of the view: titled lines that every interface shows with the plan."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import timedelta
 

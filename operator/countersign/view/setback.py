@@ -1,7 +1,5 @@
 """Words the warning that a plan brings back what was taken back, or that it is outdated."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 from countersign.api.approval_request import ApprovalRequest

@@ -3,8 +3,6 @@
 The CSV export and MCP have these labels as released strings. People read ``summary.py`` instead.
 """
 
-from __future__ import annotations
-
 from enum import Enum
 
 from countersign.api.approval_request import ApprovalRequest

@@ -1,7 +1,5 @@
 """Builds the view of each step: its changes, its progress, and whether it is still applied."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """``summary_of``: the title, the state and the tone of a request, for every list and heading."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cached_property

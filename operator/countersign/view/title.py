@@ -1,7 +1,5 @@
 """The title of a request and of its steps, put together from what their operations report."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """The section about the waits between steps, and about the actions that were left out."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from countersign.api.approval_request import ApprovalRequest

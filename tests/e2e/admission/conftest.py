@@ -5,8 +5,6 @@ and erin every level. dave may approve low and medium risk, but not propose. age
 eve only reads, and gitops records signatures.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterator
 

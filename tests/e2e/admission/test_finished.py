@@ -1,7 +1,5 @@
 """The plan, approval and result of a finished request cannot be changed, even by administrators."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """What an account that applies manifests from Git may record for others."""
 
-from __future__ import annotations
-
 import pytest
 
 from devcluster import Cluster

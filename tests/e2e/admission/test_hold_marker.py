@@ -1,7 +1,5 @@
 """Admission tells a client-side patch that shows Git's values from one that comes too late."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """What admission alone does to a held object, and who can end the hold of a request."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterator
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """An old request stays in every list, even if there are more newer ones than any limit."""
 
-from __future__ import annotations
-
 import io
 import uuid
 from collections.abc import AsyncIterator

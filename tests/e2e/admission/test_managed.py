@@ -1,7 +1,5 @@
 """A requester cannot make a request from Git look like one that the archive may delete."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """The same rules apply through a second API version, if the type ever gets one."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

@@ -1,7 +1,5 @@
 """Who may propose, in whose name, and who may cancel a request."""
 
-from __future__ import annotations
-
 import pytest
 
 from devcluster import Cluster

@@ -1,7 +1,5 @@
 """The API server checks ``spec.requesterGroups``, by which the operator judges an undo."""
 
-from __future__ import annotations
-
 import pytest
 
 from devcluster import Cluster

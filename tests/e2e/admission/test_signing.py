@@ -1,7 +1,5 @@
 """Who may approve what, and what a signature binds to."""
 
-from __future__ import annotations
-
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest

@@ -1,7 +1,5 @@
 """What becomes of signatures that are there: withdrawn, sent again, filled in, left alone."""
 
-from __future__ import annotations
-
 import pytest
 
 from devcluster import Cluster

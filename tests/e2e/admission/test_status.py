@@ -1,7 +1,5 @@
 """Only the operator writes the status, decisions are final, and running requests are kept."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.cluster.admission import (

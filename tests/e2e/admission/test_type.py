@@ -1,7 +1,5 @@
 """The type as users see it: what can be written, what is immutable, and how it is shown."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest
@@ -168,6 +166,6 @@ class TestType:
                 ),
             ]
             own = [] if schema.get("description") or path.endswith(".metadata") else [path]
-            return own + [field for where, part in below for field in undescribed(part, where)]
+            return own + [*undescribed(part, where) for where, part in below]
 
         assert undescribed(schema_of(cluster), "approvalrequests") == []

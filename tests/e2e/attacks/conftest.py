@@ -1,7 +1,5 @@
 """A place to attack: a namespace, a Deployment, and requests of the agent's that wait for signatures."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Iterator
 

@@ -1,7 +1,5 @@
 """Privilege escalation through a more privileged service account or another team's namespace."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

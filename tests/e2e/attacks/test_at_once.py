@@ -1,7 +1,5 @@
 """No signature is lost when two users approve at the same time."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from threading import Barrier

@@ -1,7 +1,5 @@
 """Attacks that require only a proposal, and no approval."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Any

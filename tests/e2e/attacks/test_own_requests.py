@@ -1,7 +1,5 @@
 """Attacks on the four-eyes principle: approving your own request."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable
 

@@ -1,7 +1,5 @@
 """Attempts to bypass policies: an extra target, another namespace, and an unreadable request."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

@@ -1,7 +1,5 @@
 """Attacks on a running request: deleting it and creating it again."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Attacks outside the spec: metadata, dry runs, other versions, collections, sub-resources."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.e2e.attacks.conftest import LABEL, People, Propose, counted

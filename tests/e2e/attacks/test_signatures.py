@@ -1,7 +1,5 @@
 """Attacks on signatures: a name, a group, an entry that is not one's own."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.e2e.attacks.conftest import People, Propose, counted

@@ -1,7 +1,5 @@
 """Attacks on the status: only the operator reports the outcome of a request."""
 
-from __future__ import annotations
-
 import json
 import os
 from pathlib import Path

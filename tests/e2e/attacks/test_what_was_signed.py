@@ -1,7 +1,5 @@
 """Attacks on what was approved: changing, lowering or replaying it, or reversing the decision."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """`kubectl auth can-i` correctly predicts who may approve, for each user and risk level."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

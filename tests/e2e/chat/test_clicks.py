@@ -1,7 +1,5 @@
 """Messages and approvals in chat, with the operator and the relay as processes."""
 
-from __future__ import annotations
-
 import json
 import re
 

@@ -1,7 +1,5 @@
 """What users confirm: plans, in the chats of two teams, and their own accounts."""
 
-from __future__ import annotations
-
 import json
 import re
 

@@ -1,7 +1,5 @@
 """A namespace for which nothing has been granted."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

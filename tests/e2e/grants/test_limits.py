@@ -1,7 +1,5 @@
 """What a grant does not allow, according to the API server and the operator."""
 
-from __future__ import annotations
-
 import json
 
 from countersign.cli.plugin.exits import Exit

@@ -1,7 +1,5 @@
 """A request cannot move a namespace out of its protection, or from one policy to another."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

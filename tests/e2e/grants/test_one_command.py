@@ -1,7 +1,5 @@
 """A request that lacks permissions can be planned after the one command that it names."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

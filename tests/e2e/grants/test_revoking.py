@@ -1,7 +1,5 @@
 """After any grants and revocations, an account can do what the remaining grants allow."""
 
-from __future__ import annotations
-
 import json
 import os
 import random

@@ -1,7 +1,5 @@
 """Alertmanager's messages become incidents, with the permissions of the account that sends them."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from dataclasses import dataclass, replace

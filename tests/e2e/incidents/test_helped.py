@@ -1,7 +1,5 @@
 """The check whether a repair helped, and the withdrawal of a success, on the real control plane."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """Requests that repair an incident in another namespace, as ssh repairs on a bastion do."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -4,8 +4,6 @@ In the test cluster, alice and bob judge incidents, and carol also approves play
 incidents and drafts playbooks, and eve only reads.
 """
 
-from __future__ import annotations
-
 import json
 import uuid
 from dataclasses import dataclass

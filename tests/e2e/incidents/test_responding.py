@@ -1,7 +1,5 @@
 """An incident opens, and the operator proposes a playbook, in namespaces that want this."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

@@ -1,7 +1,5 @@
 """Trust on the real control plane: successes earn it, and it applies to nothing else."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """All of manifests/, applied to a real API server in the way that users apply it."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Any

@@ -1,7 +1,5 @@
 """The quickstart and the tutorial for plain kubectl, as printed, outside the checkout."""
 
-from __future__ import annotations
-
 import os
 import pty
 import re
@@ -32,20 +30,20 @@ KINDS = "crds,namespaces,clusterroles,clusterrolebindings,validatingadmissionpol
 
 def blocks(page: str) -> list[list[str]]:
     """The lines of each block of commands on a page."""
-    text = (ROOT / page).read_text("utf-8")
+    text = (ROOT / page).read_text()
     return [each.splitlines() for each in re.findall(r"```shell\n(.*?)```", text, re.DOTALL)]
 
 
 def files(page: str) -> dict[str, str]:
     """The files that a page asks its reader to save, by their names."""
-    text = (ROOT / page).read_text("utf-8")
+    text = (ROOT / page).read_text()
     return dict(re.findall(r"(?:as|存成) `(\w+\.yaml)`.*?```yaml\n(.*?)```", text, re.DOTALL))
 
 
 def folder_with_files(page: str, parent: Path) -> Path:
     (folder := parent / "work").mkdir()
     for name, text in files(page).items():
-        (folder / name).write_text(text, "utf-8")
+        (folder / name).write_text(text)
     return folder
 
 
@@ -55,7 +53,7 @@ def assert_shows_real_output(page: str, printed: str) -> None:
     def normalized(text: str) -> str:
         return " ".join(re.sub(r"\b(?:[\d.]+(?:ms|m|s))+\b", "TIME", text).split())
 
-    outputs = re.findall(r"```text\n(.*?)```", (ROOT / page).read_text("utf-8"), re.DOTALL)
+    outputs = re.findall(r"```text\n(.*?)```", (ROOT / page).read_text(), re.DOTALL)
     assert outputs
     rest = normalized(printed)
     for part in filter(None, map(normalized, "…".join(outputs).split("…"))):
@@ -83,7 +81,7 @@ def programs(tmp_path: Path) -> Path:
     install += ["--no-index", "--no-deps", "--no-cache", wheel]
     subprocess.run(install, check=True, capture_output=True)
     [packages] = (tmp_path / "venv").glob("lib/*/site-packages")
-    (packages / "dependencies.pth").write_text(sysconfig.get_path("purelib"), "utf-8")
+    (packages / "dependencies.pth").write_text(sysconfig.get_path("purelib"))
     where = [folder / "python", "-c", "import countersign; print(countersign.__file__)"]
     assert subprocess.check_output(where, text=True).startswith(str(packages))
     return folder
@@ -184,7 +182,7 @@ def test_the_quickstart_executes_two_approved_changes_once_and_leaves_nothing_be
 def test_the_readme_shows_the_commands_of_the_quickstart_up_to_the_first_result() -> None:
     assert files("README.md") == files(QUICKSTART) != {}
     readme = [line for each in blocks("README.md") for line in each if not line.startswith("make ")]
-    steps = [line for each in blocks(QUICKSTART) for line in each]
+    steps = [*each for each in blocks(QUICKSTART)]
     assert readme == steps[: steps.index("kubectl get approvals -n try") + 1]
     [english], [chinese] = (files(name).values() for name in ("README.md", "README.zh-TW.md"))
     assert yaml.safe_load(chinese) == yaml.safe_load(english)

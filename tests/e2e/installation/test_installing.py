@@ -1,7 +1,5 @@
 """What `kubectl apply -k manifests/` makes of a cluster, and of an earlier installation."""
 
-from __future__ import annotations
-
 import json
 import os
 import re
@@ -23,7 +21,7 @@ from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 
 MANIFESTS = Path(__file__).parents[3] / "manifests"
-DOCUMENTED = (MANIFESTS.parent / "docs/reference/kubernetes.md").read_text("utf-8")
+DOCUMENTED = (MANIFESTS.parent / "docs/reference/kubernetes.md").read_text()
 KINDS = "validatingadmissionpolicies,mutatingadmissionpolicies"
 APPLY = ("apply", "--server-side", "--kustomize")
 CHANGED = ["no-such-resource"]

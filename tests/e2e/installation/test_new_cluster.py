@@ -1,7 +1,5 @@
 """Everything is exported from one control plane and created in a new one, where nothing runs."""
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess
@@ -59,7 +57,7 @@ def approved_in_git(team: Team, name: str) -> None:
 
 
 def commands_of_the_manual() -> list[list[str]]:
-    section = (ROOT / "docs/guides/operating.md").read_text("utf-8").split("\n## Backup and")[1]
+    section = (ROOT / "docs/guides/operating.md").read_text().split("\n## Backup and")[1]
     blocks = re.findall(r"```sh\n(.*?)```", section.split("\n## ")[0], re.DOTALL)
     return [block.splitlines() for block in blocks]
 

@@ -3,8 +3,6 @@
 The one exception is the account itself: the operator checks that it exists.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from urllib.parse import urlsplit
 

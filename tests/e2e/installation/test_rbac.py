@@ -1,7 +1,5 @@
 """Who may do what: the ClusterRoles of `manifests/cluster/rbac`, as the API server judges them."""
 
-from __future__ import annotations
-
 import json
 import uuid
 from pathlib import Path
@@ -52,7 +50,7 @@ def namespace(cluster: Cluster) -> str:
 @pytest.fixture
 def team(cluster: Cluster, namespace: str) -> str:
     """A namespace where a team has opted in: the sample executor, and a Deployment."""
-    for body in yaml.safe_load_all((SAMPLES / "executor.yaml").read_text("utf-8")):
+    for body in yaml.safe_load_all((SAMPLES / "executor.yaml").read_text()):
         Caller(cluster).create(body, namespace).accepted()
     Caller(cluster).create(workload("Deployment"), namespace).accepted()
     executor = f"system:serviceaccount:{namespace}:countersign-executor"

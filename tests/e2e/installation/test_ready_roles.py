@@ -1,7 +1,5 @@
 """`manifests/cluster/executors.yaml`: each role allows its operations and no others."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 import pytest

@@ -1,7 +1,5 @@
 """Requests from a backup: nothing that was executed is executed again."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """What an attacker who controls the server could do with its service account."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

@@ -1,7 +1,5 @@
 """A namespace for each test, cleaned up afterward, and one operator for each worker."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

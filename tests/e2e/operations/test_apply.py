@@ -1,7 +1,5 @@
 """Applying manifests: fields that others own, and several documents."""
 
-from __future__ import annotations
-
 from tests.support.cases.objects import apply
 from tests.support.cluster.team import Team, condition
 from tests.support.objects.workloads import config_map, workload

@@ -1,7 +1,5 @@
 """Custom kinds, which the operator finds by discovery."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

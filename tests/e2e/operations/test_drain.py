@@ -1,7 +1,5 @@
 """Draining a node: which pods are skipped, what blocks the drain, and when it is rejected."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """All operations in one namespace: requested twice, on a changed target, and on a missing one."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.cases import ONE_OF_EACH, Case, add_objects, state_of

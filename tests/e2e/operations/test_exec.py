@@ -1,7 +1,5 @@
 """Exec: a command in a container of the real API server's, run once or never."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.cluster.kubernetes import needs_commands

@@ -1,7 +1,5 @@
 """A file has the risk of the patch with the same effect, whoever has deployed the object."""
 
-from __future__ import annotations
-
 import json
 import random
 from copy import deepcopy

@@ -1,7 +1,5 @@
 """Flux's objects are suspended, resumed and reconciled, with the built-in role for Flux only."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """What a plan predicts is what Kubernetes then does."""
 
-from __future__ import annotations
-
 import json
 
 from tests.support.cases.objects import apply

@@ -1,7 +1,5 @@
 """What the plugin tells the approver of a reversal if there has been another release since."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.cli.plugin.exits import Exit

@@ -1,7 +1,5 @@
 """Every operation from its proposal to its undo, on the real control plane."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.client.transport.decoding import read

@@ -1,7 +1,5 @@
 """A name without a kind is looked up with the permissions of the executor service account."""
 
-from __future__ import annotations
-
 from tests.support.cluster.team import Team, condition
 
 

@@ -1,7 +1,5 @@
 """Commands that are recognized but not supported are rejected with a helpful message."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.cluster.team import Team, condition

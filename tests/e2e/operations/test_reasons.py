@@ -1,7 +1,5 @@
 """When an execution fails, the request reports why."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Deleting and evicting: what holds a pod, and what comes back."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.cluster.audit_trail import AuditTrail, assert_cost, now

@@ -3,8 +3,6 @@
 ``tests/argocd/test_reverted.py`` has the same for Argo CD.
 """
 
-from __future__ import annotations
-
 from tests.support.cluster.team import Team, condition
 from tests.support.objects.workloads import autoscaler, workload
 

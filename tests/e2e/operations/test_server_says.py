@@ -1,7 +1,5 @@
 """The API server's responses to a change: approvers see as much as users of kubectl."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

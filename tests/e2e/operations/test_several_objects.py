@@ -1,7 +1,5 @@
 """One request about several objects: in order, and no further than the first that fails."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from tests.support.cases.rollouts import RESTARTED_AT

@@ -1,7 +1,5 @@
 """A namespace for each test, and its users at their terminals."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.cluster.plugin import People

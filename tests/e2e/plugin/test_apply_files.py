@@ -1,7 +1,5 @@
 """``propose -f`` has the effect of ``kubectl apply``, as compared with kubectl itself."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Who can approve pending requests, according to the API server and as each user sees it."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager

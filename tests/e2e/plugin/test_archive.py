@@ -1,7 +1,5 @@
 """``countersign archive`` as its CronJob runs it: with an account of its own, on a real API server."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 import sys

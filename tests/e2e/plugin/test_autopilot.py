@@ -1,7 +1,5 @@
 """GKE Autopilot records each change of resources in an annotation, which is bookkeeping."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

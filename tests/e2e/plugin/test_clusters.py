@@ -3,8 +3,6 @@
 The user's kubeconfig has the contexts ``eu``, which is the current one, and ``us``.
 """
 
-from __future__ import annotations
-
 import io
 import re
 import shlex
@@ -77,7 +75,7 @@ def write_kubeconfig(path: Path, eu: Cluster, us: Cluster, closed_port: int) -> 
         config["clusters"].append({"name": name, "cluster": place})
         config["users"].append({"name": name, "user": {"token": cluster.token(user)}})
         config["contexts"].append({"name": name, "context": {"cluster": name, "user": name}})
-    path.write_text(yaml.safe_dump(config), "utf-8")
+    path.write_text(yaml.safe_dump(config))
 
 
 @pytest.fixture(scope="module")

@@ -3,8 +3,6 @@
 The simulated kubelet reports no exit status but 0. `tests/node/test_day.py` has another one.
 """
 
-from __future__ import annotations
-
 import re
 from concurrent.futures import ThreadPoolExecutor
 

@@ -1,7 +1,5 @@
 """A requester can state that a value is no password, and an approver then checks it."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """The real kubectl generates the manifests of proposed commands, and changes nothing."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Sequence

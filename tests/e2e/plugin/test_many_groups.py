@@ -1,7 +1,5 @@
 """A user with 300 groups can do what one with three can, and no useless approval exits with 0."""
 
-from __future__ import annotations
-
 import json
 from uuid import UUID
 

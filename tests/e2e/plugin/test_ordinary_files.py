@@ -1,7 +1,5 @@
 """Files that kubectl accepts are proposed, or get an error with a next step that works."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """The guide's pipeline. `tests/twin` runs it for whole weeks, and `tests/delivery` with a canary."""
 
-from __future__ import annotations
-
 import json
 import re
 from copy import deepcopy

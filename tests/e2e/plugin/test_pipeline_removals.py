@@ -1,7 +1,5 @@
 """What a pipeline does with the objects and fields that its files no longer have."""
 
-from __future__ import annotations
-
 import json
 from copy import deepcopy
 

@@ -1,7 +1,5 @@
 """``kubectl countersign`` on a real API server, as the users of the test cluster."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import re

@@ -1,7 +1,5 @@
 """``kubectl countersign policy test`` on a real API server: what it predicts is what happens."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from pathlib import Path

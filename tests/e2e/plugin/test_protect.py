@@ -1,7 +1,5 @@
 """The permissions that ``kubectl countersign protect`` requires."""
 
-from __future__ import annotations
-
 from countersign.cli.plugin.exits import Exit
 from tests.support.cluster.plugin import People
 from tests.support.eventually import eventually

@@ -1,7 +1,5 @@
 """The exchange in the README is what the plugin prints."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from pathlib import Path
@@ -14,7 +12,7 @@ README = Path(__file__).parents[3] / "README.md"
 
 
 def test_the_plan_is_as_shown(cluster, operator):
-    block = re.findall(r"```console\n(.*?)```", README.read_text("utf-8"), re.DOTALL)[0]
+    block = re.findall(r"```console\n(.*?)```", README.read_text(), re.DOTALL)[0]
     command, *shown = block.replace("\\\n", "").splitlines()
     checkout = workload("Deployment", "checkout", replicas=3)
     container = checkout["spec"]["template"]["spec"]["containers"][0]

@@ -4,8 +4,6 @@ With COUNTERSIGN_RECORD=1 its block is written anew from a run; else it is held 
 from run to run (times, digests, generated names, the width of columns) does not count.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shlex
@@ -32,7 +30,7 @@ _VOLATILE = (
 
 
 def test_the_page_shows_what_the_plugin_prints(people: People, tmp_path: Path) -> None:
-    found = _BLOCK.search(PAGE.read_text("utf-8"))
+    found = _BLOCK.search(PAGE.read_text())
     assert found is not None
     commands = re.findall(r"^\$ kubectl countersign (.*)$", found[2], re.MULTILINE)
     assert len(commands) > 4
@@ -41,9 +39,9 @@ def test_the_page_shows_what_the_plugin_prints(people: People, tmp_path: Path) -
     people = in_the_namespace(people, tmp_path)
     printed = "\n".join(f"$ kubectl countersign {each}\n{said(people, each)}" for each in commands)
     if os.environ.get("COUNTERSIGN_RECORD"):
-        text = PAGE.read_text("utf-8")
-        PAGE.write_text(text.replace(found[0], f"{found[1]}{printed}{found[3]}"), "utf-8")
-    assert lasting(_BLOCK.search(PAGE.read_text("utf-8"))[2]) == lasting(printed)
+        text = PAGE.read_text()
+        PAGE.write_text(text.replace(found[0], f"{found[1]}{printed}{found[3]}"))
+    assert lasting(_BLOCK.search(PAGE.read_text())[2]) == lasting(printed)
 
 
 def in_the_namespace(people: People, folder: Path) -> People:

@@ -1,7 +1,5 @@
 """Records for auditors, on a real API server."""
 
-from __future__ import annotations
-
 import csv
 import io
 from datetime import UTC, datetime

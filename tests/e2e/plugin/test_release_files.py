@@ -1,7 +1,5 @@
 """What becomes of the labels, Jobs and service accounts in the files of a release."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

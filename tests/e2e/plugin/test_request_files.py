@@ -1,7 +1,5 @@
 """Files of requests: ``propose -f`` stores what ``kubectl create -f`` stores."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from countersign.cli.plugin.exits import Exit
@@ -39,7 +37,7 @@ def test_a_file_means_the_same_as_to_kubectl(encoding: str, people: People, tmp_
 
 def test_an_unknown_field_is_rejected(people: People, tmp_path: Path) -> None:
     file = tmp_path / "request.yaml"
-    file.write_text(FILE.replace("notBefore", "notbefore"), "utf-8")
+    file.write_text(FILE.replace("notBefore", "notbefore"))
     refused = people.run("agent", "propose", "-f", str(file))
     assert refused.status == Exit.REFUSED
     assert refused.err == 'error: unknown field "spec.notbefore".\n'

@@ -1,7 +1,5 @@
 """``kubectl countersign search`` on a real API server: permitted users find past executions."""
 
-from __future__ import annotations
-
 import shlex
 import uuid
 from collections.abc import Iterator

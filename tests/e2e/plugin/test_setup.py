@@ -1,7 +1,5 @@
 """The permissions that ``kubectl countersign setup`` grants, according to the API server."""
 
-from __future__ import annotations
-
 import shlex
 
 import pytest

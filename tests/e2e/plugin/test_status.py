@@ -1,7 +1,5 @@
 """``kubectl countersign status`` on a real API server: nothing wrong, and one fault at a time."""
 
-from __future__ import annotations
-
 import shlex
 import socket
 import subprocess

@@ -1,7 +1,5 @@
 """Scripts get the same answer from `propose --wait`, `wait` and `kubectl wait`."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.cluster.policies import apply_policy, delete_policies

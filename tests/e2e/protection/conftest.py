@@ -1,7 +1,5 @@
 """A protected namespace, in which users change things by hand."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from copy import deepcopy

@@ -1,7 +1,5 @@
 """An auditor with the roles and the query of docs/guides/audit.md sees what has bypassed approval."""
 
-from __future__ import annotations
-
 import json
 import re
 import shutil
@@ -35,7 +33,7 @@ def test_the_query_lists_each_bypass_and_no_approved_change(team, tmp_path):
     team.add(pod("app"))
     protect(team, "refuse", writers="user:deployer")
     log = team.cluster.audit_log
-    start = len(log.read_text("utf-8").splitlines())
+    start = len(log.read_text().splitlines())
 
     assert team.executed("approved", action="kubectl scale deployment/web --replicas=2")["result"]
     team.kubectl("--as=mallory", ROOT, "scale", "deployment/web", "--replicas=3", check=False)

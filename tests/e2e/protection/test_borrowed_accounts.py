@@ -1,7 +1,5 @@
 """The edit role can act as the accounts of its namespace. That grants no exemption."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """``kubectl countersign protect``, ``changes``, and the Events about protection."""
 
-from __future__ import annotations
-
 import re
 import shlex
 

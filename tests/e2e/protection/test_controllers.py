@@ -1,7 +1,5 @@
 """What controllers that are not writers may do in a protected namespace."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.e2e.protection.conftest import REJECTED, Account, Define, protect, unprotected

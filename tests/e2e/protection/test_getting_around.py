@@ -1,7 +1,5 @@
 """Attacks on a protected namespace, by a user with the built-in role admin there."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.schema.resources import PROTECTION_LABEL, WRITERS_ANNOTATION

@@ -1,7 +1,5 @@
 """The messages that users get for manual changes in a protected namespace."""
 
-from __future__ import annotations
-
 import shlex
 
 import pytest

@@ -1,7 +1,5 @@
 """Countersign's own accounts, role bindings and tokens in a protected namespace."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.e2e.protection.conftest import REJECTED, Account, binding, service_account, unprotected

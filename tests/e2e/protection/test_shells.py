@@ -1,7 +1,5 @@
 """Shells for named users in a protected namespace, and the attempts to get one otherwise."""
 
-from __future__ import annotations
-
 import json
 
 import pytest
@@ -64,7 +62,7 @@ def test_a_holder_opens_a_shell_which_the_audit_log_marks(granted):
         assert done.returncode == 0, done.stderr
 
     def marks():
-        lines = granted.cluster.audit_log.read_text("utf-8").splitlines()[:-1]
+        lines = granted.cluster.audit_log.read_text().splitlines()[:-1]
         events = [json.loads(line) for line in lines if '"olga"' in line and "/app/exec" in line]
         granted.get("Pod", "app")  # The last line can be incomplete, so add another.
         return [event["annotations"] for event in events]

@@ -1,7 +1,5 @@
 """Writes that change nothing pass in a protected namespace."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

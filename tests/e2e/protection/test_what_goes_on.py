@@ -1,7 +1,5 @@
 """What must keep working in a protected namespace."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

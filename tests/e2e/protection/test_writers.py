@@ -1,7 +1,5 @@
 """Who writes in a protected namespace without an approval: writers and control planes."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.e2e.protection.conftest import REJECTED, Account, protect

@@ -1,7 +1,5 @@
 """The steps in these tests use all kinds of operations."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.cluster.team import temporary_team

@@ -1,7 +1,5 @@
 """An action ends in the same way in ``spec.action`` and in ``spec.steps``."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.cluster.plugin import People

@@ -1,7 +1,5 @@
 """Each step is planned as the earlier ones leave its target, and the plan is assessed as a whole."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

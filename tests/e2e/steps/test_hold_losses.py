@@ -1,7 +1,5 @@
 """A hold leaves out what cannot last, and announces each end that loses its change."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """No hold is invisible: to `holds`, to the plans of other requests, or after a release."""
 
-from __future__ import annotations
-
 import json
 import shlex
 

@@ -1,7 +1,5 @@
 """Writes to held objects that the random sequences of tests/twin do not make, or rarely do."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex
@@ -225,7 +223,7 @@ def test_removing_the_label_or_the_annotation_ends_a_hold_and_leaves_neither(tea
 
 @pytest.mark.skipif(not shutil.which("jq"), reason="the command needs jq")
 def test_the_command_in_the_upgrade_notes_repairs_an_object_that_is_no_longer_held(team: Team):
-    notes = (Path(__file__).parents[3] / "docs/guides/upgrading-older.md").read_text("utf-8")
+    notes = (Path(__file__).parents[3] / "docs/guides/upgrading-older.md").read_text()
     [command] = re.findall(r"kubectl get deployments,.*?=repair -f -", notes, re.DOTALL)
     argo_cd_applies(team, in_git())
     valid = team.settled()["metadata"]["annotations"][LAST_APPLIED]

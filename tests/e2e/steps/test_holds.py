@@ -1,7 +1,5 @@
 """Holds on the real API server. The tests apply as Flux does; tests/argocd has the real Argo CD."""
 
-from __future__ import annotations
-
 import json
 import os
 

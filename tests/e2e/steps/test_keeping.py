@@ -1,7 +1,5 @@
 """Only an approver of its risk can end an observed request as a success."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """Going back to a template whose ConfigMap has been deleted since is warned of."""
 
-from __future__ import annotations
-
 import json
 
 from tests.support.cluster.plugin import People

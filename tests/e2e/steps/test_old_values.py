@@ -1,7 +1,5 @@
 """The saved values of a ConfigMap are deleted at the time that the plan has stated."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.cluster.old_values import CONFIGURE, OLD, copies, undo

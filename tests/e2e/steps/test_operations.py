@@ -1,7 +1,5 @@
 """Steps on nodes, Jobs and claims, and steps that depend on each other."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 

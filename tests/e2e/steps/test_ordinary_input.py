@@ -1,7 +1,5 @@
 """Commands and files that work with kubectl, and have the same effect in a request."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """A repair that starts from an outage, from its plan to its undo."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.cluster.plugin import People

@@ -1,7 +1,5 @@
 """The outcome as a pipeline reads it, with a real API server, operator and web server."""
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess
@@ -30,7 +28,7 @@ def shop(team):
 
 def passes_pipelines(team, name):
     """Whether `--for healthy` exits with 0. The guide's example for kubectl agrees with `wait`."""
-    blocks = re.findall(r"```sh\n(.*?)```", GUIDE.read_text("utf-8"), re.DOTALL)
+    blocks = re.findall(r"```sh\n(.*?)```", GUIDE.read_text(), re.DOTALL)
     [example] = (block for block in blocks if "condition=Finished" in block)
     script = example.replace("approval/restart", f"approval/{name} -n {team.namespace}")
     with_kubectl = subprocess.run(["sh", "-ec", script], env=People(team).env, check=False)

@@ -1,7 +1,5 @@
 """URL checks against Django and a rate limiter, with the examples of docs/guides/policies.md."""
 
-from __future__ import annotations
-
 import re
 
 import pytest
@@ -80,9 +78,7 @@ def test_a_rate_limit_that_the_check_uses_up_rolls_back_no_good_release(shop):
 
 def test_the_example_of_the_guide_exempts_only_the_operator_from_the_rate_limit():
     application = limited_shop("1 per hour")
-    [example] = re.findall(
-        r"```python\n(.*?)```", (GUIDES / "policies.md").read_text("utf-8"), re.DOTALL
-    )
+    [example] = re.findall(r"```python\n(.*?)```", (GUIDES / "policies.md").read_text(), re.DOTALL)
     exec(example, {"limiter": application.extensions["limiter of the shop"], "request": request})
 
     def statuses(host):

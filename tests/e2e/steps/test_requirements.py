@@ -3,8 +3,6 @@
 tests/unit/policy/test_steps.py has more combinations of policies and steps.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.cluster.caller import request_object

@@ -1,7 +1,5 @@
 """A rollback restores ConfigMap data from a copy, keeps what is in use, and reports the workloads."""
 
-from __future__ import annotations
-
 import json
 from contextlib import contextmanager
 

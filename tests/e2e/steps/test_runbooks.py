@@ -1,7 +1,5 @@
 """Runbooks run as they are pasted into the plugin."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

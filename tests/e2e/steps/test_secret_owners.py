@@ -1,7 +1,5 @@
 """With the real garbage collector, a rollback and an undo leave the Secret of a deleted owner."""
 
-from __future__ import annotations
-
 import json
 
 from tests.support.cluster.grants import GROUP, applying, install_kind, setup

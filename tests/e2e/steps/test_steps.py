@@ -1,7 +1,5 @@
 """One approval for several steps, and for their rollback."""
 
-from __future__ import annotations
-
 import json
 from datetime import datetime
 

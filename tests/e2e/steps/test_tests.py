@@ -1,7 +1,5 @@
 """A repair that ends with `kubectl run --rm -i`. tests/node runs it with a real kubelet."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex
@@ -220,7 +218,7 @@ def test_restricted_pod_security_leads_to_the_example_of_the_manual_which_it_adm
         "label", "namespace", shop.namespace, "pod-security.kubernetes.io/enforce=restricted"
     )
     assert "use --overrides. docs/reference/actions.md#tests" in rejection(shop, action=PASSES)
-    manual = (Path(__file__).parents[3] / "docs/reference/actions.md").read_text("utf-8")
+    manual = (Path(__file__).parents[3] / "docs/reference/actions.md").read_text()
     [example] = re.findall(r"```sh\n(kubectl run smoke .*?)\n```", manual, re.DOTALL)
     [step] = split_steps(example.replace("curlimages/curl", "example/passes"))
     assert shop.executed("restricted", **step)["phase"] == "Succeeded"

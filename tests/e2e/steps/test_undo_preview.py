@@ -1,7 +1,5 @@
 """The preview of an undo agrees with what the operator then plans and decides."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 

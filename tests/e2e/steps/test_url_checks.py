@@ -1,7 +1,5 @@
 """URL checks with a real API server, operator and web server. Unit tests cover the rules."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """``countersign search`` and ``countersign migrate``, on a real database file."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """The two backends of each contract test: in memory, and the real API server."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager, nullcontext

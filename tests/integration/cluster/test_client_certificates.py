@@ -1,7 +1,5 @@
 """A credential plugin's client certificates expire, and the API server then rejects them."""
 
-from __future__ import annotations
-
 import json
 import sys
 from datetime import UTC, datetime, timedelta

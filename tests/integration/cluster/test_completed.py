@@ -1,7 +1,5 @@
 """The operator's watch reports both deleted and complete requests as deleted."""
 
-from __future__ import annotations
-
 import asyncio
 
 from countersign.api.approval_request import ApprovalRequest

@@ -1,7 +1,5 @@
 """One contract for server-side apply: field ownership and conflicts."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """One contract for logs and commands, and for what an account may do."""
 
-from __future__ import annotations
-
 from countersign.cluster.impersonation import KubernetesCluster
 from countersign.cluster.interface import (
     OUTPUT_LIMIT,

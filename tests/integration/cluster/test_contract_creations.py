@@ -1,7 +1,5 @@
 """One contract for creations: what the server adds, and what it rejects."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """One contract for deletions: what is deleted immediately, what is held, and the response."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """The pods that count as serving are those to which Kubernetes sends a Service's traffic."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.cluster.pods import Pod

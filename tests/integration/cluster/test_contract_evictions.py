@@ -1,7 +1,5 @@
 """One contract for evictions, and for the budgets that hold pods."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """One contract for merge patches and JSON patches."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

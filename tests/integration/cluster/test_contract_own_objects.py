@@ -1,7 +1,5 @@
 """One contract for the operator's own Lease and ConfigMaps, and for those that unit tests use."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Awaitable, Callable
 from dataclasses import dataclass, field
 from typing import Any

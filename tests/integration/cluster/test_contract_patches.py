@@ -1,7 +1,5 @@
 """One contract for what any patch does: preconditions, dry runs, versions, the status."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -1,7 +1,5 @@
 """One contract for reads from the real API server and from the fake one of unit tests."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

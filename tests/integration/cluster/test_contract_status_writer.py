@@ -1,7 +1,5 @@
 """The status writer behaves the same on the real API server and on the fake one."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import AsyncIterator
 from dataclasses import dataclass, field

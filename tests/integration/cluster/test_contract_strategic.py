@@ -1,7 +1,5 @@
 """One contract for strategic merges: which lists are merged by which key, and in which order."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -1,7 +1,5 @@
 """One contract for watches of one object."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator
 

@@ -1,7 +1,5 @@
 """The owners of a field are the managers with which the API server reports a conflict."""
 
-from __future__ import annotations
-
 import copy
 import random
 import re

@@ -1,7 +1,5 @@
 """Whatever kubeconfig works with kubectl works with the plugin and the operator."""
 
-from __future__ import annotations
-
 import os
 import signal
 import socket

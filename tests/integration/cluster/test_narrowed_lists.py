@@ -1,7 +1,5 @@
 """The API server leaves closed incidents and listed commands out of a list."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.api.approval_request_status import LISTED_COMMAND, WITHOUT_COMMANDS

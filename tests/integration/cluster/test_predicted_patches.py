@@ -1,7 +1,5 @@
 """What planning predicts for a strategic merge patch is what the API server makes of it."""
 
-from __future__ import annotations
-
 import json
 
 from countersign.operations.objects.accumulation import merge_key, strategic_patched

@@ -1,7 +1,5 @@
 """A stand-in for Go, for the tests of the build."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable
 from pathlib import Path
@@ -45,8 +43,8 @@ def fake_go_folder(tmp_path: Path) -> Path:
     for stage in KWOK_STAGES.folders:
         place = folder / "module" / "kustomize" / "stage" / stage
         place.mkdir(parents=True)
-        (place / "kustomization.yaml").write_text("kind: Kustomization\n", "utf-8")
-        (place / f"{stage.replace('/', '-')}.yaml").write_text("kind: Stage\n", "utf-8")
+        (place / "kustomization.yaml").write_text("kind: Kustomization\n")
+        (place / f"{stage.replace('/', '-')}.yaml").write_text("kind: Stage\n")
     for place, name in (
         ("crds", "application-crd"),
         ("base/config", "argocd-cm"),
@@ -55,9 +53,9 @@ def fake_go_folder(tmp_path: Path) -> Path:
         manifests = folder / "module" / "manifests" / place
         manifests.mkdir(parents=True)
         for file in (name, "kustomization"):
-            (manifests / f"{file}.yaml").write_text("kind: Something\n", "utf-8")
+            (manifests / f"{file}.yaml").write_text("kind: Something\n")
     program = folder / "go"
-    program.write_text(_FAKE_GO.format(python=sys.executable, folder=str(folder)), "utf-8")
+    program.write_text(_FAKE_GO.format(python=sys.executable, folder=str(folder)))
     program.chmod(0o755)
     return folder
 

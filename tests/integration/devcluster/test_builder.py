@@ -1,7 +1,5 @@
 """The build is atomic, and happens once."""
 
-from __future__ import annotations
-
 import fcntl
 import os
 import signal
@@ -43,7 +41,7 @@ def test_a_build_puts_every_program_and_kwok_stages_in_the_cache(
     assert folder == binaries_folder(tmp_path)
     assert Binaries(folder).has_controllers
     assert Binaries(folder).has_kwok
-    assert (folder / "etcd").read_text("utf-8") == "go.etcd.io/etcd/server/v3"
+    assert (folder / "etcd").read_text() == "go.etcd.io/etcd/server/v3"
     assert {file.name for file in Binaries(folder).stages} == {
         "node-fast.yaml",
         "node-heartbeat-with-lease.yaml",
@@ -64,7 +62,7 @@ def test_argocd_is_a_bundle_of_its_own_with_its_manifests(
         "manifests/argocd-cm.yaml",
         "manifests/argocd-role.yaml",
     ]
-    assert (fake_go_folder / "built").read_text("utf-8").split() == ["argocd"]
+    assert (fake_go_folder / "built").read_text().split() == ["argocd"]
 
 
 def test_what_is_in_the_cache_is_not_built_again(
@@ -72,7 +70,7 @@ def test_what_is_in_the_cache_is_not_built_again(
 ) -> None:
     for _ in range(2):
         build(quiet=True, root=tmp_path, find=find_fake_go)
-    assert (fake_go_folder / "built").read_text("utf-8").split() == ["control-plane"]
+    assert (fake_go_folder / "built").read_text().split() == ["control-plane"]
 
 
 def test_a_failed_build_shows_the_output_of_go_and_leaves_nothing(
@@ -93,10 +91,10 @@ def test_an_interrupted_build_leaves_no_file_and_no_process(
     env = {**os.environ, "FAKE_GO": "hang", "PYTHONPATH": os.pathsep.join(sys.path)}
     with subprocess.Popen(command, env=env, stderr=subprocess.DEVNULL) as building:
         hanging = fake_go_folder / "hanging"
-        wait_until(lambda: hanging.exists() and hanging.read_text("utf-8"), timeout=60, what="go")
+        wait_until(lambda: hanging.exists() and hanging.read_text(), timeout=60, what="go")
         assert leftovers(root)
         building.send_signal(end)
-    go = int(hanging.read_text("utf-8"))
+    go = int(hanging.read_text())
     wait_until(lambda: not alive(go), timeout=60, what="Go to be gone")
     wait_until(lambda: not leftovers(root), timeout=60, what="the temporary folder to be gone")
 
@@ -124,7 +122,7 @@ def test_a_second_process_waits_for_the_first_and_reports_so(
         return "Another process is building" in said
 
     second = threading.Thread(target=lambda: build(root=tmp_path, find=find_fake_go))
-    with (tmp_path / "build.lock").open("w", encoding="utf-8") as lock:
+    with (tmp_path / "build.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         second.start()
         wait_until(waits, timeout=60, what="the second to say that it waits")

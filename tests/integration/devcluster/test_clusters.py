@@ -1,7 +1,5 @@
 """The real control plane of `devcluster`."""
 
-from __future__ import annotations
-
 import json
 import os
 import secrets
@@ -121,7 +119,7 @@ def test_the_audit_log_distinguishes_user_requests_from_those_of_the_harness(
         "get", "--raw", "/api/v1/namespaces/kube-public/configmaps", user="bob", check=False
     )
     assert cluster.audit_log
-    lines = cluster.audit_log.read_text("utf-8").splitlines()  # The last may be half written.
+    lines = cluster.audit_log.read_text().splitlines()  # The last may be half written.
     (event,) = [json.loads(line) for line in lines if '"bob"' in line and "kube-public" in line]
     assert (event["level"], event["stage"], event["verb"]) == (
         "Metadata",
@@ -155,12 +153,12 @@ def test_operators_run_beside_each_other_under_their_service_account(
     package = tmp_path / "countersign"
     package.mkdir()
     (package / "__init__.py").touch()
-    (package / "__main__.py").write_text(_OPERATOR, "utf-8")
+    (package / "__main__.py").write_text(_OPERATOR)
     env = {"PYTHONPATH": str(tmp_path), "COLOUR": "blue"}
     first = cluster.start_operator(env=env)
     second = cluster.start_operator(name="second", env=env)
     assert first.probe_port != second.probe_port
-    assert first.log_path.read_text("utf-8").startswith("1 blue")
+    assert first.log_path.read_text().startswith("1 blue")
     assert second.terminate() == 5
     assert first.alive()
     first.kill()
@@ -173,7 +171,7 @@ def test_an_operator_that_dies_is_reported_in_its_own_words(
     package = tmp_path / "countersign"
     package.mkdir()
     (package / "__init__.py").touch()
-    (package / "__main__.py").write_text("raise SystemExit('no moon')", "utf-8")
+    (package / "__main__.py").write_text("raise SystemExit('no moon')")
     with pytest.raises(StartError, match=r"broken ended with status 1(?s:.*)no moon"):
         cluster.start_operator(name="broken", env={"PYTHONPATH": str(tmp_path)})
 
@@ -237,7 +235,7 @@ def test_what_is_installed_is_in_force_when_install_returns(
     cluster: Cluster, tmp_path: Path
 ) -> None:
     for name, text in _KUSTOMIZATION.items():
-        (tmp_path / name).write_text(text, "utf-8")
+        (tmp_path / name).write_text(text)
     cluster.install(tmp_path)
     second = _KUSTOMIZATION["moon.yaml"].replace("luna", "selene")
     with pytest.raises(CommandError, match="there is one moon"):
@@ -251,7 +249,7 @@ def test_what_is_installed_is_in_force_when_install_returns(
 def test_a_kustomization_that_is_wrong_is_rejected_with_kubectl_s_words(
     cluster: Cluster, tmp_path: Path
 ) -> None:
-    (tmp_path / "kustomization.yaml").write_text("resources: [moon.yaml]\n", "utf-8")
+    (tmp_path / "kustomization.yaml").write_text("resources: [moon.yaml]\n")
     with pytest.raises(CommandError, match=r"moon\.yaml"):
         cluster.install(tmp_path)
 
@@ -261,7 +259,7 @@ def test_the_current_cluster_is_used_by_impersonation_and_left_alone(
 ) -> None:
     minified = cluster.kubectl("config", "view", "--minify", "--raw").stdout  # Only the admin.
     kubeconfig = tmp_path / "config"
-    kubeconfig.write_text(minified, "utf-8")
+    kubeconfig.write_text(minified)
     monkeypatch.setenv("KUBECONFIG", str(kubeconfig))
     with start(Options(source=Source.CURRENT, install=False)) as borrowed:
         assert borrowed.server == cluster.server

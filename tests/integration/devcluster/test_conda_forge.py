@@ -1,7 +1,5 @@
 """Packages of conda-forge save a build on a machine with micromamba."""
 
-from __future__ import annotations
-
 import os
 import sys
 from functools import partial
@@ -36,7 +34,7 @@ def micromamba(tmp_path, monkeypatch):
     """A stand-in, and the only program on the PATH. tests/e2e/test_demo.py uses the real one."""
     program = tmp_path / "bin" / "micromamba"
     program.parent.mkdir()
-    program.write_text(_MICROMAMBA, "utf-8")
+    program.write_text(_MICROMAMBA)
     program.chmod(0o755)
     monkeypatch.setenv("PATH", str(program.parent))
     return program
@@ -52,7 +50,7 @@ def test_helm_is_downloaded_once_and_not_built(
     obtain, micromamba, fake_go_folder, tmp_path, capsys
 ):
     folder = obtain(HELM_BUNDLE)
-    assert (folder / "helm").read_text("utf-8") == "from conda-forge"
+    assert (folder / "helm").read_text() == "from conda-forge"
     assert "kubernetes-helm 4.2.0 from conda-forge" in capsys.readouterr().err
     micromamba.unlink()
     assert obtain(HELM_BUNDLE) == cached(HELM_BUNDLE, tmp_path) == folder
@@ -66,10 +64,10 @@ def test_a_program_that_its_package_lacks_is_built(obtain, tmp_path, monkeypatch
 
 def test_the_oldest_kubernetes_gets_etcd_and_kwok_of_the_default_one(obtain, fake_go_folder):
     binaries = Binaries(obtain(OLDEST))
-    assert binaries.path("kube-apiserver").read_text("utf-8") == "from conda-forge"
-    assert binaries.path("etcd").read_text("utf-8") == CONTROL_PLANE.programs["etcd"]
+    assert binaries.path("kube-apiserver").read_text() == "from conda-forge"
+    assert binaries.path("etcd").read_text() == CONTROL_PLANE.programs["etcd"]
     assert binaries.has_kwok
-    assert (fake_go_folder / "built").read_text("utf-8").split() == ["control-plane"]
+    assert (fake_go_folder / "built").read_text().split() == ["control-plane"]
 
 
 @pytest.mark.parametrize("is_installed", [True, False])

@@ -1,7 +1,5 @@
 """Official releases are taken if they can be had and are the right ones. Otherwise Go builds."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 import platform
@@ -84,7 +82,7 @@ def releases(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Releas
     for name in ("go.mod", "go.sum"):
         (pins / name).touch()
     address = f"http://127.0.0.1:{server.server_port}"
-    (pins / "checksums").write_text(releases.checksums(address), "utf-8")
+    (pins / "checksums").write_text(releases.checksums(address))
     monkeypatch.setattr("devcluster.programs.pins.BUILD_FOLDER", pins.parent)
     monkeypatch.setenv("COUNTERSIGN_DOWNLOAD", "1")
     monkeypatch.setenv("NO_PROXY", "*")
@@ -101,7 +99,7 @@ def test_releases_are_downloaded_and_nothing_is_built(
     assert Binaries(folder).has_controllers
     assert Binaries(folder).has_kwok
     assert {each.name for each in folder.iterdir()} == {*CONTROL_PLANE.programs, "stages"}
-    assert (folder / "kube-apiserver").read_text("utf-8") == "server/bin/kube-apiserver"
+    assert (folder / "kube-apiserver").read_text() == "server/bin/kube-apiserver"
     assert (folder / "kwok").stat().st_mode & 0o111
     assert not (fake_go_folder / "built").exists()
     assert releases.asked == list(releases.files)
@@ -116,7 +114,7 @@ def test_a_release_with_another_checksum_is_not_used(
     releases.files[f"/{ETCD.format(MACHINE)}"] = archive("etcd-v3/etcd")
     folder = build(root=tmp_path, find=find_fake_go)
     assert "does not have the checksum of the release" in capsys.readouterr().err
-    assert (folder / "kube-apiserver").read_text("utf-8") == "k8s.io/kubernetes/cmd/kube-apiserver"
+    assert (folder / "kube-apiserver").read_text() == "k8s.io/kubernetes/cmd/kube-apiserver"
     assert {each.name for each in folder.iterdir()} == {*CONTROL_PLANE.programs, "stages"}
 
 
@@ -141,7 +139,7 @@ def test_programs_are_built_if_the_server_cannot_be_reached(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
     nowhere = f"http://127.0.0.1:{free_port()}"
-    (CONTROL_PLANE.folder / "checksums").write_text(releases.checksums(nowhere), "utf-8")
+    (CONTROL_PLANE.folder / "checksums").write_text(releases.checksums(nowhere))
     build(root=tmp_path, find=find_fake_go)
     assert "It could not be downloaded: " in capsys.readouterr().err
     assert (fake_go_folder / "built").exists()

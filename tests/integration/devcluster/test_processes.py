@@ -1,7 +1,5 @@
 """Child processes end with their parent, and report why they died."""
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess
@@ -75,7 +73,7 @@ def test_children_and_state_do_not_outlive_a_parent_however_it_dies(
         parent.send_signal(end)
     # The guard removes the state last, so that nothing writes there any more.
     wait_until(lambda: not state.exists(), timeout=60, what="the state to be gone")
-    assert not _running(int(pid_file.read_text("utf-8")))
+    assert not _running(int(pid_file.read_text()))
 
 
 def test_a_command_given_to_the_guard_runs_at_the_end(state: Path, tmp_path: Path) -> None:
@@ -156,7 +154,7 @@ def test_a_wait_that_times_out_fails_with_a_message() -> None:
 def _running(pid: int) -> bool:
     stat = Path(f"/proc/{pid}/stat")
     try:
-        return stat.read_text("utf-8").rpartition(")")[2].split()[0] != "Z"
+        return stat.read_text().rpartition(")")[2].split()[0] != "Z"
     except FileNotFoundError:
         return False
 

@@ -1,7 +1,5 @@
 """A real PostgreSQL for the tests of a run, and stores of every kind."""
 
-from __future__ import annotations
-
 import os
 import shutil
 from collections.abc import AsyncIterator, Callable, Iterator

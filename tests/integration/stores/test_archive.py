@@ -1,7 +1,5 @@
 """What every archive of requests does: a database of either kind, or a file."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
 from pathlib import Path
 

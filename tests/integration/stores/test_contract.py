@@ -1,7 +1,5 @@
 """What every store promises, the one in memory as well."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.stores.search import Query

@@ -1,7 +1,5 @@
 """What every store promises of anomalies."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from countersign.stores.records import Frequency

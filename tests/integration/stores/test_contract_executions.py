@@ -1,7 +1,5 @@
 """What every store promises of executions."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 

@@ -1,7 +1,5 @@
 """What every store promises of timelines."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.stores.configmap.store import ConfigMapStore

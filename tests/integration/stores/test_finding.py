@@ -1,7 +1,5 @@
 """Full text search in databases."""
 
-from __future__ import annotations
-
 from sqlalchemy import select
 
 from countersign.stores.search import Query

@@ -1,7 +1,5 @@
 """Each store opens what the first release has written, and answers as that did."""
 
-from __future__ import annotations
-
 import asyncio
 import sqlite3
 from collections.abc import Callable
@@ -43,7 +41,7 @@ EXECUTED = {
 
 
 def sql(name: str) -> str:
-    return "".join((FOLDER / FIRST / f"{each}.sql").read_text("utf-8") for each in (name, "rows"))
+    return "".join((FOLDER / FIRST / f"{each}.sql").read_text() for each in (name, "rows"))
 
 
 @pytest.fixture

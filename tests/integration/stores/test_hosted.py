@@ -1,7 +1,5 @@
 """PostgreSQL as providers offer it: with TLS and passwords, and behind PgBouncer."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import socket

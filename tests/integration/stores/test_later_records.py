@@ -1,7 +1,5 @@
 """Records of a later version, which an operator finds in its store after a downgrade."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Callable
 from typing import Literal
 

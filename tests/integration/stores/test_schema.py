@@ -1,7 +1,5 @@
 """The schema of the databases."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

@@ -1,7 +1,5 @@
 """The ConfigMaps of the knowledge base stay within their limits over many executions."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Iterable
 from typing import Any
 

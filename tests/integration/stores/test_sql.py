@@ -1,7 +1,5 @@
 """What is special about databases: their errors, and who may do what."""
 
-from __future__ import annotations
-
 import sqlite3
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """One operation as a row of a table, with what the tests of its lifecycle need."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from dataclasses import dataclass

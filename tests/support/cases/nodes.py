@@ -1,7 +1,5 @@
 """Cases: cordon, uncordon, taint and drain a node of the test's own."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Cases: label, annotate, patch, apply and delete objects of any kind."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -3,8 +3,6 @@
 No detector of passwords finds the tokens, and their names are ordinary.
 """
 
-from __future__ import annotations
-
 import copy
 import json
 import random

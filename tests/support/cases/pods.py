@@ -1,7 +1,5 @@
 """Cases: delete and evict pods, run a Job."""
 
-from __future__ import annotations
-
 from tests.support.cases.case import Case
 from tests.support.objects.workloads import cron_job, pod
 

@@ -1,7 +1,5 @@
 """Cases: restart, scale, roll back, pause and resume workloads; set the bounds of an autoscaler."""
 
-from __future__ import annotations
-
 from tests.support.cases.case import Case
 from tests.support.cluster.team import JsonObject, Look, Team
 from tests.support.objects.workloads import autoscaler, workload

@@ -1,7 +1,5 @@
 """Cases: set image, environment and resources."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from tests.support.cases.case import Case

@@ -1,7 +1,5 @@
 """A request under admission control: what users do to it, and the responses that they get."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

@@ -1,7 +1,5 @@
 """An agent: the MCP SDK's own client, which checks answers against the schemas of the tools."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from mcp import Client

@@ -1,7 +1,5 @@
 """The API server's audit log, as a list of who asked for what."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterator, Sequence

@@ -4,8 +4,6 @@ Starting kubectl takes fifty times as long as the API server takes to respond, a
 thousands of calls. The requests are those that kubectl sends. Tests about kubectl run it.
 """
 
-from __future__ import annotations
-
 import atexit
 import functools
 import json

@@ -1,7 +1,5 @@
 """An operator and a relay as processes, with one Slack app and one Telegram bot for two teams."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess
@@ -68,7 +66,7 @@ class Chat:
 
     def link(self, user: str, service: str) -> str:
         """Run the plugin. Returns the code."""
-        command = [sys.executable, "-m", "countersign.cli.plugin.app", "link", service]
+        command = [sys.executable, "-m", "countersign.cli.plugin", "link", service]
         env = self.team.cluster.env
         return subprocess.check_output([*command, "--context", user], env=env, text=True).strip()
 

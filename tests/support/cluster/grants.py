@@ -1,7 +1,5 @@
 """Grants with ``kubectl countersign setup``, and kinds and objects to grant."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

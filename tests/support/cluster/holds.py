@@ -1,7 +1,5 @@
 """Requests with a hold, and the marks on their targets."""
 
-from __future__ import annotations
-
 import json
 import uuid
 from typing import Any

@@ -1,7 +1,5 @@
 """What depends on the version of Kubernetes that the tests run on."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 from typing import Any

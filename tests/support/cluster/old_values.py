@@ -1,7 +1,5 @@
 """A change to a ConfigMap, the copies that keep its old values, and its undo."""
 
-from __future__ import annotations
-
 from tests.support.cluster.plugin import People
 
 OLD = "old-value-of-the-pool"

@@ -1,7 +1,5 @@
 """A team whose engineer on call, olga, can approve her own requests."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Stopping, killing and replacing the operator of the shared cluster."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """Runs the command of the guide on pipelines, as it is printed there."""
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess
@@ -19,7 +17,7 @@ GUIDE = Path(__file__).parents[3] / "docs/guides/pipelines.md"
 
 def guide_command(expires: str = "1h") -> list[str]:
     """Return the words of the guide's command, which releases the files in `release/`."""
-    blocks = re.findall(r"```sh\n(.*?)```", GUIDE.read_text("utf-8"), re.DOTALL)
+    blocks = re.findall(r"```sh\n(.*?)```", GUIDE.read_text(), re.DOTALL)
     [command] = (block for block in blocks if "--if-changed" in block)
     return command.replace("--expires 1h", f"--expires {expires}").split()
 

@@ -1,7 +1,5 @@
 """Users who run ``kubectl countersign``, as the executable or, faster, in this process."""
 
-from __future__ import annotations
-
 import io
 import json
 import os

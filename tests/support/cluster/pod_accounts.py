@@ -1,7 +1,5 @@
 """Third-party programs that run as pods: their service accounts and pod-bound tokens."""
 
-from __future__ import annotations
-
 from devcluster import Cluster
 from tests.support.cluster.caller import Answer, Caller, JsonObject, place
 from tests.support.cluster.team import Team

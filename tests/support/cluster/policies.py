@@ -1,7 +1,5 @@
 """ApprovalPolicies that match only one namespace, because policies are cluster-scoped."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The team that the manual recommends for production, and its users, who have no other permissions."""
 
-from __future__ import annotations
-
 import re
 from copy import deepcopy
 from pathlib import Path
@@ -26,7 +24,7 @@ USERS = {
 
 def yaml_blocks(*pages: Path) -> list[str]:
     """The YAML examples of some pages, with a real name for the placeholder of the registry."""
-    text = "".join(page.read_text("utf-8") for page in pages).replace("REGISTRY", "example")
+    text = "".join(page.read_text() for page in pages).replace("REGISTRY", "example")
     return re.findall(r"```yaml\n(.*?)```", text, re.DOTALL)
 
 
@@ -60,11 +58,11 @@ def write_kubeconfig(cluster: Cluster, file: Path, user: str, token: str = "") -
     impersonating = entry["user"] | {"as": user, "as-groups": USERS.get(user)}
     entry["user"] = {"token": token} if token else impersonating
     config["contexts"][0]["context"]["namespace"] = "shop"
-    file.write_text(yaml.safe_dump(config), "utf-8")
+    file.write_text(yaml.safe_dump(config))
     return file
 
 
 BLOCKS = yaml_blocks(PRODUCTION, GUIDES / "teams.md")
-[_COMMAND] = re.findall(r"(?m)^helm (upgrade .*)$", INSTALL.read_text("utf-8").replace("\\\n", ""))
+[_COMMAND] = re.findall(r"(?m)^helm (upgrade .*)$", INSTALL.read_text().replace("\\\n", ""))
 UPGRADE = _COMMAND.replace(" --values values.yaml", "").split()
 """The arguments of the guide's `helm upgrade`, without its file of values."""

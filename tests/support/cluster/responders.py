@@ -1,7 +1,5 @@
 """Approved playbooks, the account that proposes them, and the incidents that they answer."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 
@@ -38,7 +36,7 @@ def opened(team: Team, name: str) -> JsonObject:
 
 def create_responder(team: Team) -> None:
     """Create the account that proposes playbooks."""
-    team.create(*yaml.safe_load_all(SAMPLE.read_text("utf-8")))
+    team.create(*yaml.safe_load_all(SAMPLE.read_text()))
     account = team.by("admin").acting_as(f"system:serviceaccount:{team.namespace}:{RESPONDER}")
     eventually(
         lambda: account.may("create", "approvalrequests.countersign.dev", namespace=team.namespace),

@@ -1,7 +1,5 @@
 """The facts of a result that its short message leaves out."""
 
-from __future__ import annotations
-
 from countersign.api.approval_request import ApprovalRequest
 from countersign.view.result.message import result_text
 from tests.support.cluster.team import JsonObject, Team

@@ -1,7 +1,5 @@
 """The roles of the test users: by default, only those that a team gets in its own namespace."""
 
-from __future__ import annotations
-
 import yaml
 
 from countersign.schema.resources import INDEX_READER
@@ -43,7 +41,7 @@ def bind_team_roles(cluster: Cluster, namespace: str) -> None:
 
 def set_cluster_wide_roles(cluster: Cluster, *, granted: bool) -> None:
     """Create or delete the bindings of `devcluster/users.yaml`, and wait until that applies."""
-    objects: list[JsonObject] = list(yaml.safe_load_all(USERS_MANIFEST.read_text("utf-8")))
+    objects: list[JsonObject] = list(yaml.safe_load_all(USERS_MANIFEST.read_text()))
     admin, carol = Caller(cluster), Caller(cluster, "carol")
     for body in (each for each in objects if each and "roleRef" in each):
         namespace = body["metadata"].get("namespace", "")

@@ -1,7 +1,5 @@
 """Service accounts that call the server in the cluster: agents and Alertmanager."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from pathlib import Path
@@ -36,7 +34,7 @@ def create_account(team: Team, name: str, role: str) -> str:
 
 def name_account(team: Team, name: str) -> None:
     """Let the server act as one account, with the commands in docs/guides/agents.md."""
-    found = _DOCUMENTED.search(Path("docs/guides/agents.md").read_text("utf-8"))
+    found = _DOCUMENTED.search(Path("docs/guides/agents.md").read_text())
     assert found is not None
     text = found[1].replace("\\\n", "").replace("shop", team.namespace)
     for command in text.replace("=assistant", f"={name}").splitlines():

@@ -1,7 +1,5 @@
 """`countersign server` as a process of its own, under its own service account."""
 
-from __future__ import annotations
-
 import os
 import sys
 

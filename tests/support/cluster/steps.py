@@ -1,7 +1,5 @@
 """Requests with several steps."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from tests.support.cluster.team import JsonObject, Team

@@ -1,7 +1,5 @@
 """A team's namespace to test in, and what its users do there: the requests that kubectl sends."""
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess
@@ -32,10 +30,9 @@ STAMP = "countersign.dev/executed"
 _SAMPLE = Path("manifests/samples/executor.yaml")
 _ALL = "all-operations"
 _ALL_RULES = [
-    rule
+    *manifest(role)["rules"]
     for role in all_roles().values()
     if not (role.cluster_wide or role.is_for_kinds)
-    for rule in manifest(role)["rules"]
 ]
 """The built-in roles, which `test_ready_roles.py` tests one by one."""
 _APPROVERS = ("carol", "erin")
@@ -60,7 +57,7 @@ class Team:
         team.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": team.namespace}})
         bind_team_roles(cluster, team.namespace)
         if account == "sample":
-            team.create(*yaml.safe_load_all(_SAMPLE.read_text("utf-8")))
+            team.create(*yaml.safe_load_all(_SAMPLE.read_text()))
         elif account is not None:
             about = {"name": EXECUTOR}
             team.create({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": about})

@@ -1,7 +1,5 @@
 """Reads the preview of an undo as one of the users."""
 
-from __future__ import annotations
-
 import asyncio
 
 from countersign.client.api import connect

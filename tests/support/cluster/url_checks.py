@@ -1,7 +1,5 @@
 """A fix whose URLs are checked, and the warnings that its plans get."""
 
-from __future__ import annotations
-
 import itertools
 
 from tests.support.cluster.steps import env_of, steps

@@ -1,7 +1,5 @@
 """Users of the test cluster: what they may do, and what they try on requests."""
 
-from __future__ import annotations
-
 import uuid
 from dataclasses import dataclass
 from typing import Any

@@ -1,7 +1,5 @@
 """An API server that only stores: real HTTP, for commands that are run as users run them."""
 
-from __future__ import annotations
-
 import json
 import threading
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Runs the pods of tests and the commands in containers, for the fake API server."""
 
-from __future__ import annotations
-
 import asyncio
 from math import inf
 

@@ -1,7 +1,5 @@
 """A store in ConfigMaps on a fake API server."""
 
-from __future__ import annotations
-
 from countersign.cluster.interface import ObjectPath
 from countersign.stores.configmap.shards import ConfigMaps
 from countersign.stores.configmap.store import ConfigMapStore

@@ -1,7 +1,5 @@
 """Connections whose server has prepared answers."""
 
-from __future__ import annotations
-
 import asyncio
 import inspect
 from collections.abc import AsyncIterator
@@ -18,7 +16,6 @@ class Server:
     """Answers in turn, and remembers what it was asked; an answer may be an error."""
 
     server = "https://api.example"
-    runs_login = False
 
     def __init__(self, *answers: Any) -> None:
         self.answers = list(answers)
@@ -39,6 +36,11 @@ class Server:
     async def text(self, call: Call) -> Any:
         """The next answer, which is a text."""
         return await self.request(call)
+
+    async def start_login(self) -> None:
+        """It has no login program."""
+
+    wait_for_login = start_login
 
     def acting_as(self, **user: Any) -> Server:
         """The same server for another user."""

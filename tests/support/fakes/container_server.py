@@ -1,7 +1,5 @@
 """A kubelet's exec as the API server serves it: WebSockets of v4.channel.k8s.io on 127.0.0.1."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager

@@ -1,7 +1,5 @@
 """A connection that shows how many requests a client reads."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 from typing import Any
 

@@ -1,7 +1,5 @@
 """A connection that counts sequential round trips, without a clock."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -19,7 +17,6 @@ class DistantApi(StoringApi):
     """Answers all open requests together, once the client can do nothing else but wait."""
 
     server = "https://api.example"
-    runs_login = False
 
     def __init__(self) -> None:
         super().__init__()
@@ -28,6 +25,11 @@ class DistantApi(StoringApi):
         self.risks = {"low", "medium"}
         """The risk levels that the user may approve."""
         self._trip: asyncio.Task[None] | None = None
+
+    async def start_login(self) -> None:
+        """It has no login program."""
+
+    wait_for_login = start_login
 
     async def request(self, call: Call) -> JsonObject:
         await self._travel(call)

@@ -3,8 +3,6 @@
 It runs on virtual time. For several workloads, create several of these with the same harness.
 """
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import json

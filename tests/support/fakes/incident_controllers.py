@@ -3,8 +3,6 @@
 Each one creates and deletes pods in `act`, and returns the workload's status from `status`.
 """
 
-from __future__ import annotations
-
 import itertools
 import math
 from collections import Counter, defaultdict

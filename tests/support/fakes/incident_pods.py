@@ -3,8 +3,6 @@
 Times are whole seconds of the virtual clock.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container as Seconds
 from dataclasses import dataclass, field
 from datetime import timedelta
@@ -230,7 +228,7 @@ class Pod:
         self.created -= seconds
         self.scheduled -= seconds
         self.changed -= seconds
-        for run in (run for each in self.all_containers for run in each.runs):
+        for run in (*each.runs for each in self.all_containers):
             run.started -= seconds
             run.listens -= seconds
             run.ends -= seconds

@@ -1,7 +1,5 @@
 """The status of an incident's pod, as the scheduler, the kubelet and the node controller write it."""
 
-from __future__ import annotations
-
 from tests.support.fakes.incident_pods import stamp
 
 _EVICTED = "Pod ephemeral local storage usage exceeds the total limit of containers 1Mi. "

@@ -1,7 +1,5 @@
 """What an API server answers about the admission policies of a complete installation."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.manifests.bundle import packaged

@@ -1,7 +1,5 @@
 """A store in memory, held to the same contract as the real ones."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """Answers the queries of metric checks on virtual time. `tests/chart` has the real Prometheus."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from datetime import datetime

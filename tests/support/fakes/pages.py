@@ -3,15 +3,14 @@
 `tests/unit/network/test_url_rounds.py` has real servers.
 """
 
-from __future__ import annotations
-
 import asyncio
 
 from countersign.network.http import HttpResponse, TimedOutError
 from countersign.network.url_rounds import UrlRounds
 
 CART = {"name": "cart", "url": "http://web.shop.svc/cart"}
-HANGS, SLOW = object(), object()
+HANGS = sentinel("HANGS")
+SLOW = sentinel("SLOW")
 """`SLOW` is the status 200 after 0.3 seconds."""
 
 

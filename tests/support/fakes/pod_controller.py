@@ -1,7 +1,5 @@
 """A workload's controller and its kubelets, for the fake API server on virtual time."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 from collections.abc import Callable

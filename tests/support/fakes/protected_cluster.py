@@ -1,7 +1,5 @@
 """What ``protect`` reads of a cluster, as prepared answers."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 
@@ -18,7 +16,7 @@ ADMISSION = "/apis/admissionregistration.k8s.io/v1"
 EDIT = {"apiGroups": ["apps"], "resources": ["deployments"], "verbs": ["get", "patch"]}
 ALL = {"apiGroups": ["*"], "resources": ["*"], "verbs": ["*"]}
 _POLICY = Path(__file__).parents[3] / "manifests/cluster/admission/validating/protection.yaml"
-_INSTALLED = list(yaml.safe_load_all(_POLICY.read_text("utf-8")))
+_INSTALLED = list(yaml.safe_load_all(_POLICY.read_text()))
 
 
 def rule(verb: str, resource: str, group: str = "", *names: str) -> JsonObject:

@@ -1,7 +1,5 @@
 """What the reconciler uses besides the API server: store, metrics, notifier and policies."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Any
 

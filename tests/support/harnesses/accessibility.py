@@ -1,7 +1,5 @@
 """Checks that a page in the browser is accessible, and takes its screenshot."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Runs our scripts for Argo CD in a real Lua without its string library."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 
@@ -24,7 +22,7 @@ def run(script: str, request: dict[str, Any]) -> dict[str, Any]:
     lua = LuaRuntime()
     lua.execute(LEAST)
     lua.globals()["obj"] = lua.table_from(request, recursive=True)
-    answer = _plain(lua.execute((FOLDER / script).read_text("utf-8")))
+    answer = _plain(lua.execute((FOLDER / script).read_text()))
     assert isinstance(answer, dict)
     return answer
 

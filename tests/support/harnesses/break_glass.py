@@ -1,7 +1,5 @@
 """A policy that lets the engineer on call approve her own request, and her attempt to do so."""
 
-from __future__ import annotations
-
 from countersign.i18n.language import Language, Locale
 from tests.support.fakes.pages import CART
 from tests.support.objects.builders import policy, signature, signed

@@ -1,7 +1,5 @@
 """Presses the buttons of the web UI as a user who is logged in, without a cluster."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

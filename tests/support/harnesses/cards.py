@@ -1,7 +1,5 @@
 """A Telegram bot that renders cards, and the text that it makes of them."""
 
-from __future__ import annotations
-
 from countersign.i18n.language import Language
 from countersign.notifications.bots.telegram import TelegramBot, text_and_entities
 from countersign.notifications.config import NotificationConfig

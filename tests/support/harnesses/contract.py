@@ -4,8 +4,6 @@ A contract test uses the port, and does by other means what others do beside it:
 that is a call of the fake, on the real one a request of the admin under another field manager.
 """
 
-from __future__ import annotations
-
 import copy
 import uuid
 from collections.abc import Awaitable

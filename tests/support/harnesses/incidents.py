@@ -1,7 +1,5 @@
 """Runs an incident of `make bench-incidents` on virtual time."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import suppress
 from copy import copy

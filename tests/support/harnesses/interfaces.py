@@ -1,7 +1,5 @@
 """Reads the health and the state of the change out of what each interface shows of a request."""
 
-from __future__ import annotations
-
 import json
 import re
 from html import unescape

@@ -1,7 +1,5 @@
 """Proposes commands in a container under a policy that lists the approved ones."""
 
-from __future__ import annotations
-
 from tests.support.harnesses.operation import pod
 from tests.support.harnesses.reconciler import ReconcilerHarness
 from tests.support.objects.builders import policy, under

@@ -1,7 +1,5 @@
 """Connects an agent to the MCP tools, on an API server with prepared answers."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any

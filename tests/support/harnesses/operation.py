@@ -1,7 +1,5 @@
 """One operation on a fake API server, taken through plan and execution; and the objects for it."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from typing import Any

@@ -1,7 +1,5 @@
 """Runs several requests at the same time, on virtual time."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import re

@@ -1,7 +1,5 @@
 """Renders pages of the web UI without a cluster."""
 
-from __future__ import annotations
-
 import html
 import re
 from http import HTTPStatus

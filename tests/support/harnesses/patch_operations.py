@@ -1,7 +1,5 @@
 """What a patch operation changes in a workload, without an API server."""
 
-from __future__ import annotations
-
 import copy
 import json
 from typing import Any

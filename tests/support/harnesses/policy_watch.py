@@ -1,7 +1,5 @@
 """The watch of policies, on an API server with prepared lists."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager

@@ -1,7 +1,5 @@
 """Runs pytest in a process of its own, to test our plugins for it."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Asks each program that waits for a request whether it is open, or has ended well or badly."""
 
-from __future__ import annotations
-
 from countersign.client.goal import Goal
 from countersign.client.waiting import has_reached
 from tests.support.fakes.api_server.clients import body_of

@@ -1,7 +1,5 @@
 """The reconciler on fake API servers, with a fake of everything else around it."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager

@@ -1,7 +1,5 @@
 """An application on the fake API server, and the requests that runs of its pipeline make."""
 
-from __future__ import annotations
-
 import asyncio
 from copy import copy
 from dataclasses import dataclass

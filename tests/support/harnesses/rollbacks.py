@@ -1,7 +1,5 @@
 """Runs a request with a rollback on a workload whose new image can crash."""
 
-from __future__ import annotations
-
 from tests.support.fakes.pod_controller import PodController
 from tests.support.harnesses.reconciler import ReconcilerHarness
 from tests.support.objects.builders import after

@@ -1,7 +1,5 @@
 """What every store is asked, to compare its answers with those of the store in memory."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from countersign.stores.records import ExecutionFilter

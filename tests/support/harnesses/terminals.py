@@ -1,7 +1,5 @@
 """Terminals, and what must not reach them."""
 
-from __future__ import annotations
-
 import io
 import unicodedata
 from collections.abc import Iterable

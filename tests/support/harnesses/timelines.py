@@ -3,8 +3,6 @@
 The request is approved at second 0. Earlier times are negative.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 from collections.abc import Callable, Mapping

@@ -1,7 +1,5 @@
 """A release whose page depends on its image, and what its URL check leads to."""
 
-from __future__ import annotations
-
 from tests.support.harnesses.timelines import NEW_IMAGE, Timeline, Workload
 
 RELEASE = Timeline("a release with ready pods", (), Workload(2))

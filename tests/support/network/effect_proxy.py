@@ -4,8 +4,6 @@ Each namespace has one request, so the namespace identifies the request of an ef
 answers commands in containers in place of a kubelet, and counts how often each has run.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import re

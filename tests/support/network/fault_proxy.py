@@ -4,8 +4,6 @@ An HTTP proxy of one server: the operator's kubeconfig names ``http://127.0.0.1:
 speaks TLS to the API server and passes every header on. ``Fault``s define what goes wrong.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import socket

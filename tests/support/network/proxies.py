@@ -1,7 +1,5 @@
 """Proxies in front of an API server, as companies have them. They listen on loopback only."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 from collections.abc import Awaitable, Callable, Iterator

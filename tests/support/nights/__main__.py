@@ -5,8 +5,6 @@ With `kubectl` before the seed, it compares the default settings with plain kube
 prints the nights that they make worse.
 """
 
-from __future__ import annotations
-
 import sys
 
 from tests.support.nights.totals import against_kubectl, against_rules

@@ -5,8 +5,6 @@ times, and stops at a failed rollout as a script does, but never takes anything 
 counterpart of `--roll-back`, so every cancellation is a plain one.
 """
 
-from __future__ import annotations
-
 from statistics import mean
 from typing import Literal, NamedTuple
 

@@ -4,8 +4,6 @@ Each has a line in `docs/reference/limits.md`, and excuses only what that line s
 which it has happened, the cause that it names, and what came after it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import NamedTuple

@@ -4,8 +4,6 @@ A seed chooses each input independently, so that any two of them can meet. Times
 the first request was proposed.
 """
 
-from __future__ import annotations
-
 from random import Random
 from typing import Literal, NamedTuple, get_args, get_type_hints
 

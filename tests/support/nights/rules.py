@@ -4,8 +4,6 @@ The rules compare the world's record with what users read in the final status of
 forbid harm, and others ask for something good, so that a judge which does nothing fails too.
 """
 
-from __future__ import annotations
-
 from math import inf
 from random import Random
 from statistics import mean

@@ -1,7 +1,5 @@
 """Runs the requests of a night through the real reconciler, on virtual time."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 Those processes import the function that they run, which they cannot do from ``__main__.py``.
 """
 
-from __future__ import annotations
-
 import logging
 from collections import Counter
 from concurrent.futures import ProcessPoolExecutor

@@ -3,8 +3,6 @@
 It is the oracle, so it uses none of the operator's code. A release is the tag of an image.
 """
 
-from __future__ import annotations
-
 import asyncio
 from bisect import bisect_right
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Requests that have scaled ``web`` from 3 to 5 replicas, and what has become of that change."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest

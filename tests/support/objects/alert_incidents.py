@@ -1,7 +1,5 @@
 """An incident with one alert, for the pages that show incidents."""
 
-from __future__ import annotations
-
 from typing import Any
 
 

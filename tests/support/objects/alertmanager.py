@@ -1,7 +1,5 @@
 """A message that Alertmanager 0.31.1 has sent."""
 
-from __future__ import annotations
-
 from typing import Any
 
 LABELS = {

@@ -1,7 +1,5 @@
 """Requests that have ended, and what an archive has of them."""
 
-from __future__ import annotations
-
 import json
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -31,5 +29,5 @@ def ended(name: str, *, days: int = 0, **metadata: Any) -> JsonObject:
 
 
 async def found(archive: Archive, namespace: str | None = None) -> list[JsonObject]:
-    items = [each async for page in archive.pages(namespace, *EVER) for each in page]
+    items = [*page async for page in archive.pages(namespace, *EVER)]
     return sorted(items, key=lambda each: str(each["metadata"]["name"]))

@@ -1,7 +1,5 @@
 """A configuration that sends all notifications to one Telegram bot."""
 
-from __future__ import annotations
-
 from countersign.notifications.config import NotificationConfig
 
 BOT = {"service": "telegram", "chat": -1, "token": {"env": "T"}}

@@ -1,7 +1,5 @@
 """Requests, plans, workloads, incidents and policies, each as small as it can be and still be real."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 from typing import Any
 

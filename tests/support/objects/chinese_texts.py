@@ -1,7 +1,5 @@
 """Chinese sentences that the parser understands, and those that it refuses."""
 
-from __future__ import annotations
-
 from tests.support.objects.english_texts import IN_SHOP, RESTART
 
 SCALE, UNDO = "kubectl scale deployment/web --replicas=", "kubectl rollout undo deployment/web"

@@ -1,7 +1,5 @@
 """Gives the cluster a name, as a process does at its start."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 

@@ -1,7 +1,5 @@
 """English sentences that the parser understands, and texts that it refuses."""
 
-from __future__ import annotations
-
 RESTART, IN_SHOP = "kubectl rollout restart deployment/web", " --namespace=shop"
 
 SENTENCES = {

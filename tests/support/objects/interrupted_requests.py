@@ -1,7 +1,5 @@
 """Requests that are executed and then interrupted, each with the objects that it needs."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from countersign.cluster.interface import JsonObject

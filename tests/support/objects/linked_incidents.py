@@ -1,7 +1,5 @@
 """Incidents that requests in other namespaces can link to."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.incidents.links import LINK_POLICY

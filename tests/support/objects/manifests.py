@@ -1,7 +1,5 @@
 """What is in `manifests/`."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 
@@ -12,4 +10,4 @@ MANIFESTS = Path(__file__).parents[3] / "manifests"
 
 def documents(file: Path) -> list[dict[str, Any]]:
     """The objects in a file."""
-    return list(yaml.load_all(file.read_text("utf-8"), yaml.CSafeLoader))
+    return list(yaml.load_all(file.read_text(), yaml.CSafeLoader))

@@ -1,7 +1,5 @@
 """Messages for channels, as small as they can be and still be real."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from html import unescape
 from typing import Any

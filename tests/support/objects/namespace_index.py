@@ -1,7 +1,5 @@
 """Where the API server has the index of the managed namespaces, and what is in it."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

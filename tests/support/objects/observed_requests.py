@@ -1,7 +1,5 @@
 """Requests that have recorded how many pods of their workloads were ready over time."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import Any
 

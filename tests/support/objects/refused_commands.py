@@ -1,7 +1,5 @@
 """Commands that the parser refuses, each with the reason and a part of the message."""
 
-from __future__ import annotations
-
 REFUSED = [
     ("", "no-target", "empty"),
     ("  \n ", "no-target", "empty"),

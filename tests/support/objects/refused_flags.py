@@ -1,7 +1,5 @@
 """Flags that the parser refuses, each with the reason and a part of the message."""
 
-from __future__ import annotations
-
 REFUSED = [
     ("patch deploy web --patch-file f", "unsupported", "Pass its content instead: -p '…'"),
     ("patch deploy web --subresource=status -p '{}'", "unsupported", "ask an administrator"),

@@ -1,7 +1,5 @@
 """Uses of verbs that the parser refuses, each with the reason and a part of the message."""
 
-from __future__ import annotations
-
 REFUSED = [
     ("rollout undo deploy/web --to-revision=x", "malformed", "whole number"),
     ("rollout undo all", "ambiguous", "without a kind"),

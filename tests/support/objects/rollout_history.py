@@ -1,7 +1,5 @@
 """A workload with a history, for rollbacks."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.cluster.interface import JsonObject, ObjectPath

@@ -1,7 +1,5 @@
 """Requests that were rolled back, undone or succeeded, and plans that meet them again."""
 
-from __future__ import annotations
-
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.status import UndoneStep
 from countersign.evidence.setbacks import setback_period_of

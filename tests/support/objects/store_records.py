@@ -1,7 +1,5 @@
 """Records of the knowledge base: entries, executions, events and occurrences."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import random
@@ -25,7 +23,7 @@ def entries_about(config_maps: Iterable[dict[str, Any]]) -> Counter[str]:
 
     A second one under a key of its own is one too many, and would not be seen by the keys.
     """
-    texts = [text for each in config_maps for text in (each.get("data") or {}).values()]
+    texts = [*(each.get("data") or {}).values() for each in config_maps]
     contents = (json.loads(text).get("content", "") for text in texts)
     return Counter(uid for content in contents for uid in _ABOUT.findall(content))
 

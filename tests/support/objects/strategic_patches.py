@@ -1,7 +1,5 @@
 """Strategic merge patches of a pod template, each with the result that it must have."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.cluster.interface import JsonObject

@@ -1,7 +1,5 @@
 """Playbooks and executions to test trust with."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import Any

@@ -1,7 +1,5 @@
 """URL checks that the API server and the policy's model have to judge alike."""
 
-from __future__ import annotations
-
 VALID = (
     {"url": "http://web.shop.svc:8080/cart"},
     {"url": "HTTPS://Shop.example.com./商品?page=2&mail=a@example.com#top"},

@@ -1,7 +1,5 @@
 """The objects that operations are tried on."""
 
-from __future__ import annotations
-
 from typing import Any
 
 JsonObject = dict[str, Any]

@@ -4,8 +4,6 @@
 this checkout, run ``.venv/bin/python -m tests.support.releases.promises``.
 """
 
-from __future__ import annotations
-
 import asyncio
 import inspect
 import json
@@ -32,6 +30,7 @@ from countersign.server.settings import ServerSettings
 from countersign.settings import Settings
 from countersign.telemetry.metrics import PrometheusMeter
 from tests.support.objects.manifests import MANIFESTS, documents
+lazy from countersign.mcp.tools import create_server
 
 JsonObject = dict[str, Any]
 ROOT = Path(__file__).parents[3]
@@ -58,7 +57,7 @@ def offered(name: str) -> JsonObject:
 
 
 def _written(name: str) -> JsonObject:
-    return yaml.load((FOLDER / f"{name}.yaml").read_text("utf-8"), yaml.CSafeLoader) or {}
+    return yaml.load((FOLDER / f"{name}.yaml").read_text(), yaml.CSafeLoader) or {}
 
 
 def missing(old: Any, new: Any, where: str = "") -> Iterator[str]:
@@ -92,8 +91,8 @@ def missing(old: Any, new: Any, where: str = "") -> Iterator[str]:
 
 def _stricter(old: Iterable[str], new: Iterable[str]) -> Iterator[str]:
     """The new restrictions, without those of operations and fields that did not exist."""
-    known = {each for text in old for each in _by_operation(text)}
-    fields = {name for text in known for name in _FIELD.findall(text)}
+    known = {*_by_operation(text) for text in old}
+    fields = {*_FIELD.findall(text) for text in known}
     for each in (_about(fields, each) for text in new for each in _by_operation(text)):
         operations = set(re.findall(r"self\.type (?:==|in) \[?'(\w+)'", each))
         is_allowed = each in known or any(_adds_alternative(text, each) for text in known)
@@ -207,8 +206,8 @@ def notifications() -> JsonObject:
 def chart() -> JsonObject:
     """The values of the Helm chart: what it accepts, and the defaults."""
     folder = ROOT / "charts" / "countersign"
-    accepted = json.loads((folder / "values.schema.json").read_text("utf-8"))
-    defaults = yaml.safe_load((folder / "values.yaml").read_text("utf-8"))
+    accepted = json.loads((folder / "values.schema.json").read_text())
+    defaults = yaml.safe_load((folder / "values.yaml").read_text())
     return {"accepted": schema(accepted, "input"), "defaults": defaults}
 
 
@@ -222,7 +221,6 @@ def actions() -> JsonObject:
 @_interface
 def tools() -> JsonObject:
     """The tools for agents."""
-    from countersign.mcp.tools import create_server  # noqa: PLC0415 - takes a second
 
     async def nobody(_: Any) -> Any:
         raise AssertionError
@@ -399,7 +397,7 @@ def _shared(value: Any, known: dict[str, Any]) -> Any:
 
 
 if __name__ == "__main__":
-    (FOLDER / "exceptions.yaml").write_text(_NO_EXCEPTIONS, "utf-8")
+    (FOLDER / "exceptions.yaml").write_text(_NO_EXCEPTIONS)
     for _name in INTERFACES:
         _text = yaml.safe_dump(
             _shared(offered(_name), {}),
@@ -408,4 +406,4 @@ if __name__ == "__main__":
             width=120,
             default_flow_style=None,
         )
-        (FOLDER / f"{_name}.yaml").write_text(_text, "utf-8")
+        (FOLDER / f"{_name}.yaml").write_text(_text)

@@ -1,7 +1,5 @@
 """The releases, as their users have them: the source, the operator and the plugin of each."""
 
-from __future__ import annotations
-
 import io
 import os
 import shutil

@@ -3,8 +3,6 @@
 ``tests/compat/stored`` has a folder for each release. ``tests/compat/record.py`` writes a new one.
 """
 
-from __future__ import annotations
-
 import base64
 import functools
 import json
@@ -30,7 +28,7 @@ RECORDED = [each for each in RELEASES if each != FIRST]
 @functools.cache
 def stored(name: str, release: str = FIRST) -> tuple[JsonObject, ...]:
     """The objects in a file, as ``kubectl get -o yaml`` has printed them."""
-    text = (FOLDER / release / f"{name}.yaml").read_text("utf-8")
+    text = (FOLDER / release / f"{name}.yaml").read_text()
     return tuple(yaml.load_all(text, yaml.CSafeLoader))
 
 

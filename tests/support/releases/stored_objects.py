@@ -1,7 +1,5 @@
 """The stored objects of all releases that our models have to read, by name."""
 
-from __future__ import annotations
-
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.chat_link import ChatLink
 from countersign.api.incident import Incident

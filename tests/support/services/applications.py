@@ -1,7 +1,5 @@
 """Real web applications on this machine, with the settings that teams use in production."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """Argo Rollouts for tests with the real controller."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from tests.support.cluster.team import JsonObject, Team

@@ -1,7 +1,5 @@
 """A Slack and a Telegram on loopback, with the limits and errors that the services document."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import json

@@ -1,7 +1,5 @@
 """Runs the container of a Deployment as a kubelet would, but with podman."""
 
-from __future__ import annotations
-
 import os
 import uuid
 from collections.abc import Iterator, Mapping, Sequence

@@ -4,8 +4,6 @@ Flux's source-controller does not run. In its place, a test serves the manifests
 loopback, and names the archive in the status of a GitRepository.
 """
 
-from __future__ import annotations
-
 import hashlib
 import io
 import json

@@ -1,7 +1,5 @@
 """A Git repository in a folder, and an Argo CD Application that follows it."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess
@@ -37,7 +35,7 @@ class Repository:
     def commit(self, *objects: JsonObject) -> str:
         """Write each object to its own file and commit; the revision."""
         for body in objects:
-            (self.folder / _file(body)).write_text(yaml.safe_dump(body), "utf-8")
+            (self.folder / _file(body)).write_text(yaml.safe_dump(body))
         return self._committed("A change")
 
     def remove(self, body: JsonObject) -> str:

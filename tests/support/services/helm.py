@@ -1,7 +1,5 @@
 """Runs Helm with the project's chart, and reads what it renders."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 from collections.abc import Mapping
@@ -34,7 +32,7 @@ class Helm:
         command = [str(build(HELM_BUNDLE) / "helm"), *arguments]
         if values is not None:
             file = self.files / "values.yaml"
-            file.write_text(yaml.safe_dump(values), "utf-8")
+            file.write_text(yaml.safe_dump(values))
             command += ["--values", str(file)]
         folders = {f"HELM_{name}_HOME": str(self.files) for name in ("CACHE", "CONFIG", "DATA")}
         done = subprocess.run(

@@ -1,7 +1,5 @@
 """Real HTTP servers that receive notifications, and respond as a test specifies."""
 
-from __future__ import annotations
-
 import asyncio
 import base64
 import json

@@ -1,7 +1,5 @@
 """The HTTP server of fakes whose clients send requests concurrently."""
 
-from __future__ import annotations
-
 from http.server import ThreadingHTTPServer
 
 

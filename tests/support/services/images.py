@@ -4,8 +4,6 @@ Debian takes the place of the image python:VERSION-slim. Unless it has that vers
 runs the tests is copied into it.
 """
 
-from __future__ import annotations
-
 import hashlib
 import ssl
 import subprocess

@@ -1,7 +1,5 @@
 """Runs Node.js with the packages of ``tests/browser/package-lock.json``, which make installs."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """A real OpenID Connect provider: Canaille, which keeps its users in memory here."""
 
-from __future__ import annotations
-
 import secrets
 from pathlib import Path
 from threading import Thread

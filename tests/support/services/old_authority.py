@@ -1,7 +1,5 @@
 """The certificate authority of an old cluster or company, which has no key identifiers."""
 
-from __future__ import annotations
-
 import ipaddress
 import ssl
 from datetime import UTC, datetime, timedelta

@@ -1,7 +1,5 @@
 """PgBouncer in front of a PostgreSQL server, as providers offer it: with TLS and a password."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

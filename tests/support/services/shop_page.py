@@ -1,7 +1,5 @@
 """A web server on this machine for URL checks, which a test controls."""
 
-from __future__ import annotations
-
 import socketserver
 import threading
 from collections.abc import Callable, Iterator

@@ -3,8 +3,6 @@
 It takes a client's secret only as the client is registered, by default ``client_secret_basic``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -20,5 +18,5 @@ _PROGRAM = Path(__file__).with_suffix(".mjs")
 def strict_provider(redirect_uri: str, user: str) -> Iterator[str]:
     """Start it with one client and a user who is logged in. Yields its issuer."""
     port = free_port()
-    with node_server(_PROGRAM.read_text("utf-8"), str(port), CLIENT, SECRET, redirect_uri, user):
+    with node_server(_PROGRAM.read_text(), str(port), CLIENT, SECRET, redirect_uri, user):
         yield f"http://localhost:{port}"

@@ -1,7 +1,5 @@
 """An object in the sync wave after a request, which shows whether the request has held the sync."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from tests.support.cluster.team import JsonObject, Team

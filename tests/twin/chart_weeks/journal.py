@@ -3,8 +3,6 @@
 All kinds are in one etcd here, so their resource versions are comparable.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess
@@ -102,7 +100,7 @@ class Journal:
 
     def _read(self, namespace: str) -> History:
         with self._reading:
-            for line in (line for file in self.files for line in _complete_lines(file)):
+            for line in (*_complete_lines(file) for file in self.files):
                 event = json.loads(line)
                 assert event["type"] != "ERROR", event
                 if _is_of_chart(body := event["object"]):

@@ -9,8 +9,6 @@ The pipeline differs from Helm on purpose in these ways:
 - It restarts the pods that have read a key which has changed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from itertools import pairwise

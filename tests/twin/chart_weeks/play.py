@@ -1,7 +1,5 @@
 """Releases each commit of a week twice: with the guide's command, and with `helm upgrade --wait`."""
 
-from __future__ import annotations
-
 import subprocess
 import textwrap
 from collections.abc import Iterator

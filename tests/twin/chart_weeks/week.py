@@ -1,7 +1,5 @@
 """Generates the values of `chart/`, and a week of commits that change them."""
 
-from __future__ import annotations
-
 import copy
 from collections.abc import Callable
 from dataclasses import dataclass, field
@@ -97,7 +95,7 @@ def _next(random: Random, earlier: list[Commit]) -> Commit:
         kind = random.choice(list(_UNCHANGED))
         commit.changes[kind] = _UNCHANGED[kind]
         return commit
-    had = {kind for each in earlier for kind in each.changes}
+    had = {*each.changes for each in earlier}
     kinds = sorted(_CHANGES, key=lambda kind: random.random() + 0.5 * (kind in had))
     if last.broken_hooks and random.random() < 0.7:
         kinds.sort(key=lambda kind: kind != "repair a hook")
@@ -197,7 +195,7 @@ def _change_key(*ways: str) -> Callable[[Random, Commit], str]:
 
     def change(random: Random, commit: Commit) -> str:
         settings, workloads = commit.values["settings"], commit.values["workloads"].values()
-        keys = [key for workload in workloads for way in ways for key in workload.get(way, ())]
+        keys = [*workload.get(way, ()) for workload in workloads for way in ways]
         key = random.choice(keys or ["format", *_UNREAD])
         settings[key] = random.choice([value for value in "123" if value != settings.get(key)])
         return f"Set the key {key} to {settings[key]}."

@@ -1,7 +1,5 @@
 """What a request must say about the end of its hold, given what syncs did to its values."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from tests.support.cluster.team import Team

@@ -1,7 +1,5 @@
 """What Git can contain for an object, and the patches that users and requests make."""
 
-from __future__ import annotations
-
 import copy
 import random
 from dataclasses import dataclass
@@ -126,8 +124,4 @@ def leaves(node: Any, path: str = "") -> dict[str, Any]:
         node = {f"[{item['name']}]": item for item in node}
     if not isinstance(node, dict):
         return {path: node}
-    return {
-        inner: value
-        for key, member in node.items()
-        for inner, value in leaves(member, f"{path} {key}".strip()).items()
-    }
+    return {**leaves(member, f"{path} {key}".strip()) for key, member in node.items()}

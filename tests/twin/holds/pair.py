@@ -1,7 +1,5 @@
 """Two objects that get the same writes. Only requests for the first one have a hold."""
 
-from __future__ import annotations
-
 import json
 import threading
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 It reads none of the marks.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -152,7 +150,7 @@ class Holds:
         own = self.by_name.get(name)
         others = [hold for hold in self.by_name.values() if hold is not own]
         for path in paths:
-            earlier = [v for hold in others if path in hold.fields for v in hold.fields[path][0]]
+            earlier = [*hold.fields[path][0] for hold in others if path in hold.fields]
             if own and path not in own.fields and earlier:
                 own.fields[path], own.promised = (earlier, after.get(path)), set()
             for hold in others:

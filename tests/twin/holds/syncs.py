@@ -1,7 +1,5 @@
 """The parts of a sync of the held object: a controller compares, computes a patch, and sends it."""
 
-from __future__ import annotations
-
 import json
 import re
 from dataclasses import dataclass

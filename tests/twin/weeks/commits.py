@@ -1,7 +1,5 @@
 """The files of a small application, as they are in one commit."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from tests.support.objects.workloads import JsonObject, config_map, workload

@@ -4,8 +4,6 @@ The real kubectl applies the same files in a twin namespace, whose pods never st
 the team's namespace start when this module lets them, and it notes which settings they have read.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

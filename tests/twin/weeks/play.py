@@ -1,7 +1,5 @@
 """Plays a week on a real API server, with the guide's command, and judges the end of each run."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal

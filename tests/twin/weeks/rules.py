@@ -1,7 +1,5 @@
 """The two rules for the end of a run: no false pass, and no needless failure."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 

@@ -3,8 +3,6 @@
 They go by commits and by the order of events, and not by comparing values as the operator does.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Generates a team's week from a seed: its settings, its commits, and what its members do."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from random import Random

@@ -1,7 +1,5 @@
 """The ApprovalRequest: its phases and its mutable fields."""
 
-from __future__ import annotations
-
 import itertools
 import re
 from typing import Any

@@ -1,7 +1,5 @@
 """Timestamps, and what all models share."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta, timezone
 
 from countersign.api.approval_request_spec import ApprovalRequestSpec

@@ -1,7 +1,5 @@
 """Conditions."""
 
-from __future__ import annotations
-
 from countersign.api.conditions import Condition, ConditionType, Status, condition, with_condition
 from countersign.text.untrusted import MESSAGE_LIMIT
 from tests.support.objects.builders import after

@@ -1,7 +1,5 @@
 """What identifies a request as a copy from a backup. tests/e2e restores real ones."""
 
-from __future__ import annotations
-
 from tests.support.objects.builders import request
 
 

@@ -1,7 +1,5 @@
 """Durations as Go writes them."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

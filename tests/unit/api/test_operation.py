@@ -1,7 +1,5 @@
 """Typed operations."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

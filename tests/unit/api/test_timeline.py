@@ -1,7 +1,5 @@
 """The timeline of recent events."""
 
-from __future__ import annotations
-
 from countersign.api.status import TimelineEvent
 from countersign.api.timeline import translated, with_event
 from tests.support.objects.builders import after

@@ -1,7 +1,5 @@
 """Fixtures that keep command tests fast, and an API server for them."""
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager

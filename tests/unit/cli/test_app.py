@@ -1,7 +1,5 @@
 """``countersign run``, and the command line as a whole."""
 
-from __future__ import annotations
-
 import gc
 from importlib.metadata import version
 from pathlib import Path
@@ -11,7 +9,6 @@ from typer.testing import CliRunner
 
 from countersign.cli.app import app
 from countersign.errors import ConfigError, StoreError
-from countersign.runtime import operator as operator_module
 from tests.support.fakes.memory_store import MemoryStore
 from tests.support.for_each import for_each
 
@@ -30,7 +27,7 @@ from tests.support.for_each import for_each
 def test_a_wrong_setting_is_named_and_nothing_is_started(
     given: dict[str, str], said: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(operator_module, "run", lambda _: pytest.fail("it was started"))
+    monkeypatch.setattr("countersign.cli.app.run_operator", lambda _: pytest.fail("it was started"))
     environment = {f"COUNTERSIGN_{name}": value for name, value in given.items()}
     for command in ("run", "search", "migrate"):
         result = CliRunner().invoke(app, [command], env=environment)
@@ -42,7 +39,7 @@ def test_a_wrong_setting_is_named_and_nothing_is_started(
 def test_a_misspelled_setting_is_reported_with_a_suggestion(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(operator_module, "run", lambda _: 0)
+    monkeypatch.setattr("countersign.cli.app.run_operator", lambda _: 0)
     others = ("COUNTERSIGN_SERVER_PORT", "COUNTERSIGN_OPERATOR_PORT", "COUNTERSIGN_SLACK_URL")
     environment = {"COUNTERSIGN_PROBE_POST": "s3cret", **dict.fromkeys(others, "x")}
     result = CliRunner().invoke(app, ["run"], env=environment)
@@ -67,7 +64,7 @@ def test_the_operators_exit_status_is_the_commands(monkeypatch: pytest.MonkeyPat
         started.append(gc.isenabled())
         return 3
 
-    monkeypatch.setattr(operator_module, "run", run)
+    monkeypatch.setattr("countersign.cli.app.run_operator", run)
     assert CliRunner().invoke(app, ["run"]).exit_code == 3
     assert started == [True]
 
@@ -75,8 +72,8 @@ def test_the_operators_exit_status_is_the_commands(monkeypatch: pytest.MonkeyPat
 @for_each(
     ("command", "starts", "error"),
     [
-        ("run", "countersign.runtime.operator.run", StoreError),
-        ("server", "countersign.server.cluster.run", ConfigError),
+        ("run", "countersign.cli.app.run_operator", StoreError),
+        ("server", "countersign.cli.app.run_server", ConfigError),
     ],
 )
 def test_a_problem_at_the_start_is_reported_in_one_line(
@@ -113,7 +110,7 @@ def test_a_migration_reports_whether_the_database_is_ready(
         async def close(self) -> None:
             done.append("closed")
 
-    monkeypatch.setattr("countersign.stores.opening.open_store", lambda *_: Database())
+    monkeypatch.setattr("countersign.cli.app.open_store", lambda *_: Database())
     env = {"COUNTERSIGN_STORE": "sql", "COUNTERSIGN_STORE_URL": "sqlite:////x"}
     result = CliRunner().invoke(app, ["migrate"], env=env)
     assert (result.exit_code, result.output) == (status, said)
@@ -136,7 +133,7 @@ def test_without_a_cluster_the_operator_names_the_kubeconfig_it_tried(
 ) -> None:
     path = tmp_path / "config"
     if kubeconfig is not None:
-        path.write_text(kubeconfig, "utf-8")
+        path.write_text(kubeconfig)
     monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
     result = CliRunner().invoke(app, ["run"], env={"KUBECONFIG": str(path)})
     assert result.exit_code == 2

@@ -1,7 +1,5 @@
 """``countersign archive``: what it rejects, and what it keeps."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """``history -o csv``, the table for auditors, and the days that it covers."""
 
-from __future__ import annotations
-
 import asyncio
 import csv
 import io
@@ -225,7 +223,7 @@ def test_an_impossible_period_is_rejected(since: str | None, until: str | None, 
 
 def archived(path: Path, *items: dict[str, Any]) -> None:
     """What ``countersign archive --to`` has written."""
-    path.write_text("".join(f"{json.dumps(each)}\n" for each in items), "utf-8")
+    path.write_text("".join(f"{json.dumps(each)}\n" for each in items))
 
 
 def test_history_finds_archived_requests_once(

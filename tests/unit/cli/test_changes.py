@@ -1,7 +1,5 @@
 """What ``changes`` makes of ``managedFields``."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The options for several clusters. ``tests/e2e/plugin/test_clusters.py`` has two real ones."""
 
-from __future__ import annotations
-
 import pytest
 import typer.main
 
@@ -16,7 +14,7 @@ from tests.support.objects.namespace_index import INDEX
 def test_every_command_that_connects_accepts_the_name_of_a_cluster() -> None:
     program = typer.main.get_command(create_app(COMMANDS))
     commands = {**program.commands, "policy": program.commands["policy"].commands["test"]}
-    options = {name: {o for p in each.params for o in p.opts} for name, each in commands.items()}
+    options = {name: {*p.opts for p in each.params} for name, each in commands.items()}
     assert [name for name, own in options.items() if "--cluster-name" not in own] == ["completion"]
 
 

@@ -1,7 +1,5 @@
 """Commands in messages."""
 
-from __future__ import annotations
-
 from countersign.cli.plugin.output.screen import command_spans
 
 

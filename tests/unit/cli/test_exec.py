@@ -1,7 +1,5 @@
 """What ``exec`` sends, and what it prints besides the output of the command."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """JSON, YAML and names."""
 
-from __future__ import annotations
-
 import functools
 import io
 import json

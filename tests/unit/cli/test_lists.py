@@ -1,7 +1,5 @@
 """``list`` and ``history``: tables of requests."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable

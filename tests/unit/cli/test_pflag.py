@@ -1,7 +1,5 @@
 """Options are read as kubectl reads them."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

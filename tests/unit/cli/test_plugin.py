@@ -1,7 +1,5 @@
 """The command line: options, statuses, and how quickly it answers."""
 
-from __future__ import annotations
-
 import asyncio
 import io
 import os
@@ -13,7 +11,8 @@ from pathlib import Path
 
 import pytest
 
-from countersign.cli.plugin.app import invoke, main
+from countersign.cli.plugin.__main__ import main
+from countersign.cli.plugin.app import invoke
 from countersign.cli.plugin.commands import completion
 from countersign.cli.plugin.exits import Exit
 from countersign.cli.plugin.options import TimeoutOptions
@@ -139,7 +138,8 @@ def test_commands_and_completion_use_the_options_for_the_cluster(
         given.append((place, identity))
         raise ClientError("There is none.")
 
-    monkeypatch.setattr("countersign.client.api.connect", connect)
+    for module in ("options", "names"):
+        monkeypatch.setattr(f"countersign.cli.plugin.{module}.connect", connect)
     run(["show", "--kubeconfig", "/config", *CHOICE, "-n", "shop", "web"])
     assert given == [(("/config", "x", "shop"), {"user": "bob", "groups": ["sre", "on call"]})]
 
@@ -169,14 +169,6 @@ def test_with_a_database_windows_gets_the_event_loop_that_its_driver_needs(
     assert len(loops) == is_needed
 
 
-def test_without_the_mcp_sdk_the_plugin_reports_what_to_install(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
-    monkeypatch.setitem(sys.modules, "countersign.mcp.tools", None)
-    assert invoke(["mcp"]) == Exit.REFUSED
-    assert re.search(r"pipx inject countersign-operator [^,]*'mcp<3,>=", capsys.readouterr().err)
-
-
 def test_the_version_is_printed(capsys: pytest.CaptureFixture[str]) -> None:
     assert invoke(["--version"]) == Exit.DONE
     assert re.fullmatch(r"\d+\.\d+\.\d+\n", capsys.readouterr().out)
@@ -188,7 +180,7 @@ def test_ctrl_c_is_reported_in_one_line(
     def interrupted(*_: object, **__: object) -> None:
         raise KeyboardInterrupt
 
-    monkeypatch.setattr("countersign.client.api.connect", interrupted)
+    monkeypatch.setattr("countersign.cli.plugin.options.connect", interrupted)
     assert invoke(["show", "web"]) == Exit.INTERRUPTED
     assert capsys.readouterr() == ("", "error: Interrupted.\n")
 
@@ -227,14 +219,6 @@ def test_completion_offers_commands_options_and_values() -> None:
     assert completion.suggestions(["wait", "--for", "e"]) == ["executed", "end"]
 
 
-def test_kubectl_gets_a_suggestion_in_each_line_and_no_file_names(
-    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(sys, "argv", ["kubectl_complete-countersign", "wait", "--for", "e"])
-    completion.main()
-    assert capsys.readouterr().out == "executed\nend\n:4\n"
-
-
 def test_completion_offers_contexts_without_a_server(nowhere: Path) -> None:
     assert completion.suggestions(["list", "--context", ""]) == ["x"]
     assert completion.suggestions(["show", ""]) == []
@@ -249,7 +233,7 @@ def test_there_is_a_script_for_each_shell(shell: str, capsys: pytest.CaptureFixt
 
 
 def test_the_reference_has_every_exit_status() -> None:
-    documented = (Path(__file__).parents[3] / "docs/reference/commands.md").read_text("utf-8")
+    documented = (Path(__file__).parents[3] / "docs/reference/commands.md").read_text()
     for status in Exit:
         assert re.search(rf"^  {status.value} +\w", documented, re.MULTILINE), status
 

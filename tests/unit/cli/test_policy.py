@@ -1,7 +1,5 @@
 """``policy test``: its input file, and its output at 80 columns."""
 
-from __future__ import annotations
-
 import io
 import json
 import sys
@@ -33,7 +31,7 @@ ALWAYS = ("--since", "36500d")
 @pytest.fixture
 def file(tmp_path: Path) -> Path:
     path = tmp_path / "policy.yaml"
-    path.write_text(POLICY, "utf-8")
+    path.write_text(POLICY)
     return path
 
 
@@ -62,7 +60,7 @@ def said(capsys: pytest.CaptureFixture[str], *words: str) -> str:
 def test_a_policy_gets_the_warnings_that_its_status_would_show(
     file: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    file.write_text(f"{POLICY}    approvedCommands: [[df -h]]\n", "utf-8")
+    file.write_text(f"{POLICY}    approvedCommands: [[df -h]]\n")
     assert '! Policy restarts: approvedCommands: "df -h" is read as' in said(capsys, str(file))
 
 
@@ -108,7 +106,7 @@ def test_a_request_that_would_have_waited_is_shown_with_the_reason(
     unplanned = past("d", "Failed")
     del unplanned["status"]["plan"]
     api.put("approvalrequests", unplanned)
-    file.write_text("---\n".join(texts), "utf-8")
+    file.write_text("---\n".join(texts))
     selector = {"namespaceSelector": {"matchLabels": {"a": "b"}}}
     other = {
         "metadata": {"name": "other"},
@@ -174,7 +172,7 @@ def test_a_policy_that_matches_nothing_is_reported_first(
 def test_a_file_that_is_not_valid_is_rejected_with_field_and_cause(
     text: str, problem: str, api: StoringApi, file: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    file.write_text(text, "utf-8")
+    file.write_text(text)
     api.asked.clear()
     assert invoke(["policy", "test", str(file)]) == Exit.REFUSED
     err = capsys.readouterr().err

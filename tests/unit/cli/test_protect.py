@@ -1,7 +1,5 @@
 """What ``protect`` checks, writes and prints."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Callable
 

@@ -1,7 +1,5 @@
 """How often a command waits for the API server, which matters most if that is far away."""
 
-from __future__ import annotations
-
 from contextlib import nullcontext
 
 import pytest

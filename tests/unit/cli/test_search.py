@@ -1,7 +1,5 @@
 """``search``: which entry is selected, how it is shown, and the output if there is none."""
 
-from __future__ import annotations
-
 import asyncio
 import io
 import itertools

@@ -1,7 +1,5 @@
 """``ui`` and ``mcp``, which serve until they are stopped."""
 
-from __future__ import annotations
-
 import asyncio
 import io
 import json

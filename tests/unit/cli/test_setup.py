@@ -1,7 +1,5 @@
 """``setup``: the executor service account of a namespace, and its roles."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from pathlib import Path

@@ -1,7 +1,5 @@
 """``approve``, ``deny``, ``withdraw`` and ``cancel``: prompts, API requests and output."""
 
-from __future__ import annotations
-
 import os
 from datetime import timedelta
 from typing import Any

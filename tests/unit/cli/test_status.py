@@ -1,7 +1,5 @@
 """``status``: what needs attention, each with a command, and what is known."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from importlib.metadata import version

@@ -1,7 +1,5 @@
 """What the user can approve. No one is asked to approve anything else."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """``wait``: how it ends, and what it prints while it waits."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from collections.abc import Callable

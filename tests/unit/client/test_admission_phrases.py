@@ -1,7 +1,5 @@
 """The phrases that the client looks for are in the admission policies."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.client.admission_phrases import MISSING_PERMISSION, MISSING_USER_FIELDS

@@ -3,8 +3,6 @@
 Each case runs with the default settings, where a file is a single action, and with a rollback.
 """
 
-from __future__ import annotations
-
 import asyncio
 from dataclasses import replace
 

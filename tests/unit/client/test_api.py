@@ -1,7 +1,5 @@
 """What is asked of the API server, and how often."""
 
-from __future__ import annotations
-
 import asyncio
 import weakref
 from pathlib import Path

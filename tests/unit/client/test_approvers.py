@@ -1,7 +1,5 @@
 """Whether a user's approval would count, and for which requests."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

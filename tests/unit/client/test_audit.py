@@ -1,7 +1,5 @@
 """The row of a request in the table for auditors."""
 
-from __future__ import annotations
-
 from typing import Any
 from unittest.mock import Mock
 

@@ -1,7 +1,5 @@
 """One cluster can have two addresses, such as its own and that of a gateway."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.cli.plugin.commands.listing.all_clusters import _InCluster, _merged

@@ -1,7 +1,5 @@
 """Whether the admission policies that protect a namespace are installed."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

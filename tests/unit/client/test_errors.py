@@ -1,7 +1,5 @@
 """Rejections and failures are reported in one sentence, with the fix."""
 
-from __future__ import annotations
-
 from countersign.cli.plugin.exits import MEANINGS, Exit, exit_status
 from countersign.client.errors import from_api_error, lacks_permission
 from countersign.errors import ApiError

@@ -1,7 +1,5 @@
 """The plugin reads each file once, as kubectl does, and rejects one that is too large early."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Which of a user's many groups a chat link stores."""
 
-from __future__ import annotations
-
 from countersign.client import groups
 from countersign.client.api import Client
 from countersign.client.person import Person

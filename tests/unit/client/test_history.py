@@ -1,7 +1,5 @@
 """Past requests, of which only the latest are kept."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
 from datetime import UTC, datetime, timedelta
 from typing import Any

@@ -1,7 +1,5 @@
 """Whether Countersign works in a cluster, for conditions that no test cluster has."""
 
-from __future__ import annotations
-
 import json
 from datetime import timedelta
 from importlib.metadata import version

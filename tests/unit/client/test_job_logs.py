@@ -1,7 +1,5 @@
 """Clients read the log of a Job with the user's own permissions, and show it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """The knowledge base and the archive, as programs of the user open them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

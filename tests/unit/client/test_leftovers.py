@@ -1,7 +1,5 @@
 """Which objects a run proposes to delete, after requests that the real operator has run."""
 
-from __future__ import annotations
-
 import asyncio
 from datetime import timedelta
 from http import HTTPStatus

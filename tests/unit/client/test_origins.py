@@ -34,7 +34,7 @@ async def shown(*answers, manager="Argo CD"):
     found = await origins.read(server.client, with_steps(changed, plan={"managedBy": [manager]}))
     assert server.answers == []
     assert "s3cr3t" not in repr(found)
-    return [line for each in origin_sections(found, ENGLISH) for line in each.lines], server
+    return [*each.lines for each in origin_sections(found, ENGLISH)], server
 
 
 async def test_an_application_with_several_sources_is_found_in_another_namespace():

@@ -1,7 +1,5 @@
 """Which playbooks fit an incident, and what a request has to do with both."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

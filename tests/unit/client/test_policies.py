@@ -1,7 +1,5 @@
 """What `explain` reads, and what it reports if it lacks permission."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

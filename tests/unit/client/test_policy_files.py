@@ -1,7 +1,5 @@
 """Policy files, validated as the API server would validate them."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Any

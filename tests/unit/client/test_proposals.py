@@ -1,7 +1,5 @@
 """New requests: from texts, parts and files, and to undo others."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """The names that other programs can import from ``countersign.client``."""
 
-from __future__ import annotations
-
 import ast
 import re
 import subprocess
@@ -21,12 +19,10 @@ SIGNING = {
 
 
 def test_every_public_name_is_documented_and_no_other() -> None:
-    page = (ROOT / "docs/reference/python-client.md").read_text("utf-8")
+    page = (ROOT / "docs/reference/python-client.md").read_text()
     table = page.partition("## Public names")[2].partition("\n## ")[0]
     documented = {
-        name
-        for row in re.findall(r"^\| (`.*?) \|", table, re.MULTILINE)
-        for name in re.findall(r"`(\w+)`", row)
+        *re.findall(r"`(\w+)`", row) for row in re.findall(r"^\| (`.*?) \|", table, re.MULTILINE)
     }
     assert documented == set(client.__all__)
 
@@ -49,6 +45,6 @@ def test_the_package_imports_no_module_before_it_is_used() -> None:
 def test_the_mcp_package_imports_no_public_name_for_signing() -> None:
     """The import contracts only see modules."""
     for file in (ROOT / "operator" / "countersign" / "mcp").glob("*.py"):
-        for node in ast.walk(ast.parse(file.read_text("utf-8"))):
+        for node in ast.walk(ast.parse(file.read_text())):
             if isinstance(node, ast.ImportFrom) and node.module == "countersign.client":
                 assert SIGNING.isdisjoint(each.name for each in node.names), file

@@ -1,7 +1,5 @@
 """What policies would have changed for past requests, based on their stored data."""
 
-from __future__ import annotations
-
 import random
 from datetime import datetime, timedelta
 from typing import Any

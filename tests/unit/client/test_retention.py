@@ -1,7 +1,5 @@
 """Old requests move from the cluster to an archive, and none is lost on the way."""
 
-from __future__ import annotations
-
 import json
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -90,7 +88,7 @@ class Cluster:
 
     @property
     def archived(self) -> list[str]:
-        lines = self.path.read_text("utf-8").splitlines() if self.path.exists() else []
+        lines = self.path.read_text().splitlines() if self.path.exists() else []
         return sorted(json.loads(each)["metadata"]["name"] for each in lines)
 
 
@@ -157,7 +155,7 @@ async def test_a_request_that_changes_after_its_copy_stays(cluster: Cluster) -> 
     assert cluster.left == ["a", "new"]
     assert (await cluster.archive(result)).reasons == {Left.RECENT: 1}
     assert cluster.left == ["new"]
-    *_, last = cluster.path.read_text("utf-8").splitlines()
+    *_, last = cluster.path.read_text().splitlines()
     assert json.loads(last)["metadata"]["labels"] == {"x": "y"}
 
 
@@ -195,7 +193,7 @@ async def test_only_listed_commands_are_discarded(tmp_path: Path) -> None:
 async def test_copies_have_the_name_of_their_cluster(cluster: Cluster) -> None:
     cluster.name = "prod-us"
     await cluster.archive()
-    lines = cluster.path.read_text("utf-8").splitlines()
+    lines = cluster.path.read_text().splitlines()
     assert [json.loads(each)["archivedFrom"] for each in lines] == ["prod-us", "prod-us"]
 
 

@@ -1,7 +1,5 @@
 """Signatures: what is sent, and when nothing is."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Which requests a search finds."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.client.records.text_search import mentions

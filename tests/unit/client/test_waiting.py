@@ -1,7 +1,5 @@
 """The progress of a request, and waiting for it."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

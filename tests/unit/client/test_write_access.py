@@ -1,7 +1,5 @@
 """Whose changes protection rejects and whose pass, from roles, pods and CronJobs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

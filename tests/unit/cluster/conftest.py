@@ -1,7 +1,5 @@
 """The ports over a server with prepared answers."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
 
 import pytest

@@ -1,7 +1,5 @@
 """An admission policy has checked a request only if it was in effect at the request's creation."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Commands in containers, over real WebSockets: streams, exit statuses, errors, disconnects."""
 
-from __future__ import annotations
-
 import itertools
 import json
 from collections.abc import AsyncIterator, Sequence

@@ -1,7 +1,5 @@
 """What a status write contains."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.api.approval_request_status import ApprovalRequestStatus

@@ -1,7 +1,5 @@
 """Single requests to the API server: what is sent, and how responses are handled."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import socket

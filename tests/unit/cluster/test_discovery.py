@@ -1,7 +1,5 @@
 """Kinds that are not Kubernetes' own, as requests to the API server."""
 
-from __future__ import annotations
-
 import pytest
 from kmock import RawHandler
 

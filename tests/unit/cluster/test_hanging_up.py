@@ -1,7 +1,5 @@
 """A connection that is closed leaves no socket open, whatever the other side does."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager, suppress

@@ -1,7 +1,5 @@
 """Targets of actions, as requests to the API server: always as a service account."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable
 from contextlib import nullcontext

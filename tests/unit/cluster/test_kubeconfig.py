@@ -1,7 +1,5 @@
 """The identity that a kubeconfig provides. Its secrets are never shown."""
 
-from __future__ import annotations
-
 import base64
 import json
 import sys

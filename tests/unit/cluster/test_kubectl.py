@@ -1,7 +1,5 @@
 """Answers that come through `kubectl proxy`."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import os

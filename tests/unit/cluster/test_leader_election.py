@@ -1,7 +1,5 @@
 """Leader election with a Lease, in virtual time."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import defaultdict, deque
 from types import SimpleNamespace

@@ -1,7 +1,5 @@
 """Names and numbers as Kubernetes writes them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.cluster.interface import ServiceAccount

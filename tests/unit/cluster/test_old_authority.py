@@ -3,8 +3,6 @@
 Python rejects these since version 3.13.
 """
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
 from pathlib import Path
 

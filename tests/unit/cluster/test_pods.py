@@ -1,7 +1,5 @@
 """The value to which each pod is reduced."""
 
-from __future__ import annotations
-
 import gc
 import json
 import tracemalloc

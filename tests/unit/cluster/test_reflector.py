@@ -1,7 +1,5 @@
 """A list kept up to date by a watch: what it reports, in which order, and when it counts as lost."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Knowledge and Lease, as requests to the API server."""
 
-from __future__ import annotations
-
 import kmock as kmock_module
 from kmock import RawHandler
 

@@ -1,7 +1,5 @@
 """Label selectors, as the API server reads them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.cluster.objects import (

@@ -1,7 +1,5 @@
 """Statuses and Events, as requests to the API server."""
 
-from __future__ import annotations
-
 import pytest
 from kmock import RawHandler
 

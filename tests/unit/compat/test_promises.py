@@ -1,7 +1,5 @@
 """Programs find all that the latest release has offered them: docs/reference/compatibility.md."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

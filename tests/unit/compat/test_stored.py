@@ -1,7 +1,5 @@
 """What users of any release have stored is read whole, and has the same names and digests."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """The plans of earlier releases have today's form once they are read."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.api.approval_request import ApprovalRequest

@@ -1,7 +1,5 @@
 """The users, their tokens and their contexts."""
 
-from __future__ import annotations
-
 import base64
 import csv
 import io
@@ -56,7 +54,7 @@ def test_on_a_borrowed_cluster_users_are_impersonated() -> None:
 def test_files_with_credentials_are_for_their_owner_only(tmp_path: Path) -> None:
     path = write_private(tmp_path / "kubeconfig", "secret")
     assert stat.S_IMODE(path.stat().st_mode) == 0o600
-    assert write_private(path, "new secret").read_text("utf-8") == "new secret"
+    assert write_private(path, "new secret").read_text() == "new secret"
     assert list(tmp_path.iterdir()) == [path]
 
 
@@ -74,7 +72,7 @@ def test_every_group_of_the_users_but_the_masters_is_bound_in_the_manifest() -> 
     objects = documents(Path(__file__).parents[3] / "devcluster" / "users.yaml")
     bindings = [each for each in objects if each and "roleRef" in each]
     bound = {subject["name"] for binding in bindings for subject in binding["subjects"]}
-    assert bound == {group for user in PEOPLE for group in user.groups} - {"system:masters"}
+    assert bound == {*user.groups for user in PEOPLE} - {"system:masters"}
 
 
 def test_the_environment_chooses_the_version_of_a_kind_cluster() -> None:
@@ -96,9 +94,9 @@ def test_the_api_server_of_a_kind_cluster_knows_the_tokens_of_the_users() -> Non
 
 def test_only_kubeconfigs_of_the_cluster_that_ends_are_removed(tmp_path: Path) -> None:
     ours, other, named = (tmp_path / name for name in ("241300249", "7", "12-notes"))
-    ours.write_text("clusters:\n- cluster:\n    server: https://127.0.0.1:27433\n", "utf-8")
-    other.write_text("clusters:\n- cluster:\n    server: https://127.0.0.1:274331\n", "utf-8")
-    named.write_text(ours.read_text("utf-8"), "utf-8")
+    ours.write_text("clusters:\n- cluster:\n    server: https://127.0.0.1:27433\n")
+    other.write_text("clusters:\n- cluster:\n    server: https://127.0.0.1:274331\n")
+    named.write_text(ours.read_text())
     remove_credentials("https://127.0.0.1:27433", tmp_path)
     remove_credentials("https://127.0.0.1:27433", tmp_path / "absent")
     assert sorted(tmp_path.iterdir()) == sorted([named, other])

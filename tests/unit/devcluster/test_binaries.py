@@ -1,7 +1,5 @@
 """Where binaries are looked for, and in which order."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest
@@ -105,6 +103,6 @@ def test_the_cache_key_names_the_versions_and_changes_with_what_is_pinned(
     assert key == cache_key()
     (tmp_path / "control-plane").mkdir()
     for name in ("go.mod", "go.sum"):
-        (tmp_path / "control-plane" / name).write_text("another pin\n", "utf-8")
+        (tmp_path / "control-plane" / name).write_text("another pin\n")
     monkeypatch.setattr("devcluster.programs.pins.BUILD_FOLDER", tmp_path)
     assert cache_key() != key

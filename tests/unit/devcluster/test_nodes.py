@@ -1,7 +1,5 @@
 """What `make test-node` does on machines that cannot run confined nodes."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The pinned modules have the declared versions."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 
@@ -46,7 +44,7 @@ LIBRARIES_OF_ANOTHER_RELEASE = ("endpointslice", "kube-controller-manager", "kub
 
 def go_mod(bundle: Bundle) -> str:
     """What a bundle is built from."""
-    return (bundle.folder / "go.mod").read_text("utf-8")
+    return (bundle.folder / "go.mod").read_text()
 
 
 @for_each("bundle", BUNDLES)
@@ -62,7 +60,7 @@ def test_the_tools_of_a_go_mod_are_the_programs(bundle: Bundle) -> None:
 
 
 def test_the_downloads_are_releases_of_the_versions_that_are_announced() -> None:
-    lines = (CONTROL_PLANE.folder / "checksums").read_text("utf-8").splitlines()
+    lines = (CONTROL_PLANE.folder / "checksums").read_text().splitlines()
     files = [line.split()[1] for line in lines if not line.startswith("#")]
     versions = CONTROL_PLANE.versions
     for platform in ("linux-amd64", "linux-arm64"):
@@ -73,7 +71,7 @@ def test_the_downloads_are_releases_of_the_versions_that_are_announced() -> None
 
 
 def test_a_build_announces_the_time_that_was_measured() -> None:
-    benchmarks = (Path(__file__).parents[3] / "benchmarks/README.md").read_text("utf-8")
+    benchmarks = (Path(__file__).parents[3] / "benchmarks/README.md").read_text()
     assert f"| Building Kubernetes 1.37 | {CONTROL_PLANE.minutes} min |" in benchmarks
 
 

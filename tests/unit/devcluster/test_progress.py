@@ -1,7 +1,5 @@
 """What is made of the lines that Go prints."""
 
-from __future__ import annotations
-
 import pytest
 
 from devcluster.system.progress import Compilation, Transfer, reporter

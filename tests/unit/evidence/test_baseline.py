@@ -1,7 +1,5 @@
 """A request is judged against how its workloads were doing, and fails as soon as harm is plain."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Three bad rounds are blamed on the new pods of a rollout only if those explain them."""
 
-from __future__ import annotations
-
 from countersign.api.url_progress import Round
 from countersign.evidence.pods.blame import EarlyRound, blamed_rollout
 from tests.support.for_each import for_each

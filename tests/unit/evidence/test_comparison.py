@@ -3,8 +3,6 @@
 `timelines.py` has the verdicts themselves.
 """
 
-from __future__ import annotations
-
 import asyncio
 from math import inf
 

@@ -1,7 +1,5 @@
 """The reasons why a change did not take effect."""
 
-from __future__ import annotations
-
 import asyncio
 from datetime import UTC, datetime
 from typing import Any, cast

@@ -1,7 +1,5 @@
 """Whether a live object still has the UID and the values of a plan."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 
 import pytest

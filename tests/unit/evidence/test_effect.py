@@ -1,7 +1,5 @@
 """Whether a value that the plan hides is still in effect."""
 
-from __future__ import annotations
-
 from countersign.evidence.changes.effect import effect_of
 from countersign.operations.model.change import HIDDEN
 from tests.support.harnesses.timelines import Timeline, Workload, proposed

@@ -1,7 +1,5 @@
 """A drain or a taint is judged by the workloads whose pods leave the node."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

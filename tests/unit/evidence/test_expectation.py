@@ -1,7 +1,5 @@
 """A request succeeds only if its target has the plan's UID and values, and its rollout has run."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from copy import deepcopy
 

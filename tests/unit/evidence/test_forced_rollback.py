@@ -1,7 +1,5 @@
 """Which pods keep a StatefulSet from being rolled out."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from structlog.testing import capture_logs

@@ -1,7 +1,5 @@
 """The four rules of `make bench-incidents`, for its generated incidents, on virtual time."""
 
-from __future__ import annotations
-
 import asyncio
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """A step is judged where it takes effect, which is not always its own object."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 

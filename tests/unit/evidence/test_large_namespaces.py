@@ -1,7 +1,5 @@
 """Every pod is read, but only when that can change the verdict, and only those that matter."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

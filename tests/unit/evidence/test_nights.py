@@ -6,8 +6,6 @@ To read the story of one night, or to try many other seeds:
     .venv/bin/python -m tests.support.nights 10000 1000
 """
 
-from __future__ import annotations
-
 import re
 import subprocess
 import sys
@@ -77,7 +75,7 @@ REFERENCE = Path(__file__).parents[3] / "docs" / "reference"
 
 
 def text_of(page):
-    return " ".join((REFERENCE / page).read_text("utf-8").replace("*", "").split())
+    return " ".join((REFERENCE / page).read_text().replace("*", "").split())
 
 
 @pytest.mark.parametrize("seed", sampled(SEEDS))

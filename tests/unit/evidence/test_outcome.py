@@ -1,7 +1,5 @@
 """The rules of docs/reference/outcome.md that the timelines of `test_one_outcome.py` do not reach."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Steps wait for their effect on pods, and the verdict rests on the pods that run the change."""
 
-from __future__ import annotations
-
 import asyncio
 from dataclasses import replace
 from datetime import timedelta

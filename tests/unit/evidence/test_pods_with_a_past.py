@@ -1,7 +1,5 @@
 """What happened to a pod long ago, or to its node, is not read as its present state."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """What a result reports about pods, apart from its verdict."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

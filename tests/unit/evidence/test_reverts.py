@@ -1,7 +1,5 @@
 """Some minutes after an execution: whether a change was reverted, as its plan warned."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

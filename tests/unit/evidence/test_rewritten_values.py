@@ -1,7 +1,5 @@
 """Which values are not the requester's: those that admission rewrites, and generated ones."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.api.phase import Phase

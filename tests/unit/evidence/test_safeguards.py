@@ -6,8 +6,6 @@ a share of the combinations. To run all of them:
     SHARE=1 .venv/bin/pytest -q -n auto tests/unit/evidence/test_safeguards.py
 """
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import os

@@ -1,7 +1,5 @@
 """Which plans bring back what was taken back, which are outdated, and how that is worded."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.evidence.related_requests import related

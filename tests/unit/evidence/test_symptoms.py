@@ -1,7 +1,5 @@
 """What the status of a pod shows about its problem."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.cluster.pods import Pod

@@ -1,7 +1,5 @@
 """Properties: whatever else happens, a bad change is never verified and a good one is kept."""
 
-from __future__ import annotations
-
 import asyncio
 from dataclasses import dataclass
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """Verification: success, failure and timeout."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager

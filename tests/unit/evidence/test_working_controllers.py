@@ -1,7 +1,5 @@
 """A controller that does its job has reverted nothing, so the rest of a request stays."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Situations in which a request runs, each with the verdicts that would be right."""
 
-from __future__ import annotations
-
 from math import inf
 
 from tests.support.fakes.incident_pods import Behavior

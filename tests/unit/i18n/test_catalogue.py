@@ -1,7 +1,5 @@
 """The catalog of translations has every text that users can see, and no other."""
 
-from __future__ import annotations
-
 import ast
 import re
 from collections import Counter
@@ -22,7 +20,7 @@ CATALOGUE = dict(read_texts("stored"))
 
 
 def test_every_entry_is_read_and_translated() -> None:
-    files = [each.read_text("utf-8") for each in FOLDER.glob("*.po")]
+    files = [each.read_text() for each in FOLDER.glob("*.po")]
     text = "\n".join(files)
     entries = len(re.findall(r"^msgid(?:_plural)? ", text, re.MULTILINE))
     assert len(CATALOGUE) == entries - len(files)  # The first entry of a file is its header.
@@ -144,7 +142,7 @@ class Texts(ast.NodeVisitor):
 
     def __init__(self, file: Path) -> None:
         self.found: list[str] = []
-        self.visit(ast.parse(file.read_text("utf-8")))
+        self.visit(ast.parse(file.read_text()))
 
     def visit_Constant(self, node: ast.Constant) -> None:
         if isinstance(node.value, str):
@@ -216,7 +214,7 @@ def test_no_text_is_outdated() -> None:
                 return 1 + pieces(words[count:])
         return MOST_PIECES + 1 if words else 0
 
-    older = (FOLDER / "older_results.po").read_text("utf-8")  # Their code is gone.
+    older = (FOLDER / "older_results.po").read_text()  # Their code is gone.
     outdated = [
         phrase
         for text in CATALOGUE

@@ -1,7 +1,5 @@
 """Why pods fail, the names of fields and the reason of an undo are translated."""
 
-from __future__ import annotations
-
 import re
 
 from countersign.cluster.pods import Pod

@@ -1,7 +1,5 @@
 """What the team reads is in its language, and nothing is lost in the translation."""
 
-from __future__ import annotations
-
 import re
 from datetime import datetime
 

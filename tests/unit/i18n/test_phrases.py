@@ -17,7 +17,7 @@ def test_every_phrase_is_a_literal_and_translated():
     texts = {
         ast.literal_eval(argument)
         for file in SOURCE.rglob("*.py")
-        if "Phrase(" in (source := file.read_text("utf-8"))
+        if "Phrase(" in (source := file.read_text())
         for node in ast.walk(ast.parse(source))
         if isinstance(node, ast.Call) and ast.unparse(node.func) == "Phrase"
         for argument in node.args

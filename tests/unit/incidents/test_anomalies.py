@@ -1,7 +1,5 @@
 """What makes two incidents the same anomaly."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

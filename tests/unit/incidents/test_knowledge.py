@@ -1,7 +1,5 @@
 """The knowledge entry of an execution, field for field."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from typing import Any

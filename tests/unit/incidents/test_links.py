@@ -1,7 +1,5 @@
 """The operator follows a link to another namespace only if admission has checked it."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.incidents.links import QUALIFIED_NAME
@@ -11,7 +9,7 @@ from tests.support.objects.manifests import MANIFESTS
 
 
 def test_the_policy_and_the_operator_use_the_same_pattern() -> None:
-    policy = (MANIFESTS / "cluster/admission/validating/incident-links.yaml").read_text("utf-8")
+    policy = (MANIFESTS / "cluster/admission/validating/incident-links.yaml").read_text()
     assert f".matches('{QUALIFIED_NAME.pattern}')" in policy
 
 

@@ -1,7 +1,5 @@
 """A playbook from a repair that has worked."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

@@ -1,7 +1,5 @@
 """What is learned from an executed request."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.api.tasks import TaskResult

@@ -1,7 +1,5 @@
 """Which playbook is proposed when an incident opens, and when nothing is."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

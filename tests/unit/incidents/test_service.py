@@ -1,7 +1,5 @@
 """An incident from its creation until users close it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

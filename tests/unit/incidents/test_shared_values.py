@@ -1,7 +1,5 @@
 """The knowledge base has the values of variables, commands and ConfigMaps only if they are harmless."""
 
-from __future__ import annotations
-
 import json
 
 from countersign.api.phase import Phase

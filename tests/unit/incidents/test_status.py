@@ -1,7 +1,5 @@
 """What becomes of an incident."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest

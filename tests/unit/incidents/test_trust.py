@@ -1,7 +1,5 @@
 """What a request does is trusted as its playbook is, or as the same has gone before."""
 
-from __future__ import annotations
-
 import re
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -359,7 +357,7 @@ def test_trust_does_not_depend_on_the_order(outcomes: Outcomes, random: object) 
 
 
 def test_the_values_in_the_documentation_are_those_of_the_code() -> None:
-    rows = ROW.findall(DOCS.read_text(encoding="utf-8"))
+    rows = ROW.findall(DOCS.read_text())
     assert len(rows) >= 10
     for successes, failures, days, said in rows:
         outcomes = times(int(successes), int(failures), int(days))
@@ -370,4 +368,4 @@ def test_the_values_in_the_documentation_are_those_of_the_code() -> None:
 def test_the_documented_numbers_of_successes_are_right(least: float, successes: int) -> None:
     assert trust(times(successes - 1, 0), START) < least <= trust(times(successes, 0), START)
     said = {0.7: "0.7 requires nine recent successes", 0.9: "0.9 requires 35."}[least]
-    assert said in DOCS.read_text(encoding="utf-8")
+    assert said in DOCS.read_text()

@@ -1,7 +1,5 @@
 """The advice for permissions that the executor service account lacks."""
 
-from __future__ import annotations
-
 from countersign.api.phase import Phase
 from countersign.i18n.language import Language, Locale
 from countersign.text.untrusted import MESSAGE_LIMIT

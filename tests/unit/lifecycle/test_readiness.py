@@ -3,8 +3,6 @@
 `test_one_outcome.py` holds the same for each simulated incident.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.api.conditions import ConditionType

@@ -1,7 +1,5 @@
 """The health of ApprovalRequests for Argo CD, run in a real Lua without its string library."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import yaml
@@ -129,7 +127,7 @@ def test_canceling_changes_nothing_but_canceled() -> None:
 
 
 def test_the_config_map_holds_the_lua_files() -> None:
-    text = (FOLDER / "argocd-cm.yaml").read_text("utf-8")
+    text = (FOLDER / "argocd-cm.yaml").read_text()
     assert text == config_map(), "run: make generate"
     data = yaml.safe_load(text)["data"]
     assert set(data) == {
@@ -137,13 +135,11 @@ def test_the_config_map_holds_the_lua_files() -> None:
         "resource.customizations.actions.countersign.dev_ApprovalRequest",
     }
     health, actions = data.values()
-    assert health == (FOLDER / "health.lua").read_text("utf-8")
+    assert health == (FOLDER / "health.lua").read_text()
     actions = yaml.safe_load(actions)
     assert actions == {
-        "discovery.lua": (FOLDER / "discovery.lua").read_text("utf-8"),
-        "definitions": [
-            {"name": "cancel", "action.lua": (FOLDER / "cancel.lua").read_text("utf-8")}
-        ],
+        "discovery.lua": (FOLDER / "discovery.lua").read_text(),
+        "definitions": [{"name": "cancel", "action.lua": (FOLDER / "cancel.lua").read_text()}],
     }
     assert {file.name for file in FOLDER.glob("*.lua")} == {
         "health.lua",

@@ -1,7 +1,5 @@
 """The CRDs that are generated from the models."""
 
-from __future__ import annotations
-
 import functools
 import json
 from collections.abc import Iterator
@@ -36,7 +34,7 @@ KINDS = ("ApprovalRequest", "ApprovalPolicy", "Incident", "Playbook")
 @functools.cache
 def crds() -> dict[str, dict[str, Any]]:
     """The CRDs in the repository by kind."""
-    text = FILE.read_text("utf-8")
+    text = FILE.read_text()
     return {
         crd["spec"]["names"]["kind"]: crd["spec"] for crd in yaml.load_all(text, yaml.CSafeLoader)
     }
@@ -69,7 +67,7 @@ EVERY_KIND = for_each("kind", KINDS)
 @pytest.mark.slow
 def test_the_command_prints_the_file_in_the_repository(capsys: pytest.CaptureFixture[str]) -> None:
     app.crds()
-    assert capsys.readouterr().out == FILE.read_text("utf-8"), "run: make generate"
+    assert capsys.readouterr().out == FILE.read_text(), "run: make generate"
 
 
 def test_the_schema_walk_reaches_nested_fields() -> None:

@@ -1,7 +1,5 @@
 """The Dockerfile, as far as it can be judged without a container engine."""
 
-from __future__ import annotations
-
 import shlex
 import tomllib
 from pathlib import Path
@@ -16,7 +14,7 @@ def instructions() -> list[tuple[str, str]]:
     """(instruction, rest) for each, comments gone and continued lines joined."""
     lines = [
         line
-        for line in (PROJECT / "Dockerfile").read_text("utf-8").splitlines()
+        for line in (PROJECT / "Dockerfile").read_text().splitlines()
         if line.strip() and not line.startswith("#")
     ]
     joined = "\n".join(lines).replace("\\\n", " ").splitlines()
@@ -36,12 +34,12 @@ def copied() -> list[str]:
 @for_each("source", copied())
 def test_what_is_copied_exists_and_is_not_ignored(source: str) -> None:
     assert (PROJECT / source).exists()
-    ignored = (PROJECT / ".dockerignore").read_text("utf-8").splitlines()
+    ignored = (PROJECT / ".dockerignore").read_text().splitlines()
     assert f"!{source}" in ignored
 
 
 def test_nothing_else_gets_into_the_build_context() -> None:
-    lines = (PROJECT / ".dockerignore").read_text("utf-8").splitlines()
+    lines = (PROJECT / ".dockerignore").read_text().splitlines()
     assert "*" in lines
     assert {line[1:] for line in lines if line.startswith("!")} == set(copied())
 
@@ -79,14 +77,14 @@ def test_whatever_is_downloaded_is_pinned_by_hash() -> None:
 
 
 def test_the_backend_that_is_installed_is_the_one_that_the_project_asks_for() -> None:
-    project = tomllib.loads((PROJECT / "pyproject.toml").read_text("utf-8"))
+    project = tomllib.loads((PROJECT / "pyproject.toml").read_text())
     assert project["dependency-groups"]["build"] == project["build-system"]["requires"]
     [backend] = project["build-system"]["requires"]
-    assert f"{backend} " in (PROJECT / "requirements-build.lock").read_text("utf-8")
+    assert f"{backend} " in (PROJECT / "requirements-build.lock").read_text()
 
 
 def test_the_image_names_the_projects_license_and_version() -> None:
-    project = tomllib.loads((PROJECT / "pyproject.toml").read_text("utf-8"))["project"]
+    project = tomllib.loads((PROJECT / "pyproject.toml").read_text())["project"]
     [labels] = [rest for word, rest in instructions() if word == "LABEL"]
     assert {
         f"org.opencontainers.image.licenses={project['license']}",

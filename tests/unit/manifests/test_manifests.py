@@ -1,7 +1,5 @@
 """The manifests, as far as they can be judged without a cluster."""
 
-from __future__ import annotations
-
 import functools
 import json
 import re
@@ -33,7 +31,7 @@ APART = {
 def admission() -> list[dict[str, Any]]:
     """Every admission policy and binding."""
     folder = MANIFESTS / "cluster" / "admission"
-    return [document for file in OBJECTS if folder in file.parents for document in documents(file)]
+    return [*documents(file) for file in OBJECTS if folder in file.parents]
 
 
 @for_each("folder", sorted({file.parent for file in FILES}))
@@ -51,7 +49,7 @@ def test_no_file_is_forgotten(folder: Path) -> None:
 
 def test_no_variable_that_kubernetes_adds_for_a_service_is_taken_for_a_setting() -> None:
     """It adds COUNTERSIGN_SERVER_PORT=tcp://… for a Service countersign-server."""
-    found = [each for file in OBJECTS if "samples" not in file.parts for each in documents(file)]
+    found = [*documents(file) for file in OBJECTS if "samples" not in file.parts]
     names = [each["metadata"]["name"] for each in found if each["kind"] == "Service"]
     added = {f"{name}_port".replace("-", "_") for name in names}
     for deployment, settings in {"operator": Settings, "server": ServerSettings}.items():
@@ -136,7 +134,7 @@ def test_the_termination_grace_period_covers_a_graceful_shutdown() -> None:
 
 def policies(kind: str = "") -> list[dict[str, Any]]:
     """The admission policies of all folders, including optional ones."""
-    found = (document for file in OBJECTS for document in documents(file))
+    found = (*documents(file) for file in OBJECTS)
     return [each for each in found if each.get("kind", "").endswith(f"{kind}AdmissionPolicy")]
 
 

@@ -1,7 +1,5 @@
 """The sample of notifications fits together: file, Secret and Deployment."""
 
-from __future__ import annotations
-
 from pathlib import PurePosixPath
 
 from countersign.notifications.channels.webhook import signing_keys

@@ -1,7 +1,5 @@
 """What agents see of a request."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.client.proposals import Proposal

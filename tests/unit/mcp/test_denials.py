@@ -1,7 +1,5 @@
 """An agent whose request a policy denies learns which arguments to add."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.lifecycle.approval.transitions import ended_unapproved

@@ -1,7 +1,5 @@
 """The MCP server over HTTP, behind aiohttp, as far as it needs no real API server."""
 
-from __future__ import annotations
-
 import pytest
 from aiohttp import web
 from aiohttp.test_utils import TestClient, TestServer

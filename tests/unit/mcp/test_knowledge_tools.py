@@ -1,7 +1,5 @@
 """What agents find out about problems and repairs."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.client.api import Client

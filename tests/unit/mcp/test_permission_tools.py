@@ -1,7 +1,5 @@
 """What agents learn about the operations that they may propose."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.client.api import Client

@@ -1,7 +1,5 @@
 """The tools for agents, called by the SDK's own client."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from types import SimpleNamespace

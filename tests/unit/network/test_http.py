@@ -1,7 +1,5 @@
 """Requests to other services, through proxies and with certificates as companies have them."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import AsyncIterator
 from pathlib import Path

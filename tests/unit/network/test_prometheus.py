@@ -1,7 +1,5 @@
 """Credentials for Prometheus, and responses that only proxies and other stores send."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """The addresses on which an installed Countersign listens, and URL checks over IPv6."""
 
-from __future__ import annotations
-
 import errno
 import socket
 

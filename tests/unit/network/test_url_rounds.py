@@ -1,7 +1,5 @@
 """The requests of URL checks, against real servers. The limit on the load is on virtual time."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import tracemalloc

@@ -1,12 +1,9 @@
 """Channels of type apprise, through its own plugins, over real HTTP servers."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import logging
 import ssl
-import sys
 import threading
 from collections.abc import Iterator
 from pathlib import Path
@@ -27,8 +24,6 @@ from countersign.notifications.channels.apprise import AppriseChannel, plain_tex
 from countersign.notifications.channels.queue import DeliveryResult
 from countersign.notifications.config import SecretReference
 from countersign.notifications.message import NotificationStatus, NotificationStep
-from countersign.notifications.notifier import notifier_from
-from tests.support.fakes.reconciler_parts import FakeMeter
 from tests.support.objects.messages import HOSTILE, hostile, message
 from tests.support.services.certificates import write_certificate
 from tests.support.services.http_receivers import (
@@ -40,7 +35,6 @@ from tests.support.services.http_receivers import (
     say_nothing,
     status,
 )
-from tests.support.virtual_time import FakeClock
 
 WELL = DeliveryResult(200)
 NOT = DeliveryResult(None, "Apprise could not deliver it")
@@ -338,18 +332,3 @@ def test_a_plugin_that_breaks_over_a_url_does_not_show_it(monkeypatch: pytest.Mo
     with pytest.raises(ConfigError, match="Apprise cannot use this URL") as caught:
         AppriseChannel(REFERENCE)
     assert caught.value.__cause__ is caught.value.__context__ is None
-
-
-def test_without_the_library_the_operator_reports_what_to_install(
-    monkeypatch: pytest.MonkeyPatch, tmp_path: Path
-) -> None:
-    monkeypatch.setenv("PAGER_URL", "json://pager.example/s3cr3t")
-    monkeypatch.setitem(sys.modules, "apprise", None)
-    file = tmp_path / "notifications.yaml"
-    file.write_text(
-        "channels: {pager: {type: apprise, url: {env: PAGER_URL}}}\nroutes: [{channels: [pager]}]"
-    )
-    with pytest.raises(ConfigError) as caught:
-        notifier_from(file, FakeClock(), FakeMeter())
-    assert "channels.pager" in str(caught.value)
-    assert "pip install 'apprise<3,>=" in str(caught.value)

@@ -1,7 +1,5 @@
 """Building a notifier from the settings file, or reporting why it is invalid."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest
@@ -24,9 +22,9 @@ routes: [{channels: [sre]}]
 @pytest.fixture
 def file(tmp_path: Path, plain_http: None) -> Path:
     """A file of settings whose secret is beside it."""
-    (tmp_path / "url").write_text("https://hooks.example/s3cr3t\n", "utf-8")
+    (tmp_path / "url").write_text("https://hooks.example/s3cr3t\n")
     path = tmp_path / "notifications.yaml"
-    path.write_text(FILE.replace("SECRET", str(tmp_path / "url")), "utf-8")
+    path.write_text(FILE.replace("SECRET", str(tmp_path / "url")))
     return path
 
 
@@ -36,7 +34,7 @@ def test_a_valid_file_creates_a_notifier(file: Path) -> None:
 
 def test_disabled_notifications_need_no_secrets(file: Path) -> None:
     (file.parent / "url").unlink()
-    file.write_text("enabled: false\n" + file.read_text("utf-8"), "utf-8")
+    file.write_text("enabled: false\n" + file.read_text())
     assert notifier_from(file, FakeClock(), FakeMeter()) is None
 
 
@@ -48,10 +46,10 @@ def test_a_missing_secret_is_reported_with_its_channel(file: Path) -> None:
 
 def test_a_secret_that_is_empty_or_too_long_is_rejected(file: Path) -> None:
     longest = "https://hooks.example/".ljust(4096, "x")
-    (file.parent / "url").write_text(longest, "utf-8")
+    (file.parent / "url").write_text(longest)
     assert notifier_from(file, FakeClock(), FakeMeter()) is not None
     for secret, why in {" \n": "is empty", longest + "x": "is longer than 4096"}.items():
-        (file.parent / "url").write_text(secret, "utf-8")
+        (file.parent / "url").write_text(secret)
         with pytest.raises(ConfigError, match=why):
             notifier_from(file, FakeClock(), FakeMeter())
 
@@ -64,7 +62,7 @@ def test_a_missing_file_is_reported(tmp_path: Path) -> None:
 @pytest.fixture
 def senseless(file: Path) -> Path:
     """A settings file that is rejected."""
-    file.write_text("channels: {}", "utf-8")
+    file.write_text("channels: {}")
     return file
 
 

@@ -1,7 +1,5 @@
 """What each service is sent, and that hostile texts do nothing there."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import hmac
@@ -203,7 +201,7 @@ def test_a_receiver_can_verify_the_signature_as_documented() -> None:
 
 
 def test_the_documented_receiver_accepts_only_valid_signatures() -> None:
-    [code] = re.findall(r"```python\n(.*?)```", DOCS.read_text("utf-8"), re.DOTALL)
+    [code] = re.findall(r"```python\n(.*?)```", DOCS.read_text(), re.DOTALL)
     known: dict[str, Any] = {}
     exec(code, known)
     parcel = webhook_payload(hostile(), [KEY], datetime.now(UTC))

@@ -1,7 +1,5 @@
 """The file that configures channels and routes."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import Any
 

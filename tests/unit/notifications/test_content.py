@@ -1,7 +1,5 @@
 """What chat messages and webhooks show of a request."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Delivery, over real HTTP servers that answer well, badly, late or not at all."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable, Iterator
@@ -509,7 +507,7 @@ async def test_an_invalid_address_is_not_repeated_in_the_error(
     tmp_path: Path, address: str
 ) -> None:
     file = tmp_path / "url"
-    file.write_text(address, "utf-8")
+    file.write_text(address)
     channel = ChannelConfig.model_validate({"type": "slack", "url": {"file": str(file)}})
     with pytest.raises(ConfigError) as caught:
         CHANNELS[channel.type](channel, HttpClient(), FakeClock().now)

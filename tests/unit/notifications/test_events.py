@@ -1,7 +1,5 @@
 """Events: what users read in ``kubectl get events``."""
 
-from __future__ import annotations
-
 import re
 
 from countersign.api.events import EventDraft, event_name, event_object

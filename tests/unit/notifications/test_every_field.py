@@ -1,7 +1,5 @@
 """Each field that a message has to have, in each channel, of requests that went all the way."""
 
-from __future__ import annotations
-
 import json
 import re
 from typing import Any

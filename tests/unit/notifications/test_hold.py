@@ -1,7 +1,5 @@
 """The messages before a hold expires, and after it is lost."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.api.approval_request import ApprovalRequest

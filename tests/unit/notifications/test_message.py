@@ -1,7 +1,5 @@
 """The content of messages, and when they are sent."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from datetime import timedelta
 from typing import Any

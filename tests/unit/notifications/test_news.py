@@ -1,7 +1,5 @@
 """The one list of news, from which channels and bots take what they send."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from countersign.api.hold import HoldStatus

@@ -1,7 +1,5 @@
 """The notifier: messages that a channel rejects, and reminders."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from dataclasses import replace

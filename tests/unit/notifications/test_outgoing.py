@@ -1,7 +1,5 @@
 """Messages that the notifier does not accept, and reminders that are no longer needed."""
 
-from __future__ import annotations
-
 import structlog
 
 from countersign.api.tasks import TaskState, TaskStatus

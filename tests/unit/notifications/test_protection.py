@@ -1,7 +1,5 @@
 """The messages about a namespace whose protection was weakened."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -1,7 +1,5 @@
 """When a channel tries again, and when it gives up."""
 
-from __future__ import annotations
-
 import asyncio
 from datetime import UTC, datetime
 

@@ -1,7 +1,5 @@
 """A chat message states each change once, and names a revert and an undo as what they are."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.i18n.language import Language, Locale

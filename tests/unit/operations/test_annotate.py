@@ -1,7 +1,5 @@
 """Annotate: any text beside the stamp, except what holds a Secret's data."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.cluster.interface import JsonObject

@@ -1,7 +1,5 @@
 """Argo CD: its commands, what approvers approve, and which sync is the request's own."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Argo Rollouts: the commands, what a plan is bound to, and interrupted executions."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from typing import Any
 

@@ -1,7 +1,5 @@
 """DeleteResource lists what it deletes, needs a new approval if that changes, and has no undo."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

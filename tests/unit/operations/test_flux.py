@@ -1,7 +1,5 @@
 """Flux: how its commands are read and written, and when an object counts as reconciled."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

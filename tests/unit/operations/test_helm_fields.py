@@ -1,7 +1,5 @@
 """A pipeline's manifest removes the fields that only Helm owns."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.operations.objects.accumulation import merge_patched

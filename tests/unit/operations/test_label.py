@@ -1,7 +1,5 @@
 """Label: the object's own labels, with kubectl's care for values that are there."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """PauseRollout and ResumeRollout: a Deployment waits, goes on, and is watched then."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.operations.model.plan import PlanStep

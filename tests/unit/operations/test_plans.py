@@ -8,8 +8,6 @@ differ, put them
 into ``now``; the stored ones must still be executed.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path
@@ -26,7 +24,7 @@ from tests.support.for_each import for_each
 from tests.support.harnesses.operation import OperationHarness
 
 CHINESE = re.compile("[\u4e00-\u9fff]")
-PLANS: dict[str, Any] = json.loads(Path(__file__).with_name("plans.json").read_text("utf-8"))
+PLANS: dict[str, Any] = json.loads(Path(__file__).with_name("plans.json").read_text())
 CUSTOM = (
     Resource("Rollout", "argoproj.io/v1alpha1", "rollouts"),
     Resource("CronTab", "stable.example.com/v1", "crontabs", scalable=True),

@@ -1,7 +1,5 @@
 """What the status of its pod means for a test. tests/node has the statuses of a real kubelet."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 from types import SimpleNamespace
 

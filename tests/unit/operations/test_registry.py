@@ -1,7 +1,5 @@
 """What every operation needs: its parts, and its tests."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.errors import RejectedError

@@ -1,7 +1,5 @@
 """RestartRollout: what it changes, and what it rejects."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta, timezone
 from typing import Any
 

@@ -1,7 +1,5 @@
 """RollbackRollout: which revision is selected, and what users approve."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.errors import ApiError, RejectedError

@@ -1,7 +1,5 @@
 """RollbackRollout: what is written, and that it is written once."""
 
-from __future__ import annotations
-
 import copy
 
 import pytest

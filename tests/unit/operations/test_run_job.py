@@ -1,7 +1,5 @@
 """RunJob creates one Job per request, finds it again after a crash, and stores no log."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
 from typing import Any

@@ -1,7 +1,5 @@
 """Scale: what it changes, and what it rejects."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.errors import RejectedError

@@ -1,7 +1,5 @@
 """Custom kinds are scaled exactly once as well, although nothing can be stamped."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """SetBounds: what it changes, and what it rejects."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.cluster.interface import JsonObject

@@ -1,7 +1,5 @@
 """SetEnv: what changes in which container, what is hidden, and how it is reverted."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -1,7 +1,5 @@
 """SetImage: which images change, what is rejected, and how it is reverted."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.errors import RejectedError

@@ -1,7 +1,5 @@
 """SetResources: quantities as kubectl sets them, and how they are restored."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Generated operations and the many ways to write them as a command."""
 
-from __future__ import annotations
-
 import json
 import shlex
 from operator import add
@@ -219,7 +217,7 @@ def words_of_commands(draw, operation):
     for word in words[:end]:
         if word.startswith("--"):
             pieces.insert(draw(st.integers(1, len(pieces))), _flag(draw, word))
-    return [word for piece in pieces for word in piece], words[end:]
+    return [*piece for piece in pieces], words[end:]
 
 
 __all__ = ["operations", "words_of_commands"]

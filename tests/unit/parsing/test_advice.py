@@ -1,7 +1,5 @@
 """A rejection advises users to run something themselves only if the recommended roles allow it."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.client.errors import ClientError

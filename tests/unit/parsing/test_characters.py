@@ -1,7 +1,5 @@
 """No invisible character gets into an operation."""
 
-from __future__ import annotations
-
 import json
 
 from countersign.operations.model.operation import Operation

@@ -1,7 +1,5 @@
 """Sentences in Chinese, as users in Taiwan, Hong Kong and China write them."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """Commands: which are understood, and why the others are not."""
 
-from __future__ import annotations
-
 from countersign.operations.model.operation import Operation
 from countersign.parsing import parse
 from countersign.parsing.rejection import Rejection, RejectionClass

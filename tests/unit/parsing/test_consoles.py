@@ -1,7 +1,5 @@
 """A console without a statement does nothing in a request, which has no input."""
 
-from __future__ import annotations
-
 from countersign.parsing import Rejection, parse
 from tests.support.for_each import for_each
 

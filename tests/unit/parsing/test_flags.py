@@ -1,7 +1,5 @@
 """kubectl flags are read as kubectl reads them, or rejected with what to write instead."""
 
-from __future__ import annotations
-
 from countersign.operations.model.operation import Operation
 from countersign.parsing import parse
 from countersign.parsing.rejection import Rejection, RejectionClass

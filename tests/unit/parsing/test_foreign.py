@@ -1,7 +1,5 @@
 """Actions that are understood but cannot be executed here."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.operations.model.operation import Operation

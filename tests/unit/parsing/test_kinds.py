@@ -1,7 +1,5 @@
 """Kinds of objects as users write them."""
 
-from __future__ import annotations
-
 from countersign.cluster.kinds import BUILT_IN
 from countersign.operations.model.operation import Operation
 from countersign.parsing import parse

@@ -1,7 +1,5 @@
 """Targets that are looked up for the plan, and the next steps that rejections offer."""
 
-from __future__ import annotations
-
 from countersign.operations.model.lookup import needs_lookup
 from countersign.operations.model.operation import Operation
 from countersign.parsing import Rejection, parse

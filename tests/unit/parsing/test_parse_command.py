@@ -1,7 +1,5 @@
 """``countersign parse``: what scripts read."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

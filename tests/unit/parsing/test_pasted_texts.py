@@ -1,7 +1,5 @@
 """Each line of a pasted text becomes a step or a check, is listed as left out, or is rejected."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 

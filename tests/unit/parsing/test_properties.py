@@ -1,7 +1,5 @@
 """Properties that hold for any input text."""
 
-from __future__ import annotations
-
 import gc
 import json
 import re

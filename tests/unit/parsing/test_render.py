@@ -1,7 +1,5 @@
 """Operations as the commands that users would write for them."""
 
-from __future__ import annotations
-
 import shlex
 
 from countersign.operations.model.operation import OPERATIONS, Operation

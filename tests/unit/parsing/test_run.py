@@ -1,7 +1,5 @@
 """`kubectl run --rm -i`. tests/e2e/steps/test_tests.py compares its pod with that of kubectl."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

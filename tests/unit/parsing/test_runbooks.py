@@ -1,7 +1,5 @@
 """Runbooks as they are pasted: waits, lines that only read, here-documents and ``--all``."""
 
-from __future__ import annotations
-
 import subprocess
 import textwrap
 

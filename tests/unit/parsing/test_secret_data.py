@@ -1,7 +1,5 @@
 """The data of a Secret is found in any proposal, valid or not, and is never sent."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Where the steps in a text end."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.client import ClientError, split_steps

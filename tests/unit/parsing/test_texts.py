@@ -1,7 +1,5 @@
 """Which texts are one action, and which are rejected. Start with this table."""
 
-from __future__ import annotations
-
 import logging
 from unittest import TestCase
 

@@ -1,7 +1,5 @@
 """Each kubectl verb: what is accepted, and what is rejected."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.operations.model.operation import OPERATIONS, Operation

@@ -1,7 +1,5 @@
 """Parsing of policies. Nothing is approved under one that is not valid."""
 
-from __future__ import annotations
-
 from datetime import time, timedelta
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Which checks on metrics a policy adds to a plan, and which it rejects."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import reduce
 from itertools import permutations

@@ -1,7 +1,5 @@
 """All decisions on requests without policies."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Decisions on requests with each requirement of a policy."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from typing import Any

@@ -1,7 +1,5 @@
 """Property: nothing is approved without a quorum of valid signatures."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any

@@ -1,7 +1,5 @@
 """What a requester can approve alone, under the policy of the recommended team."""
 
-from __future__ import annotations
-
 import json
 from copy import deepcopy
 from pathlib import Path
@@ -289,7 +287,7 @@ async def test_a_plan_without_facts_about_the_node_is_covered_only_if_those_do_n
 
 
 def test_the_manual_has_the_same_list():
-    page = (Path(__file__).parents[3] / "docs/reference/policies.md").read_text("utf-8")
+    page = (Path(__file__).parents[3] / "docs/reference/policies.md").read_text()
     section = page.partition("### Own requests")[2].partition("\n### ")[0]
     rows = [line.strip("| ").split(" | ") for line in section.splitlines() if line[:2] == "| "]
     listed = {tuple(kinds.split(", ")): text.lower().split("; ") for kinds, text in rows[1:]}

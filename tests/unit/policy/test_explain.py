@@ -1,7 +1,5 @@
 """Explanations of what a request waits for."""
 
-from __future__ import annotations
-
 import json
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """The warning about targets that are changed again and again."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from countersign.lifecycle.approval import transitions

@@ -1,7 +1,5 @@
 """Policies that require a description or links."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.policy.decide import decide, reconsider

@@ -1,7 +1,5 @@
 """Cooldowns and rate limits."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 

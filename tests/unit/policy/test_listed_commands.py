@@ -1,7 +1,5 @@
 """Commands that policies approve in advance, through the reconciler."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

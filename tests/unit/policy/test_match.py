@@ -1,7 +1,5 @@
 """Which requests a policy matches."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.operations.model.risk import Risk

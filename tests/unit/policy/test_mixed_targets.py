@@ -1,7 +1,5 @@
 """A policy that matches only some objects of a request cannot relax other policies."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest

@@ -1,7 +1,5 @@
 """What a team adds with `ownRequests.also`, and what no entry can add."""
 
-from __future__ import annotations
-
 import json
 from copy import deepcopy
 

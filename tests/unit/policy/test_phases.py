@@ -1,7 +1,5 @@
 """The phase is derived from the conditions."""
 
-from __future__ import annotations
-
 from countersign.api.conditions import Condition, ConditionType, phase_of
 from countersign.api.phase import Phase
 from tests.support.for_each import for_each

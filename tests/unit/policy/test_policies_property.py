@@ -1,8 +1,6 @@
 """Property: even if policies change, nothing is approved without a quorum for the current digest
 under the current policies."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from itertools import permutations

@@ -1,7 +1,5 @@
 """A request that is proposed at hour 0 for a later hour, under a policy that expires it at hour 4."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.api.phase import Phase

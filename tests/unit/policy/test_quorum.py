@@ -1,7 +1,5 @@
 """Who has to approve, and which signatures count."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from itertools import permutations
 

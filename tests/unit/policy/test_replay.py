@@ -1,7 +1,5 @@
 """The order in which a replay decides, and what happens at the same time."""
 
-from __future__ import annotations
-
 from countersign.policy.replay import DifferenceKind, FinishedRequest, Replay, finished_request
 from tests.support.for_each import for_each
 from tests.support.objects.builders import absolute, after, approved, plan, policy, request, under

@@ -1,7 +1,5 @@
 """Policies treat `kubectl run --rm` as a command, and approve no gap in a required rollback."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Rules for all subclasses of ``Requirement``."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 import pytest

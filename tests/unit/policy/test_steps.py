@@ -1,7 +1,5 @@
 """Policies apply to each step of a request, and to its rollback."""
 
-from __future__ import annotations
-
 from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.client.proposing.undo_operations import undo_operations
 from countersign.incidents.trust import has_record

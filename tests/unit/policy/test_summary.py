@@ -1,7 +1,5 @@
 """What a policy does at a glance."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.policy.summary import approved_automatically, matched_namespaces

@@ -1,7 +1,5 @@
 """Time windows in local time, also when daylight saving time begins or ends."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
 

@@ -1,7 +1,5 @@
 """If a policy allows it, the sole approver of a request can undo it alone, and nothing else."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import timedelta

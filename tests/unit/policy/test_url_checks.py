@@ -1,7 +1,5 @@
 """What a policy can say about URLs, and what that adds to a plan."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.errors import RejectedError

@@ -1,7 +1,5 @@
 """The controller: watch events, our own writes, timers, and deleted and complete requests."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter
 from typing import Any

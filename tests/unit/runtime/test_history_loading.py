@@ -1,7 +1,5 @@
 """Earlier listed commands are read only if they can limit a command, and delay no other request."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager

@@ -1,7 +1,5 @@
 """The controller of incidents."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Kopf's settings and its connection."""
 
-from __future__ import annotations
-
 import asyncio
 import getpass
 from collections.abc import AsyncIterator

@@ -1,7 +1,5 @@
 """The operator's process: waiting for CRDs, leading, ending, and health probes."""
 
-from __future__ import annotations
-
 import asyncio
 import socket
 import threading

@@ -1,7 +1,5 @@
 """The status of policies: what they do, and whether they can be applied."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

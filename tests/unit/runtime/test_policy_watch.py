@@ -1,7 +1,5 @@
 """The watch of policies and of what they depend on."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

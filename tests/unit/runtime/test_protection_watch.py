@@ -1,7 +1,5 @@
 """The watch that reports weakened protection."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The operator measures what is stored, and publishes how far back its knowledge reaches."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import math

@@ -1,7 +1,5 @@
 """The metrics on requests that wait for approvers, and on overdue reviews."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest

@@ -1,7 +1,5 @@
 """A process whose event loop hangs exits, and a busy one does not."""
 
-from __future__ import annotations
-
 import asyncio
 import signal
 import subprocess

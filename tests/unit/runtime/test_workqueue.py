@@ -1,7 +1,5 @@
 """The work queue."""
 
-from __future__ import annotations
-
 import asyncio
 
 from structlog.testing import capture_logs

@@ -1,7 +1,5 @@
 """What all models of custom resources share."""
 
-from __future__ import annotations
-
 import pytest
 from pydantic import ValidationError
 

@@ -1,7 +1,5 @@
 """The server can forward the access token, which need not be a JWT."""
 
-from __future__ import annotations
-
 import time
 
 import pytest

@@ -1,7 +1,5 @@
 """Alertmanager's messages, as far as they need no real API server."""
 
-from __future__ import annotations
-
 import json
 import time
 from datetime import UTC, datetime, timedelta

@@ -1,7 +1,5 @@
 """The buttons of the web UI, and what they send to the API server."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 from unittest.mock import AsyncMock, patch

@@ -1,7 +1,5 @@
 """An ASGI application next to the web UI."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from http import HTTPStatus

@@ -1,7 +1,5 @@
 """The charts of ready pods show what was recorded, and nothing more."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from countersign.api.approval_request import ApprovalRequest

@@ -1,12 +1,7 @@
 """The server's process, before anyone has logged in."""
 
-from __future__ import annotations
-
 import asyncio
-import logging
-import sys
 from pathlib import Path
-from types import SimpleNamespace
 
 import httpx
 import pytest
@@ -15,7 +10,6 @@ from starlette.responses import Response
 from starlette.routing import Route
 from structlog.testing import capture_logs
 
-from countersign.errors import ConfigError
 from countersign.server import cluster
 from countersign.server.settings import ServerSettings
 from devcluster.system.ports import free_port
@@ -40,8 +34,7 @@ async def test_the_server_serves_users_alertmanager_and_agents_until_sigterm(
     plain_http: None, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     agents = Starlette(routes=[Route("/mcp", lambda _: Response(), methods=["POST"])])
-    library = SimpleNamespace(create_app=lambda *_: agents)
-    monkeypatch.setitem(sys.modules, "countersign.mcp.http", library)
+    monkeypatch.setattr(cluster, "create_mcp_app", lambda *_: agents)
     given = settings(alerts=True, mcp=True)
     asked = (("GET", "/callback"), ("POST", "/alerts"), ("POST", "/mcp"))
 
@@ -63,14 +56,3 @@ async def test_the_server_serves_users_alertmanager_and_agents_until_sigterm(
         await answers_until_sigterm(serving, f"{given.url}/healthz")
     assert logs[0] == {"event": "serving the web UI", "log_level": "info", "url": given.url}
     assert not await asyncio.to_thread(answers, f"{given.url}/healthz")
-
-
-def test_without_the_mcp_sdk_the_server_reports_what_to_install(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setitem(sys.modules, "countersign.mcp.http", None)
-    with served(StoringApi(), tmp_path) as kubeconfig:
-        monkeypatch.setenv("KUBECONFIG", str(kubeconfig))
-        with pytest.raises(ConfigError, match=r"pip install .*'mcp<3,>=.*', or an image"):
-            cluster.run(settings(mcp=True))
-    assert logging.getLogger().level == logging.INFO

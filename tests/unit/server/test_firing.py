@@ -1,7 +1,5 @@
 """Which alerts are the same one, although they were reported several times."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 from countersign.api.incident import Signal

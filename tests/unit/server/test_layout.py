@@ -1,7 +1,5 @@
 """How the pages lay out the view of a request."""
 
-from __future__ import annotations
-
 import html
 import re
 from collections.abc import Iterator

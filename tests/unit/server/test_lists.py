@@ -1,7 +1,5 @@
 """The pages with all requests, incidents and rules."""
 
-from __future__ import annotations
-
 import csv
 import io
 import re

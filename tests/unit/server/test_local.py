@@ -1,7 +1,5 @@
 """Other programs and websites on the same machine cannot use the web UI."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
 
 import pytest

@@ -1,7 +1,5 @@
 """Login at the in-cluster server, as far as it needs no identity provider."""
 
-from __future__ import annotations
-
 import secrets
 import time
 from collections.abc import AsyncIterator

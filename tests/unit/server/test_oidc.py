@@ -1,7 +1,5 @@
 """Only an ID token that the provider has signed for this login is accepted."""
 
-from __future__ import annotations
-
 import json
 import time
 from base64 import b64encode

@@ -1,7 +1,5 @@
 """What the incidents page fetches does not grow with closed incidents or old requests."""
 
-from __future__ import annotations
-
 import re
 from datetime import UTC, datetime, timedelta
 from typing import Any

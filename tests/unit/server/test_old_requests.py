@@ -1,7 +1,5 @@
 """What the pages fetch does not grow with the number of old finished requests."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Awaitable, Callable
 from unittest.mock import Mock

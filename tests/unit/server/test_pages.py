@@ -1,7 +1,5 @@
 """The templates of the web UI."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import AsyncIterator
 from datetime import UTC, datetime, timedelta

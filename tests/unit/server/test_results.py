@@ -1,7 +1,5 @@
 """How the page of a request and the lists lay out its result."""
 
-from __future__ import annotations
-
 import csv
 import io
 import re

@@ -1,7 +1,5 @@
 """How a rollout goes on, while a request is executed."""
 
-from __future__ import annotations
-
 from countersign.client.transport.decoding import read
 from countersign.server.rollout import Rollout, rollout
 from tests.support.fakes.connection import Server

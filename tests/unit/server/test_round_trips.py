@@ -1,7 +1,5 @@
 """How often a page waits for the API server, and how many requests it sends."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest
@@ -49,7 +47,7 @@ async def test_the_inbox_of_a_cluster_wide_approver_does_not_ask_about_each_name
     api = DistantApi()
     page = await inbox(alice(api, TEAMS, is_cluster_wide=True))
     assert "200 requests are waiting for you" in page
-    calls = [call for trip in api.round_trips for call in trip]
+    calls = [*trip for trip in api.round_trips]
     of_targets = sum("/deployments/" in call.path for call in calls)
     assert (len(calls) - of_targets, of_targets) == (4, 100), "only so many targets are checked"
 

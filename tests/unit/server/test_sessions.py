@@ -1,7 +1,5 @@
 """The cookies that contain sessions."""
 
-from __future__ import annotations
-
 import json
 import secrets
 import uuid

@@ -1,7 +1,5 @@
 """The languages of the web UI."""
 
-from __future__ import annotations
-
 import ast
 import re
 from collections import Counter
@@ -32,7 +30,7 @@ MADE_OF_PARTS = {
 
 def texts_of_templates() -> Iterator[str]:
     for file in (SERVER / "templates").iterdir():
-        source = file.read_text("utf-8")
+        source = file.read_text()
         yield from re.findall(rf"\b_\({_TEXT}", source)
         for one, many in re.findall(rf"\bcount\([^\"]+, {_TEXT}, {_TEXT}", source):
             yield from (one, many)
@@ -40,7 +38,7 @@ def texts_of_templates() -> Iterator[str]:
 
 def texts_of_code() -> Iterator[str]:
     for file in SERVER.glob("*.py"):
-        for node in ast.walk(ast.parse(file.read_text("utf-8"))):
+        for node in ast.walk(ast.parse(file.read_text())):
             if isinstance(node, ast.Call) and ast.unparse(node.func) in ("page_text", "count"):
                 for each in node.args:
                     if isinstance(each, ast.Constant) and isinstance(each.value, str):

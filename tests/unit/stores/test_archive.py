@@ -1,7 +1,5 @@
 """Archives of requests, in a file and in SQLite."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import os
@@ -71,17 +69,17 @@ def test_a_line_whose_writing_was_interrupted_is_written_again(path: Path) -> No
 def test_a_file_that_windows_has_saved_is_read(encoding: str, tmp_path: Path) -> None:
     path = tmp_path / encoding
     save(path, ended("a"), ended("b"))
-    text = path.read_text("utf-8").replace("\n", "\r\n")
+    text = path.read_text().replace("\n", "\r\n")
     path.write_bytes(text.encode(encoding))
     assert read(path) == [ended("a"), ended("b")]
 
 
 def test_nothing_is_added_to_another_file(path: Path) -> None:
     for text in ("notes", "a: b\n", '{"metadata": {}}\n'):
-        path.write_text(text, "utf-8")
+        path.write_text(text)
         with pytest.raises(StoreError, match=r"^Line 1 of .* is not a request, so nothing"):
             save(path, ended("a"))
-        assert path.read_text("utf-8") == text
+        assert path.read_text() == text
     with pytest.raises(StoreError, match=r"^Line 1 of .* is not a request\.$"):
         read(path)
 
@@ -104,12 +102,12 @@ def test_a_damaged_line_is_an_error_for_readers_and_writers(path: Path) -> None:
         changed(status=status | {"conditions": [3]}),
         changed(status=status | {"conditions": without_zone}),
     ):
-        path.write_text(changed() + text, "utf-8")
+        path.write_text(changed() + text)
         with pytest.raises(StoreError, match=r"^Line 2 of .* is not a request\.$"):
             read(path)
         with pytest.raises(StoreError, match=r"^Line 2 of .* is not a request, so nothing"):
             save(path, ended("b"))
-        assert path.read_text("utf-8") == changed() + text
+        assert path.read_text() == changed() + text
 
 
 def test_an_endless_line_is_rejected_without_reading_it_all(path: Path) -> None:

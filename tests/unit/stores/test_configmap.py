@@ -1,7 +1,5 @@
 """Knowledge in ConfigMaps: sharding, bounds, and others who write at the same time."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from collections import Counter

@@ -1,7 +1,5 @@
 """Anomalies in ConfigMaps, and what is remembered of ConfigMaps in memory."""
 
-from __future__ import annotations
-
 import weakref
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Executions and timelines in ConfigMaps: their keys, their requests and their bounds."""
 
-from __future__ import annotations
-
 import json
 
 import pytest
@@ -228,7 +226,7 @@ async def test_an_execution_that_is_too_large_is_shortened() -> None:
 
 def pages(owner: str, count: int) -> dict[str, str]:
     events = (happening(number, description="x" * 1000) for number in range(count))
-    return {key: text for event in events for key, text in timeline_part(owner, [event]).items()}
+    return {**timeline_part(owner, [event]) for event in events}
 
 
 def test_pages_of_later_versions_are_pruned_by_age() -> None:

@@ -1,7 +1,5 @@
 """Texts as keys of a database."""
 
-from __future__ import annotations
-
 from countersign.stores.records import key_of
 from tests.support.for_each import for_each
 

@@ -1,7 +1,5 @@
 """Which records fit a query or a filter, in which order."""
 
-from __future__ import annotations
-
 import time
 import unicodedata
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """The SQL store on SQLite: its results and its error messages."""
 
-from __future__ import annotations
-
 import sqlite3
 import traceback
 from contextlib import closing

@@ -1,7 +1,5 @@
 """Logs: a JSON object a line, with what is needed to find a request in them."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import logging

@@ -1,7 +1,5 @@
 """The page that Prometheus reads."""
 
-from __future__ import annotations
-
 import re
 
 from prometheus_client.parser import text_string_to_metric_families
@@ -82,7 +80,7 @@ def test_every_metric_is_explained_from_the_start(metric: str) -> None:
 def test_the_sample_alerts_use_metrics_that_exist() -> None:
     *_, rules = documents(MANIFESTS / "samples" / "prometheus.yaml")
     [group] = rules["spec"]["groups"]
-    used = {name for rule in group["rules"] for name in METRIC.findall(rule["expr"])}
+    used = {*METRIC.findall(rule["expr"]) for rule in group["rules"]}
     families = (*PrometheusMeter().registry.collect(), *RelayMeter().registry.collect())
     known = {f"{each.name}_total" if each.type == "counter" else each.name for each in families}
     assert used

@@ -1,7 +1,5 @@
 """Readers name the objects that they skip."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

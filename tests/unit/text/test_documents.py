@@ -1,7 +1,5 @@
 """Untrusted JSON and YAML is either unambiguous, or rejected with advice on what to write."""
 
-from __future__ import annotations
-
 import json
 from contextlib import suppress
 from typing import Any

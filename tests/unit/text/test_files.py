@@ -1,7 +1,5 @@
 """Text files as users save them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """A command that is shown gives the same words in bash, and in the operator's own parser."""
 
-from __future__ import annotations
-
 import subprocess
 
 import pytest

@@ -1,7 +1,5 @@
 """Every suggested command names its cluster, in a form that survives chats and shells."""
 
-from __future__ import annotations
-
 import ast
 import re
 import subprocess
@@ -96,7 +94,7 @@ def commands_in(source: str) -> list[str]:
 
 
 def test_only_one_function_builds_a_command_of_the_plugin() -> None:
-    sources = {str(p.relative_to(SOURCE)): p.read_text("utf-8") for p in SOURCE.rglob("*.py")}
+    sources = {str(p.relative_to(SOURCE)): p.read_text() for p in SOURCE.rglob("*.py")}
     bypassing = [
         (name, text)
         for name, source in sources.items()
@@ -106,7 +104,7 @@ def test_only_one_function_builds_a_command_of_the_plugin() -> None:
     ]
     assert bypassing == [], "use suggested() of text/suggestions.py"
     templates = SOURCE.glob("server/templates/*.html")
-    assert [p.name for p in templates if "kubectl countersign" in p.read_text("utf-8")] == []
+    assert [p.name for p in templates if "kubectl countersign" in p.read_text()] == []
 
 
 @for_each(

@@ -1,7 +1,5 @@
 """Untrusted text."""
 
-from __future__ import annotations
-
 import unicodedata
 
 from hypothesis import given

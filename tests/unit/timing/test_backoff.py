@@ -1,7 +1,5 @@
 """When failed tasks are tried again."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from countersign.timing.backoff import Backoff

@@ -1,7 +1,5 @@
 """The API server's time, known from its answers."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from email.utils import format_datetime
 from types import SimpleNamespace

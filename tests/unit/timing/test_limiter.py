@@ -1,7 +1,5 @@
 """Limits on concurrency and rate."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter
 

@@ -1,7 +1,5 @@
 """Work that can be stopped."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

@@ -1,7 +1,5 @@
 """What users read about emergency stops and freeze windows."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest

@@ -1,7 +1,5 @@
 """A summary leads with the cause, and compares an object that is created again with the old one."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from copy import deepcopy

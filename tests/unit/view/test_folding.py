@@ -1,7 +1,5 @@
 """Whatever a release changes, folding hides only version labels, checksums and defaults."""
 
-from __future__ import annotations
-
 import asyncio
 from copy import deepcopy
 
@@ -69,7 +67,7 @@ def edited(edits, sidecar, version="v-new", checksum="sum-new"):
             place = place[key]
         place |= deepcopy(fields)
     if sidecar:
-        fields = {key: value for name in sidecar for key, value in SIDECAR_FIELDS[name].items()}
+        fields = {**SIDECAR_FIELDS[name] for name in sidecar}
         web["spec"]["template"]["spec"]["containers"] += [{"name": "b", "image": "b:1", **fields}]
     return web, settings
 

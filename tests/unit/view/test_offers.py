@@ -1,7 +1,5 @@
 """What users are offered depends on the state of a request and on their permissions."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

@@ -1,7 +1,5 @@
 """Each field of a policy shows in its description, with its exact value."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import TypeAliasType, get_args
 

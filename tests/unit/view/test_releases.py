@@ -1,7 +1,5 @@
 """The summary of a release shows what differs: in a Job, a generated ConfigMap, or a list."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from copy import deepcopy

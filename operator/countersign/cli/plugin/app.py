@@ -1,15 +1,11 @@
 """The program ``kubectl countersign``.
 
-Slow modules are imported in the functions that need them, so that help and completion respond
-quickly (docs/contributing/decisions/0011-plugin.md).
+Commands import slow modules lazily, so that help and completion respond quickly
+(docs/contributing/decisions/0011-plugin.md).
 """
 
-from __future__ import annotations
-
-import gc
 import os
 import shlex
-import sys
 import textwrap
 from collections.abc import Iterable
 from importlib import import_module
@@ -18,10 +14,10 @@ from typing import Any
 import typer
 from typer.completion import get_completion_inspect_parameters
 
-from countersign.cli import version_option
 from countersign.cli.pflag import PROGRAM_OPTIONS, PflagCommand, PflagGroup
 from countersign.cli.plugin.exits import MEANINGS, Exit, exit_status
 from countersign.cli.plugin.output.screen import Screen
+from countersign.cli.version import version_option
 from countersign.client.errors import ClientError, DeclinedError, UnknownClusterError
 from countersign.errors import ConfigError
 from countersign.schema.resources import INDEX_READER
@@ -30,7 +26,6 @@ from countersign.text.suggestions import CLUSTER_OPTION, inert_word, suggested
 PROGRAM = "kubectl-countersign"
 VARIABLE = "_KUBECTL_COUNTERSIGN_COMPLETE"
 """The environment variable with which a shell asks for completion."""
-_OBJECTS_BETWEEN_COLLECTIONS = 200_000
 _STATUSES = "\n".join(
     textwrap.fill(f"  {status.value:<4} {meaning}", 76, subsequent_indent=" " * 7)
     for status, meaning in MEANINGS.items()
@@ -78,7 +73,7 @@ ROLES = {
     },
 }
 """The sections of the help, with the module and function of each command, or the app of a group."""
-COMMANDS = {name: place for commands in ROLES.values() for name, place in commands.items()}
+COMMANDS = {**commands for commands in ROLES.values()}
 
 
 class _ByRole(PflagGroup):
@@ -122,20 +117,6 @@ def create_app(names: Iterable[str] = COMMANDS) -> typer.Typer:
     return app
 
 
-def main() -> None:
-    """Entry point of ``kubectl-countersign``."""
-    for stream in (sys.stdout, sys.stderr):
-        # Escape characters that the terminal cannot show.
-        stream.reconfigure(errors="backslashreplace")  # type: ignore[union-attr]
-    # Most objects come from imports and live until the end, so collecting them only takes time.
-    gc.set_threshold(_OBJECTS_BETWEEN_COLLECTIONS)
-    # Otherwise pydantic reads the entry points of all installed packages.
-    os.environ.setdefault("PYDANTIC_DISABLE_PLUGINS", "__all__")
-    status = invoke(sys.argv[1:])
-    gc.freeze()
-    sys.exit(status)
-
-
 def invoke(arguments: list[str]) -> int:
     """Run a command. Returns the exit status."""
     program = "kubectl countersign"
@@ -159,11 +140,15 @@ def invoke(arguments: list[str]) -> int:
         if isinstance(end.__context__, BrokenPipeError):
             return Exit.DONE  # The output is piped to a program that has ended, such as head.
         if end.code == Exit.INTERRUPTED:  # Typer's status after a KeyboardInterrupt.
-            Screen().error("Interrupted.")
+            report_interruption()
         if end.code == Exit.REFUSED and arguments[:1] == ["propose"] and "kubectl" in arguments:
             Screen().info(_UNQUOTED)
         return end.code if isinstance(end.code, int) else Exit.REFUSED
     return Exit.DONE
+
+
+def report_interruption() -> None:
+    Screen().error("Interrupted.")
 
 
 def _with_context_instead(arguments: list[str]) -> str:
@@ -189,7 +174,3 @@ def _with_context_instead(arguments: list[str]) -> str:
         f"Reading the name requires the Role {INDEX_READER} (docs/guides/clusters.md). If you "
         f"know the cluster's context, run: {suggested(' '.join(words))}"
     )
-
-
-if __name__ == "__main__":
-    main()

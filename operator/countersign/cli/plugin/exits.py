@@ -1,7 +1,5 @@
 """Exit statuses."""
 
-from __future__ import annotations
-
 from enum import IntEnum
 
 from countersign.client.errors import (

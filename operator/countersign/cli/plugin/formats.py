@@ -3,11 +3,11 @@
 Invisible characters are escaped, and all that are not in ASCII unless standard output is Unicode.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 from typing import Any
+
+lazy import yaml
 
 from countersign.cli.plugin.options import Format
 from countersign.cli.plugin.output.screen import Screen
@@ -83,8 +83,6 @@ def _escape(text: str) -> str:
 
 
 def _to_yaml(screen: Screen, value: Any) -> str:
-    import yaml
-
     text = json.dumps(value, ensure_ascii=False)
     plain = _is_printable_ascii(text) or (screen.is_unicode and not any(map(is_unseen, text)))
     # The C implementation is several times as fast.

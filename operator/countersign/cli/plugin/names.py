@@ -1,12 +1,12 @@
 """Suggests names of objects and contexts when a shell completes an option."""
 
-from __future__ import annotations
-
 import asyncio
 
 import typer
 
 from countersign.errors import CountersignError
+lazy from countersign.client.api import connect
+lazy from countersign.cluster.transport.kubeconfig import contexts
 
 TIMEOUT = 3.0
 """The timeout for reading suggestions from the API server, in seconds."""
@@ -26,7 +26,6 @@ def incident_names(context: typer.Context, incomplete: str) -> list[str]:
 
 def _names(context: typer.Context, incomplete: str, plural: str) -> list[str]:
     """Names of objects in the namespace that the options or the kubeconfig select."""
-    from countersign.client.api import connect
 
     async def names() -> list[str]:
         given = context.params
@@ -47,6 +46,4 @@ def _names(context: typer.Context, incomplete: str, plural: str) -> list[str]:
 
 
 def context_names(incomplete: str) -> list[str]:
-    from countersign.cluster.transport.kubeconfig import contexts
-
     return [name for name in contexts() if name.startswith(incomplete)]

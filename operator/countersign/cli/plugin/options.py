@@ -1,29 +1,25 @@
 """Options that several commands have, and the decorator that makes commands of functions."""
 
-from __future__ import annotations
-
-import asyncio
 import functools
 import inspect
-import os
 import re
 import shlex
-import sys
 from collections.abc import AsyncIterator, Callable, Coroutine
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from dataclasses import dataclass, fields, is_dataclass, replace
 from datetime import UTC, date, datetime, time, timedelta
-from typing import TYPE_CHECKING, Annotated, Any, Literal, get_type_hints
+from typing import Annotated, Any, Literal, get_type_hints
 
 import typer
 
 from countersign.cli.plugin import names
+from countersign.cli.plugin.early_login import run_command
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
 from countersign.text.suggestions import CLUSTER_OPTION, connection_options, set_cluster_name
-
-if TYPE_CHECKING:
-    from countersign.client.api import Client
+lazy from countersign.api.duration import parse_duration
+lazy from countersign.client import clusters
+lazy from countersign.client.api import Client, connect
 
 Format = Literal["wide", "name", "json", "yaml"]
 _KEYWORD = inspect.Parameter.KEYWORD_ONLY
@@ -110,8 +106,6 @@ class ClusterOptions:
         """Return the options with the context of --cluster-name. Raises ``ClientError``."""
         if self.cluster_name is None:
             return self
-        from countersign.client import clusters
-
         # An unset variable in a script must not select whichever cluster has no name.
         if not self.cluster_name.strip():
             raise ClientError(f"{CLUSTER_OPTION} is empty. Specify a name. Nothing was done.")
@@ -122,8 +116,6 @@ class ClusterOptions:
     @asynccontextmanager
     async def connect(self) -> AsyncIterator[Client]:
         """Connect. From then on, messages and suggested commands name the cluster."""
-        from countersign.client import clusters
-
         async with self.connect_with(self.context) as client:
             if self.cluster_name is None:
                 connection_options.set(self._to_copy())
@@ -138,8 +130,6 @@ class ClusterOptions:
 
     def connect_with(self, context: str | None) -> AbstractAsyncContextManager[Client]:
         """Connect with any context, whichever cluster it leads to."""
-        from countersign.client.api import connect
-
         return connect(
             self.kubeconfig, context, self.namespace, user=self.user, groups=self.groups or ()
         )
@@ -208,8 +198,6 @@ class TimeoutOptions:
 
 def read_duration(text: str, option: str) -> timedelta:
     """Parse the value of an option as a Go duration. Raises ``ClientError``."""
-    from countersign.api.duration import parse_duration
-
     try:
         return parse_duration(text)
     except ValueError as error:
@@ -218,8 +206,6 @@ def read_duration(text: str, option: str) -> timedelta:
 
 def age_limit(text: str, option: str = "--since", or_else: str = "7d or 1w") -> timedelta:
     """Parse an age: ``7d``, ``1w`` or a Go duration. Raises ``ClientError``."""
-    from countersign.api.duration import parse_duration
-
     if days := re.fullmatch(r"([0-9]{1,5})([dw])", text):
         return timedelta(days=int(days[1]) * (7 if days[2] == "w" else 1))
     try:
@@ -267,8 +253,7 @@ def command(function: Callable[..., Coroutine[Any, Any, None] | None]) -> Callab
         if not inspect.iscoroutinefunction(function):
             function(**given)
             return
-        with asyncio.Runner(loop_factory=_loop_factory()) as runner:
-            runner.run(_in_named_cluster(function, given))
+        run_command(_in_named_cluster(function, given))
 
     # Typer reads these. Without __wrapped__, it cannot find the original signature.
     run.__signature__ = inspect.Signature(options)  # type: ignore[attr-defined]
@@ -287,12 +272,6 @@ async def _in_named_cluster(
         if isinstance(value, ClusterOptions)
     }
     await function(**given | located)
-
-
-def _loop_factory() -> Callable[[], asyncio.AbstractEventLoop] | None:
-    """The event loop that the driver for PostgreSQL needs on Windows; else the usual one."""
-    is_needed = sys.platform == "win32" and "COUNTERSIGN_STORE_URL" in os.environ
-    return asyncio.SelectorEventLoop if is_needed else None
 
 
 def _options(group: Any) -> list[inspect.Parameter]:

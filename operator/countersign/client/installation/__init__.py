@@ -3,8 +3,6 @@
 ``inventory`` reads what there is, and ``problems`` decides what of it needs attention.
 """
 
-from __future__ import annotations
-
 from importlib.metadata import version
 from typing import Literal
 

@@ -1,7 +1,5 @@
 """Reads who is bound to the approver roles, and to that of the namespace index."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
@@ -51,7 +49,7 @@ async def read_approvers(reader: PermittedReader, scope: str | None) -> Approver
     roles = {f"{APPROVER_ROLE}{risk}": risk for risk in Risk}
     names: dict[Risk, dict[str, None]] = {}
     places = set()
-    for binding in (each for found in bindings for each in listed(found, "items")):
+    for binding in (*listed(found, "items") for found in bindings):
         if risk := roles.get(str(part(binding, "roleRef").get("name"))):
             names.setdefault(risk, {}).update(dict.fromkeys(_subjects(binding, scope)))
             if listed(binding, "subjects"):

@@ -3,8 +3,6 @@
 A namespace's label has no effect without them. The expressions in a policy are not checked.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Reads the objects that show whether Countersign works, as far as the user may read them."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass

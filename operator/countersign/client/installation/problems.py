@@ -1,7 +1,5 @@
 """Decides what needs attention, and which command fixes it or shows more."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Iterator, Sequence

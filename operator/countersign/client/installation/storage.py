@@ -1,7 +1,5 @@
 """Reads what etcd holds, what the archive does, and what the knowledge base covers."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from datetime import date, datetime, timedelta
 from http import HTTPStatus

@@ -1,7 +1,5 @@
 """Finds policies that require approvals from groups that lack the permission to approve."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from http import HTTPStatus

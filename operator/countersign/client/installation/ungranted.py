@@ -1,7 +1,5 @@
 """Finds the kinds that a namespace has objects of, and that no request can change there."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from countersign.client.api import Client

@@ -1,7 +1,5 @@
 """Finds broken pods and stuck upgrades in the Deployments of the operator, server and relay."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta

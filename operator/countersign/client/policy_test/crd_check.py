@@ -4,8 +4,6 @@ Users who may not write an object cannot ask the API server, not even for a dry 
 is slow to load, so only ``policy test`` imports this module.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterator, Mapping

@@ -1,7 +1,5 @@
 """Reads ApprovalPolicies from a file, as strictly as the API server would take them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cache
 from itertools import islice
@@ -27,7 +25,7 @@ def policies_of(text: str) -> tuple[ParsedPolicy, ...]:
     Raises ``ClientError`` with the first problems that are found.
     """
     try:
-        bodies = [each for document in read_file(text).documents for each in _items(document)]
+        bodies = [*_items(document) for document in read_file(text).documents]
     except DocumentError as error:
         raise ClientError(f"{error}.") from error
     if not bodies:

@@ -1,7 +1,5 @@
 """Reports what policies would have changed for the requests that have ended."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass

@@ -1,7 +1,5 @@
 """What ``policy test`` reports: how past requests would have gone under other policies."""
 
-from __future__ import annotations
-
 from pydantic import Field
 
 from countersign.api.phase import Phase

@@ -3,8 +3,6 @@
 The request contains the manifests, never the names of files. The operator rejects such commands.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from os.path import expanduser
 

@@ -1,7 +1,5 @@
 """Checks that the ``--context`` of a proposed command is the cluster that gets the request."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from countersign.client.api import Client

@@ -1,7 +1,5 @@
 """Rewrites kubectl commands that have no operation as commands with the same effect."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Sequence
@@ -24,7 +22,7 @@ _PAIR = re.compile(r"\s*([\w./-]+)\s*==?\s*([\w.-]*)\s*")
 def with_names(verb: str, arguments: Arguments, files: Sequence[ManifestFile]) -> str:
     """Return a command such as ``kubectl delete -f`` with names. Raises ``ClientError``."""
     names, namespaces = [], set()
-    for manifest in (own for file in files for own in file.objects()):
+    for manifest in (*file.objects() for file in files):
         metadata = part(manifest, "metadata") if isinstance(manifest, dict) else {}
         if not (metadata.get("name") and manifest.get("kind") and manifest.get("apiVersion")):
             raise ClientError("Each object in the file needs apiVersion, kind and metadata.name.")

@@ -1,7 +1,5 @@
 """Checks that objects exported with ``kubectl get`` have not changed since, as kubectl does."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from countersign.client.api import Client
@@ -21,7 +19,7 @@ async def check_current(client: Client, files: Sequence[ManifestFile], namespace
     Applying it would revert what has changed since. Returns the objects that the user cannot read.
     """
     unchecked = []
-    for manifest in (each for file in files for each in file.objects()):
+    for manifest in (*file.objects() for file in files):
         version = part(manifest, "metadata").get("resourceVersion")
         if not version:
             continue

@@ -1,7 +1,5 @@
 """Rejects the first release of a chart if it would lack a hook that its installation needs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from countersign.client.api import Client

@@ -1,7 +1,5 @@
 """Lists the lines of a text that its request does not run, for ``spec.leftOut``."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import get_args
 

@@ -1,7 +1,5 @@
 """Combines files with Kubernetes objects into the manifest of one request."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections import Counter

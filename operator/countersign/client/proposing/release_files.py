@@ -1,7 +1,5 @@
 """Prepares the files of a release, such as a rendered Helm chart, for a request."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
@@ -68,7 +66,7 @@ def _is_left_out(manifest: Any) -> bool:
 
 def _obstacles(files: Sequence[ManifestFile], not_passwords: Sequence[str]) -> Iterator[str]:
     """Yield each invalid object, then the size, and then the values that look like passwords."""
-    objects = [own for file in files for own in file.objects()]
+    objects = [*file.objects() for file in files]
     if max(len(objects) / MAX_STEPS, len(compact(objects)) / MANIFEST_LIMIT) > _FAR_TOO_LARGE:
         raise size_error(objects)
     valid: list[JsonObject] = []

@@ -1,7 +1,5 @@
 """Finds the operations that undo a finished request."""
 
-from __future__ import annotations
-
 from itertools import groupby
 
 from countersign.api.approval_request import ApprovalRequest

@@ -1,7 +1,5 @@
 """Lists the changes in a namespace that no approved request has made, from ``managedFields``."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -97,7 +95,7 @@ async def _of_kind(client: Client, kind: Resource, namespace: str) -> list[Direc
     try:
         call = Call("GET", url, accept=f"{METADATA_ONLY},application/json")
         async for page in pages(client.connection, call, managed_fields=True):
-            found += (change for item in page for change in changes_of(item, prefix))
+            found += (*changes_of(item, prefix) for item in page)
     except ApiError as error:
         if error.code in (None, HTTPStatus.UNAUTHORIZED):
             raise

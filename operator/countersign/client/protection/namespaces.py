@@ -3,8 +3,6 @@
 ``plan_protection`` only reads, so that callers can stop before a change breaks something.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """Finds out whose changes protection would reject in a namespace, and whose it would let pass."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from functools import partial
@@ -172,7 +170,7 @@ async def _accounts_in_use(reader: PermittedReader, subjects: set[Subject]) -> d
     if subjects & _ALL_ACCOUNTS:
         places = [None]
     found = await gather(*(_in_use(reader, each) for each in places))
-    return {account: evidence for each in found for account, evidence in each.items()}
+    return {**each for each in found}
 
 
 async def _in_use(reader: PermittedReader, namespace: str | None) -> dict[Subject, str]:

@@ -3,8 +3,6 @@
 This mirrors the admission policy ``countersign-protection``. An end-to-end test compares the two.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ Most users cannot read the archive itself. From the report, an export knows what
 ``status`` knows when the archive last succeeded.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
@@ -75,7 +73,7 @@ class ArchiveReport(Model):
 
     async def outside(self, archive: Archive | None) -> list[Removed]:
         """What was removed and is not in this archive. Raises ``StoreError``."""
-        witnesses = {uid for each in self.removed for uid in each.witnesses}
+        witnesses = {*each.witnesses for each in self.removed}
         held = await archive.holds(witnesses) if archive and witnesses else set()
         return [each for each in self.removed if not (each.witnesses and held >= {*each.witnesses})]
 
@@ -105,9 +103,9 @@ class ArchiveReport(Model):
         else:
             others = await self.outside(archive)
         earlier = [each for each in self.removed if each not in others]
-        uids = [uid for each in earlier for uid in each.witnesses]
+        uids = [*each.witnesses for each in earlier]
         uids += (each["metadata"]["uid"] for each in requests)
-        earlier_newest = (uid for each in earlier for uid in each.witnesses[1:2])
+        earlier_newest = (*each.witnesses[1:2] for each in earlier)
         newest = newest or next(earlier_newest, uids[-1])
         commands = [ended_at(each) for each in requests if is_listed_command(each)]
         rest = [ended_at(each) for each in requests if not is_listed_command(each)]

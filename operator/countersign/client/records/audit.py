@@ -4,14 +4,11 @@ Its texts were written by others, and a spreadsheet evaluates any text that begi
 OWASP's ASVS (1.2.10) requires an apostrophe before such a text.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
-from typing import TYPE_CHECKING
 
 from countersign.api.outcome import ChangeState
 from countersign.api.phase import Phase
@@ -39,12 +36,10 @@ from countersign.view.sections import sections_of
 from countersign.view.state import label_of, revert_of
 from countersign.view.steps import reported_steps, state_label, step_line
 from countersign.view.summary import summary_of
-
-if TYPE_CHECKING:
-    from countersign.api.approval_request import ApprovalRequest
-    from countersign.client.api import Client
-    from countersign.operations.model.plan import PlanStep
-    from countersign.view.model import ReportedStep
+lazy from countersign.api.approval_request import ApprovalRequest
+lazy from countersign.client.api import Client
+lazy from countersign.operations.model.plan import PlanStep
+lazy from countersign.view.model import ReportedStep
 
 COLUMNS = (
     "Proposed at",
@@ -114,7 +109,7 @@ async def cluster_name(client: Client) -> str:
     namespace = os.environ.get(NAMESPACE_VARIABLE) or DEFAULT_NAMESPACE
     path = ObjectPath("apps/v1", "deployments", namespace, LEASE)
     pod = part(await PermittedReader(client).get(path), "spec", "template", "spec")
-    variables = (each for one in listed(pod, "containers") for each in listed(one, "env"))
+    variables = (*listed(one, "env") for one in listed(pod, "containers"))
     return str({each["name"]: each.get("value") for each in variables}.get(_CLUSTER_NAME) or "")
 
 

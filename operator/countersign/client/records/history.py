@@ -1,19 +1,15 @@
 """Finds past requests, the latest first."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import TYPE_CHECKING
 
+from countersign.api.approval_request import ApprovalRequest
+from countersign.client.records.archive_report import Removed
 from countersign.client.transport.decoding import is_listed_command, read_or_none
 from countersign.cluster.interface import JsonObject
+from countersign.parsing.kinds import may_name_kind
 from countersign.stores.archive import CLUSTER, ended_at
-
-if TYPE_CHECKING:
-    from countersign.api.approval_request import ApprovalRequest
-    from countersign.client.records.archive_report import Removed
 
 
 @dataclass(frozen=True)
@@ -48,8 +44,6 @@ class Selection:
         """Whether one of these kinds and names is the wanted target, if there is one."""
         if self.target is None:
             return True
-        from countersign.parsing.kinds import may_name_kind
-
         word, _, wanted = self.target.rpartition("/")
         return any(
             name == wanted and (not word or may_name_kind(word, kind)) for kind, name in objects

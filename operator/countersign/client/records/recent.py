@@ -4,8 +4,6 @@ The API server cannot sort, and a field selector cannot compare times. So finish
 listed one day at a time, by ``status.completedOn``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -111,7 +109,7 @@ async def _has_few(client: Client, namespace: str | None) -> bool:
 
 def merged(client: Client, lists: Collection[Recent], number: int) -> Recent:
     """The newest ``number`` requests of several namespaces."""
-    items = _newest((item for each in lists for item in each.items), number)
+    items = _newest((*each.items for each in lists), number)
     # What a list has left out was created before the recent days, so newer requests hide the gap.
     is_full = len(items) == number and _created(items[-1]) >= _days(client)[-1].isoformat()
     return Recent(items, is_cut=any(each.is_cut for each in lists) and not is_full)

@@ -5,8 +5,6 @@ since. So this can be interrupted and repeated at any point. Only listed command
 without a copy.
 """
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from dataclasses import dataclass, field

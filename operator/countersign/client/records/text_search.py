@@ -1,7 +1,5 @@
 """Searches objects for words."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from string import ascii_lowercase

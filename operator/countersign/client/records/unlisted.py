@@ -1,7 +1,5 @@
 """Finds executions that only the knowledge base still has, because their requests are gone."""
 
-from __future__ import annotations
-
 from contextlib import nullcontext
 from http import HTTPStatus
 from typing import Any

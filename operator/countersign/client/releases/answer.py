@@ -4,8 +4,6 @@ It is pure. A run asks it again after each step, also after its own request has 
 first run and its retry are judged alike.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import dropwhile
@@ -238,7 +236,7 @@ def _about_objects(situation: Situation) -> Answer | None:
     if own:
         if changed := tuple(_changed_since(situation)):
             return ChangedSince(changed)
-        restarted = {name for request in own for name in restarted_by(request)}
+        restarted = {*restarted_by(request) for request in own}
         if in_vain := tuple(name for name in restarts.overdue if name in restarted):
             return NotRestarted(in_vain)
         restarts = Restarts(overdue=restarts.overdue, leaving=restarts.leaving)

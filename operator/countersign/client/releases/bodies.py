@@ -1,7 +1,5 @@
 """Builds the requests of a run from the body that its command line describes."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from copy import deepcopy
 from itertools import batched

@@ -1,7 +1,5 @@
 """Finds the objects of the Helm release that a pipeline takes over, as the requester sees them."""
 
-from __future__ import annotations
-
 from countersign.client.api import Client
 from countersign.client.releases.runs import Run
 from countersign.client.targets import live_objects

@@ -4,8 +4,6 @@ docs/contributing/rules/pipeline.md has the rules. Objects are read with the req
 permissions, and the result is only proposed: an approver decides on each deletion.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime

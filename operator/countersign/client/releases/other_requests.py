@@ -1,7 +1,5 @@
 """Reads the requests that concern a run, and cancels those that it supersedes."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Collection, Iterable, Sequence
 from http import HTTPStatus
 

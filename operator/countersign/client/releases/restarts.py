@@ -1,7 +1,5 @@
 """The restarts that a dry run reports as needed. ``planning/needed_restarts.py`` decides them."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass
 

@@ -4,8 +4,6 @@ Anyone who can patch a request can edit its annotations. They only decide what a
 requests of its own requester, who may cancel those anyway.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta

@@ -1,7 +1,5 @@
 """Lists holds and ends them."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Mapping
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 The operator stores no log, because more users can read a request than the logs of its pods.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from http import HTTPStatus
 

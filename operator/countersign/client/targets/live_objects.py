@@ -1,7 +1,5 @@
 """Reads the targets of a plan with the user's own permissions."""
 
-from __future__ import annotations
-
 from countersign.client.api import Client
 from countersign.client.transport import listing
 from countersign.cluster import discovery
@@ -31,7 +29,7 @@ async def read_revisions(
     path, labels = where_kept(target, live)
     call = Call("GET", path.url, query=(("labelSelector", labels),))
     try:
-        return [own async for page in listing.pages(client.connection, call) for own in page]
+        return [*page async for page in listing.pages(client.connection, call)]
     except ApiError:
         return None
 

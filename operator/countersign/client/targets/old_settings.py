@@ -1,7 +1,5 @@
 """Reads the variables and commands that a plan hides, with the user's own permissions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from typing import Any
@@ -44,7 +42,7 @@ async def read(
         return iter(())
     before = await _saved(client, step, step.undo, live) or _present(step, earlier, live)
     after = await _saved(client, step, step.operation, live) or await _taken(client, step, live)
-    return (found for change in step.in_full for found in _revealed(change, before, after))
+    return (*_revealed(change, before, after) for change in step.in_full)
 
 
 def _revealed(change: Change, before: _Texts, after: _Texts) -> Iterator[tuple[str, str, str]]:

@@ -3,8 +3,6 @@
 Plans leave them out, because more users can read a plan than its targets.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import partial
@@ -57,8 +55,8 @@ async def read_for_requester(
     """
     if is_private:
         return await read(client, request, is_private=True)
-    changes = (change for step in request.steps for change in step.planned.in_full)
-    known = {line for change in changes for line in (unquoted(change.after) or "").splitlines()}
+    changes = (*step.planned.in_full for step in request.steps)
+    known = {*(unquoted(change.after) or "").splitlines() for change in changes}
     return await _read(client, request, partial(_harmless, known))
 
 

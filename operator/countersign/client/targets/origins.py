@@ -4,8 +4,6 @@ More users can read a request than an Application, so the result is never stored
 Anyone who can edit these objects can write anything into them: the values are data, not advice.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import Any, NamedTuple

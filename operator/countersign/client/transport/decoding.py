@@ -3,32 +3,25 @@
 The models are imported when they are needed, because that takes longer than most requests.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
-from typing import TYPE_CHECKING
+
+lazy from pydantic import ValidationError
 
 from countersign.client.errors import ClientError
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.telemetry.unreadable import warn_unreadable_item
-
-if TYPE_CHECKING:
-    from countersign.api.approval_request import ApprovalRequest
-    from countersign.schema.models import Model
+lazy from countersign.api.approval_request import ApprovalRequest
+lazy from countersign.schema.models import Model, first_problem
 
 
 def read(item: JsonObject) -> ApprovalRequest:
     """The model of a request. Raises ``ClientError`` if this version cannot read it."""
-    from countersign.api.approval_request import ApprovalRequest
-
     return read_as(ApprovalRequest, item)
 
 
 def read_or_none(item: JsonObject) -> ApprovalRequest | None:
     """The model of a request; None, with a warning, if this version cannot read it."""
-    from countersign.api.approval_request import ApprovalRequest
-
     return next(iter(readable(ApprovalRequest, [item])), None)
 
 
@@ -37,10 +30,8 @@ def is_listed_command(item: JsonObject) -> bool:
     return bool(part(item, "status", "approval").get("listedCommand"))
 
 
-def readable[Found: "Model"](model: type[Found], items: Iterable[JsonObject]) -> list[Found]:
+def readable[Found: Model](model: type[Found], items: Iterable[JsonObject]) -> list[Found]:
     """The models of the objects that this version can read. A warning names the others."""
-    from pydantic import ValidationError
-
     found = []
     for item in items:
         try:
@@ -53,10 +44,6 @@ def readable[Found: "Model"](model: type[Found], items: Iterable[JsonObject]) ->
 
 def read_as[Found: "Model"](model: type[Found], item: JsonObject) -> Found:
     """The model of an object. Raises ``ClientError`` if this version cannot read it."""
-    from pydantic import ValidationError
-
-    from countersign.schema.models import first_problem
-
     try:
         return model.model_validate(item)
     except ValidationError as error:

@@ -1,15 +1,12 @@
 """Uses the time that a request takes for other requests, or for slow imports."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Coroutine
 from typing import TYPE_CHECKING, Any
 
-__all__ = ["gather", "send"]
+lazy from countersign.cluster.connection import SENDING_SECONDS
 
-_SENDING_SECONDS = 0.01
-"""How long the event loop gets to pass a request to kubectl."""
+__all__ = ["gather", "send"]
 
 if TYPE_CHECKING:
     from asyncio import gather
@@ -34,5 +31,5 @@ async def send[Response](request: Awaitable[Response]) -> asyncio.Future[Respons
     Importing them in a thread instead could deadlock with the imports of the main thread.
     """
     response = asyncio.ensure_future(request)
-    await asyncio.wait([response], timeout=_SENDING_SECONDS)
+    await asyncio.wait([response], timeout=SENDING_SECONDS)
     return response

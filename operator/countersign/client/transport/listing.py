@@ -1,7 +1,5 @@
 """Reads long lists page by page, and finds a name that does not exist in other places."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Callable, Coroutine, Iterable
 from difflib import get_close_matches
 from itertools import islice
@@ -67,7 +65,7 @@ def has_open_review(item: JsonObject) -> bool:
 
 def oldest_first(lists: Iterable[list[JsonObject]]) -> list[JsonObject]:
     """Merge several lists of objects into one, sorted by creation time."""
-    return sorted((item for items in lists for item in items), key=_created)
+    return sorted((*items for items in lists), key=_created)
 
 
 def _created(item: JsonObject) -> tuple[str, str]:

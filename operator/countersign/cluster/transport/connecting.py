@@ -1,15 +1,20 @@
 """Connects to the API server as the user of a kubeconfig."""
 
-from __future__ import annotations
-
 import shutil
 import socket
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import AsyncExitStack, asynccontextmanager, suppress
+from contextvars import ContextVar
 from typing import Any
 
 from countersign.cluster.connection import Connection
-from countersign.cluster.transport.kubeconfig import kubeconfigs
+from countersign.cluster.transport.kubeconfig import KubeconfigError, kubeconfigs
+from countersign.cluster.transport.kubectl import KubectlConnection
+from countersign.cluster.transport.kubectl_proxy import Proxy, kubectl_proxy
+lazy from countersign.cluster.transport.credentials import load_context
+lazy from countersign.cluster.transport.https import HttpsConnection
+
+_early_proxy: ContextVar[Proxy] = ContextVar("early_proxy")
 
 
 @asynccontextmanager
@@ -22,14 +27,10 @@ async def connect_as_user(
     start is an error: a direct connection ignores what a wrapper or a kuberc file adds to kubectl,
     so it could act as another user. ``options`` are those of ``Connection``.
     """
-    # On Windows, Python has no Unix sockets, and a TCP port would be open to all programs.
-    kubectl = shutil.which("kubectl") if hasattr(socket, "AF_UNIX") else None
-    files = kubeconfigs(kubeconfig)
-    # Each kind of connection is slow to import, so only the one that is needed is loaded.
-    if kubectl is None or not any(each.is_file() for each in files):
-        from countersign.cluster.transport.credentials import load_context  # noqa: PLC0415
-        from countersign.cluster.transport.https import HttpsConnection  # noqa: PLC0415
-
+    kubectl = _kubectl(kubeconfig)
+    if kubeconfig is None and context is None and (early := _early_proxy.get(None)):
+        yield KubectlConnection(early, **options), early.namespace
+    elif kubectl is None:
         found = await load_context(kubeconfig, context)
         connection = HttpsConnection(found.configuration, **options)
         try:
@@ -37,10 +38,27 @@ async def connect_as_user(
         finally:
             await connection.close()
     else:
-        from countersign.cluster.transport.kubectl import KubectlConnection  # noqa: PLC0415
-        from countersign.cluster.transport.kubectl_proxy import kubectl_proxy  # noqa: PLC0415
-
-        chosen = {"--kubeconfig": kubeconfig and files[0], "--context": context}
+        chosen = {"--kubeconfig": kubeconfig and kubeconfigs(kubeconfig)[0], "--context": context}
         arguments = [f"{name}={value}" for name, value in chosen.items() if value]
         async with kubectl_proxy(kubectl, arguments) as proxy:
             yield KubectlConnection(proxy, **options), proxy.namespace
+
+
+@asynccontextmanager
+async def logging_in_early() -> AsyncIterator[None]:
+    """Start kubectl and its login for the current context, which connections in the block use."""
+    async with AsyncExitStack() as stack:
+        if kubectl := _kubectl(None):
+            with suppress(KubeconfigError):  # A command that connects meets it again.
+                proxy = await stack.enter_async_context(kubectl_proxy(kubectl, ()))
+                stack.enter_context(_early_proxy.set(proxy))
+                await KubectlConnection(proxy, timeout=0).start_login()
+        yield
+
+
+def _kubectl(kubeconfig: str | None) -> str | None:
+    """The path of kubectl; None if it is missing, or if it has no kubeconfig to read."""
+    # On Windows, Python has no Unix sockets, and a TCP port would be open to all programs.
+    has_sockets = hasattr(socket, "AF_UNIX")
+    has_kubeconfig = any(file.is_file() for file in kubeconfigs(kubeconfig))
+    return shutil.which("kubectl") if has_sockets and has_kubeconfig else None

@@ -5,8 +5,6 @@ Credential plugins (``exec``) run as they do in kubectl:
 https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins
 """
 
-from __future__ import annotations
-
 import asyncio
 import base64
 import json

@@ -1,7 +1,5 @@
 """Encodes the bodies of requests. The API server reads that of a server-side apply as YAML."""
 
-from __future__ import annotations
-
 import json
 import re
 from typing import Any

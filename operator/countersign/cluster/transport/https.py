@@ -4,8 +4,6 @@ They use the official client's credentials and TLS settings, but not its generat
 would cost time and memory.
 """
 
-from __future__ import annotations
-
 import asyncio
 import socket
 import weakref

@@ -1,12 +1,12 @@
 """Reads kubeconfigs as kubectl does. ``credentials.py`` turns them into credentials."""
 
-from __future__ import annotations
-
 import base64
 import os
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
+
+lazy import yaml
 
 from countersign.errors import CountersignError
 
@@ -102,8 +102,6 @@ def contexts(kubeconfig: str | None = None) -> list[str]:
 
 
 def _read(path: Path) -> dict[str, Any]:
-    import yaml  # noqa: PLC0415 - slow, and not needed if there is a kubectl
-
     try:
         # libyaml's parser is ten times as fast, which matters for large kubeconfigs.
         content = yaml.load(path.read_bytes(), yaml.CSafeLoader)

@@ -4,8 +4,6 @@ kubectl reads the kubeconfig, runs login plugins and knows proxies and certifica
 works with kubectl works with the plugin. It also starts faster than a TLS client in Python.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -14,12 +12,21 @@ from typing import Any
 
 import h11
 
-from countersign.cluster.connection import Call, Connection, Headers, Response, joined
+from countersign.cluster.connection import (
+    SENDING_SECONDS,
+    Call,
+    Connection,
+    Headers,
+    Response,
+    joined,
+)
 from countersign.cluster.transport.encoding import as_yaml
 from countersign.cluster.transport.kubectl_proxy import Proxy
 from countersign.errors import LOGIN_FAILED, ApiError
 
 _PIECE = 1 << 16
+_FOR_LOGIN = Call("GET", "/version")
+"""kubectl logs in at its first request, whatever that asks for."""
 _KUBECTLS_OWN = HTTPStatus.INTERNAL_SERVER_ERROR
 """The code of kubectl's own errors. The API server sends an ``Audit-Id`` with its own."""
 
@@ -34,8 +41,22 @@ class KubectlConnection(Connection):
     def __init__(self, proxy: Proxy, **options: Any) -> None:
         """Send requests through a running ``kubectl proxy``. See ``Connection`` for ``options``."""
         super().__init__(**options)
-        self.server, self.runs_login = proxy.server, proxy.runs_login
-        self._socket = proxy.socket
+        self.server, self._proxy = proxy.server, proxy
+
+    async def start_login(self) -> None:
+        if self._proxy.runs_login and self._proxy.login is None:
+            self._proxy.login = asyncio.create_task(self._log_in())
+            await asyncio.wait([self._proxy.login], timeout=SENDING_SECONDS)
+
+    async def wait_for_login(self) -> None:
+        if self._proxy.login is not None:
+            await asyncio.shield(self._proxy.login)
+
+    async def _log_in(self) -> None:
+        error = await self._error_of(_FOR_LOGIN)
+        # Any other error is left for the command's own request to find.
+        if error is not None and error.code == HTTPStatus.UNAUTHORIZED:
+            raise error
 
     async def close(self) -> None:
         """Do nothing, because each request opens and closes a socket of its own."""
@@ -47,6 +68,8 @@ class KubectlConnection(Connection):
         headers: Headers,
         seconds: float | None,  # noqa: ARG002 - see above
     ) -> AsyncIterator[Response]:
+        if call is not _FOR_LOGIN:  # Otherwise, a login that fails would be started again.
+            await self.wait_for_login()
         async with self._exchange(call, headers) as response:
             if response.status != HTTPStatus.UNAUTHORIZED:
                 yield response
@@ -59,7 +82,7 @@ class KubectlConnection(Connection):
     async def _exchange(self, call: Call, headers: Headers) -> AsyncIterator[Response]:
         what = f"{call.method} {call.path}"
         try:
-            reader, writer = await asyncio.open_unix_connection(self._socket)
+            reader, writer = await asyncio.open_unix_connection(self._proxy.socket)
             try:
                 exchange = _Exchange(reader, writer)
                 exchange.send(call, headers)

@@ -8,12 +8,11 @@ in the folder is killed too. Other descendants, such as a browser for a login, k
 process group would include them, and would take the terminal away from login plugins.
 """
 
-from __future__ import annotations
-
 import os
 import signal
 import sys
 from contextlib import suppress
+lazy import socket  # It is slow, and the command should start first.
 
 _SOL_LOCAL, _LOCAL_PEERPID = 0, 2
 """Constants of macOS that Python does not define."""
@@ -49,8 +48,6 @@ def _clear(folder: str) -> None:
 
 def _listener(path: str) -> int:
     """The ID of the process that listens on a Unix socket; 0 if it is unknown."""
-    import socket  # noqa: PLC0415 - slow, and the command should start first
-
     with socket.socket(socket.AF_UNIX) as connection:
         connection.settimeout(1)
         connection.connect(path)

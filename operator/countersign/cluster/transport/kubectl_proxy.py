@@ -1,7 +1,5 @@
 """Starts and stops `kubectl proxy`, which can be behind a wrapper script."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import os
@@ -23,7 +21,7 @@ _LOG = re.compile(rb"^[IWEF][0-9]{4} [0-9:.]+ +[0-9]+ [^\n]*\n?", re.MULTILINE)
 """A line of kubectl's log. What it reports about requests is also in their responses."""
 
 
-@dataclass(frozen=True)
+@dataclass
 class Proxy:
     """A running `kubectl proxy`, and the settings of the kubeconfig's context."""
 
@@ -31,6 +29,9 @@ class Proxy:
     server: str
     namespace: str
     runs_login: bool = False
+    """Whether each request starts a login program, until one of them has succeeded."""
+    login: asyncio.Task[None] | None = None
+    """The request that was sent to start that program, which all connections share."""
 
 
 @asynccontextmanager
@@ -54,7 +55,13 @@ async def kubectl_proxy(kubectl: str, options: Sequence[str]) -> AsyncIterator[P
                         "cannot create its socket, set TMPDIR to a short path, such as /tmp."
                     )
                 relay = asyncio.create_task(_relay(errors))
-                yield Proxy(socket, server, namespace, runs_login)
+                proxy = Proxy(socket, server, namespace, runs_login)
+                try:
+                    yield proxy
+                finally:
+                    if proxy.login is not None:
+                        proxy.login.cancel()
+                        await asyncio.gather(proxy.login, return_exceptions=True)
         finally:
             if relay is not None:
                 # What a login plugin has left running can keep the pipe open.

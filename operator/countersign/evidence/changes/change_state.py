@@ -1,7 +1,5 @@
 """Decides whether the changes of a request are in place, from its stored status."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from countersign.api.approval_request import ApprovalRequest

@@ -1,7 +1,5 @@
 """Compares a live object with the plan that changed it: its UID and the planned values."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Mapping

@@ -1,7 +1,5 @@
 """Decides whether a step's change is still in effect, by comparing its target with the plan."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from typing import Literal

@@ -1,7 +1,5 @@
 """What a failed request leaves behind: stopped workloads, a command, and steps that must stay."""
 
-from __future__ import annotations
-
 from countersign.api.causes import Cause, Failure
 from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.operations.model.plan import Plan, PlanStep

@@ -1,7 +1,5 @@
 """The net change of several steps: each field's value before the first and after the last one."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from countersign.operations.model.change import Change, keys_of
@@ -37,7 +35,7 @@ def _net(step: PlanStep, earlier: Sequence[PlanStep], later: Sequence[PlanStep])
     preceding = [other for other in earlier if other.target.key == step.target.key]
     if not overriding and not preceding:
         return step
-    replaced = [change for other in overriding for change in other.in_full]
+    replaced = [*other.in_full for other in overriding]
     kept: tuple[Change, ...]
     if any(is_terminating(step, other) for other in preceding):
         kept = ()  # Its target is meant to go, which the verification of the deletion shows.
@@ -53,7 +51,7 @@ def _net(step: PlanStep, earlier: Sequence[PlanStep], later: Sequence[PlanStep])
 def _not_replaced(changes: Sequence[Change], later: Sequence[Change]) -> Iterator[Change]:
     """Yield the changes whose fields neither contain a later change nor are part of one."""
     paths = {keys_of(change.field) for change in later}
-    parents = {parent for path in paths for parent in _prefixes(path)}
+    parents = {*_prefixes(path) for path in paths}
     for change in changes:
         path = keys_of(change.field)
         if path not in parents and paths.isdisjoint(_prefixes(path)):

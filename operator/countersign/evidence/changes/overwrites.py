@@ -4,8 +4,6 @@ Any writer can forge a stamp or the name of a field manager, so neither is proof
 later request itself: only the operator writes its approval, its plan and its progress.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from datetime import datetime
 

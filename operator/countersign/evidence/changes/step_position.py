@@ -1,7 +1,5 @@
 """What the verification of a step needs to know about the other steps of its request."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 

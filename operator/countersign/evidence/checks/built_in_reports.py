@@ -1,7 +1,5 @@
 """Reads whether a CronJob or a route works. Their own status does not say that."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from http import HTTPStatus
 

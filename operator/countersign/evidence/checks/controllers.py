@@ -5,8 +5,6 @@ custom resource. A URL can pass while such a step has failed, for example becaus
 canary serve it. A CronJob, a route and an object that is being deleted report only bad news.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace

@@ -5,8 +5,6 @@ unless a rate limit or the operator's own delay has cut it short. The baseline i
 the first step. docs/contributing/rules/judging.md has the same rules.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta

@@ -1,7 +1,5 @@
 """Names the cause of a verification that has not succeeded."""
 
-from __future__ import annotations
-
 from countersign.api.causes import Cause, Problem
 from countersign.operations.model.outcome import Progress
 

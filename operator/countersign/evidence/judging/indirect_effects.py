@@ -1,7 +1,5 @@
 """Verifies what the target of a step does not show: removed pods, their replacements, Services."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field, replace
 
 from countersign.cluster.interface import Api, JsonObject

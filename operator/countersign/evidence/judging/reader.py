@@ -1,7 +1,5 @@
 """Reads the targets and pods of a request's applied steps, and collects the judgment of each."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta

@@ -1,7 +1,5 @@
 """Decides which steps of a failed request to spare, because their rollback could undo a repair."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
@@ -56,7 +54,7 @@ class SparedSteps:
             return False
         comparisons = self.evidence.comparisons
         improved = filter(self._gain, comparisons)
-        helpful_steps = {index for change in improved for index in self._steps_of(change)}
+        helpful_steps = {*self._steps_of(change) for change in improved}
         for change, comparison in comparisons.items():
             if comparison.result != "worse" or not comparison.record.short_since:
                 continue
@@ -96,7 +94,7 @@ class SparedSteps:
         if self.better_url is not None:
             yield from self._with_all_steps_spared()
             return
-        harmful = {at for c in self.changes if self._is_harmed(c) for at in self._steps_of(c)}
+        harmful = {*self._steps_of(c) for c in self.changes if self._is_harmed(c)}
         for change, comparison in self.evidence.comparisons.items():
             record, gain, steps = comparison.record, self._gain(change), self._steps_of(change)
             if gain is not None:
@@ -187,7 +185,7 @@ class SparedSteps:
         return not (baseline.ready or baseline.starting or baseline.was_stopped)
 
     def _steps_of_others(self, change: ChangedWorkload) -> set[int]:
-        return {at for other in self.changes if other != change for at in self._steps_of(other)}
+        return {*self._steps_of(other) for other in self.changes if other != change}
 
     def _is_bystander(self, change: ChangedWorkload) -> bool:
         """Whether the default rollback is due to another workload than this changed one.

@@ -5,8 +5,6 @@ values. A ``Comparison`` shows how a workload's pods are doing. The "later check
 task that answers, minutes after a success, whether the request has helped.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Literal, NamedTuple

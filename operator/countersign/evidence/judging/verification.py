@@ -1,7 +1,5 @@
 """Waits until a change has taken effect, for example until a rollout is complete."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from contextlib import suppress

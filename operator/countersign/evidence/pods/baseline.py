@@ -4,8 +4,6 @@ The record has the workload's baseline, which is its state before the first step
 has shown since.
 """
 
-from __future__ import annotations
-
 import math
 from collections import Counter
 from collections.abc import Iterable, Sequence

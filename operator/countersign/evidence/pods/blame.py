@@ -5,8 +5,6 @@ that fail, and restoring them would turn a passing fault into a total outage.
 docs/contributing/rules/judging.md has the same rules.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
@@ -50,7 +48,7 @@ def blamed_rollout(rounds: Sequence[EarlyRound], baseline_failures: int) -> int 
     If several rollouts run together, the new pods of one must fit better than the old pods of each.
     """
     shares: dict[int, list[float]] = {}
-    for step in {step for each in rounds for step in each.shares}:
+    for step in {*each.shares for each in rounds}:
         known = [share for each in rounds if (share := each.shares.get(step)) is not None]
         if len(known) < len(rounds):
             return None

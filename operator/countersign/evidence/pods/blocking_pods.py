@@ -4,8 +4,6 @@ A StatefulSet replaces no pod until all are ready. A pod with a broken template 
 keeps a better template from being used. Kubernetes calls its deletion a forced rollback.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import structlog

@@ -1,7 +1,5 @@
 """Recognizes a Deployment whose template another controller releases as a canary."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath

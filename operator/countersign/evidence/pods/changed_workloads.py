@@ -1,7 +1,5 @@
 """The workloads that the applied steps of a plan have changed, and which pods run the change."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -113,7 +111,7 @@ class ChangedWorkload:
         the changes to ConfigMaps that only those rollouts were meant to apply.
         """
         templates = self.templates_of(snapshot)
-        last = max((index for pod in pods for index in templates[pod.name]), default=-1)
+        last = max((*templates[pod.name] for pod in pods), default=-1)
         unused = {index: step for index, step in self.templates.items() if index > last}
         settings = {at for s in unused.values() for at in s.restart_after or () if at > last >= 0}
         return tuple(index for index in self.indexes if index not in {*unused, *settings})

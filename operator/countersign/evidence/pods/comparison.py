@@ -6,8 +6,6 @@ pod decides only if it is new and keeps crashing.
 A workload that is ``worse`` fails the request. ``verdicts.py`` has what follows from other results.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta

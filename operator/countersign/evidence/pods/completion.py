@@ -1,7 +1,5 @@
 """Decides whether a step is complete: its rollout has run, and removed pods are replaced."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta

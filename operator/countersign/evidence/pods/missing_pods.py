@@ -1,7 +1,5 @@
 """Counts for how long a workload has lacked pods, for the result. No verdict depends on it."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from countersign.api.workloads import MissingPods, WorkloadRecord

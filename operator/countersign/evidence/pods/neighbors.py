@@ -3,8 +3,6 @@
 A change can take down its clients, which no plan knows. Only the statuses of workloads are read.
 """
 
-from __future__ import annotations
-
 import asyncio
 import hashlib
 from collections.abc import Collection, Iterable

@@ -1,7 +1,5 @@
 """What the status of one pod shows: whether it is serving, starting, leaving or failing."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Decides whether a workload has recovered after a rollback: rolled out, with all pods serving."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta

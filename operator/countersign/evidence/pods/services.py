@@ -3,8 +3,6 @@
 It follows from the Service and the pods, because executor roles cannot read EndpointSlices.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
@@ -75,7 +73,7 @@ class ServiceSnapshot(Snapshot):
     @property
     def required_ports(self) -> set[str]:
         """The target ports that a pod has to declare to count, according to the plan."""
-        return {port for endpoints in self.planned for port in endpoints.required_ports}
+        return {*endpoints.required_ports for endpoints in self.planned}
 
     @property
     def desired(self) -> int:
@@ -105,7 +103,7 @@ class ServiceSnapshot(Snapshot):
         """Why clients may get no answer despite ready pods; empty if no reason is known."""
         if self._undeclared:
             return f"no pod declares port {self._undeclared[0]}"
-        removed = {port for endpoints in self.planned for port in endpoints.removed_ports}
+        removed = {*endpoints.removed_ports for endpoints in self.planned}
         missing = sorted(removed.difference(target_ports(self.live)))
         return f"it no longer has port {missing[0]}" if missing else ""
 

@@ -3,8 +3,6 @@
 Commands, and texts that a program has written, are left out, because they may contain secrets.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import AsyncIterator, Iterable, Sequence
 from dataclasses import replace

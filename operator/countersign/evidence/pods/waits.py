@@ -1,7 +1,5 @@
 """Whether the objects of a wait are in the state that it waits for."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Sequence
 from dataclasses import replace
 from datetime import datetime

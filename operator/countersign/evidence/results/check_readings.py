@@ -1,7 +1,5 @@
 """The readings of a request's URLs, metrics, tests and controllers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta

@@ -1,7 +1,5 @@
 """Names the workload or URL that makes a request fail, while the evidence of it still exists."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from countersign.api.causes import Cause, Problem, Symptom

@@ -4,8 +4,6 @@ The operator stores its value for kubectl. Every other interface calls it, so th
 without that field have an outcome too.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 

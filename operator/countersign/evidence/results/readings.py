@@ -4,8 +4,6 @@ The health, and the table and charts of a result come from these readings. They 
 ``verdicts.py`` decides what is rolled back. docs/reference/outcome.md has the same rules.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import datetime

@@ -3,8 +3,6 @@
 It makes no difference here whether a workload was failing before the request too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta

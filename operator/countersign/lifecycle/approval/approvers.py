@@ -4,8 +4,6 @@ RBAC cannot list who has a permission; it can only check a given subject. So the
 checked: groups and users that settings or policies name, and recent approvers.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -177,7 +175,7 @@ def _candidate_groups(assessment: Assessment, signers: dict[str, tuple[str, ...]
 
 
 def _groups_named_in(policies: Iterable[ParsedPolicy]) -> Iterator[str]:
-    return (group for policy in policies for group in policy.require.named_groups)
+    return (*policy.require.named_groups for policy in policies)
 
 
 def _candidate_users(

@@ -4,8 +4,6 @@ It covers what admission cannot check: that the user's ChatLink is valid, and th
 relay have permission for the request's present risk.
 """
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest

@@ -1,7 +1,5 @@
 """Loads what a decision depends on, and calls the pure functions of ``policy/decide.py``."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Reads the requests with which ``evidence/setbacks.py`` compares a plan."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from datetime import datetime, timedelta
 

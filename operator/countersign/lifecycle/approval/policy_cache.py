@@ -4,8 +4,6 @@ Watches keep the cache up to date. Decisions wait until everything that the poli
 read. Otherwise a request could be approved because a policy is not known yet.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace

@@ -4,8 +4,6 @@ Its approver can lose the permission while the request waits, and Git can bring 
 with a new request. ``policy/freshness.py`` decides on the results.
 """
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest

@@ -4,8 +4,6 @@ This stage plans a request, waits for its approvals, and approves it or ends it 
 ``transitions.py`` builds each status, and the reconciler writes it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable
 from dataclasses import replace
 from datetime import datetime, timedelta

@@ -3,8 +3,6 @@
 These functions are pure. ``stage.py`` chooses among them, and the reconciler writes the result.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any, Literal

@@ -1,7 +1,5 @@
 """Reads the request that an undo names in ``spec.undoes``."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import structlog
@@ -43,7 +41,7 @@ class UndoneRequests:
             message = f"There is no request {request.spec.undoes} in this namespace. {_ADVICE}"
             raise RejectedError("Invalid", message)
         parts = [_one_per_target(each, request.metadata.namespace) for each in operations]
-        _check_is_undo_of(request, [part for each in parts for part in each], undone)
+        _check_is_undo_of(request, [*each for each in parts], undone)
         types = {key: step.operation.type for key, step in recorded_undo(undone)}
         return [types[undo_key(each[0])] if each else None for each in parts]
 

@@ -4,8 +4,6 @@ Each namespace has one ConfigMap in the operator's namespace, where no requester
 docs/reference/threats.md says who gains what.
 """
 
-from __future__ import annotations
-
 import asyncio
 import hashlib
 import json

@@ -1,7 +1,5 @@
 """The actions that the engine's loop can perform. ``next_action`` chooses one in each turn."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import timedelta
 

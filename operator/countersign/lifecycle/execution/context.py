@@ -1,7 +1,5 @@
 """What the parts of the engine share during one attempt."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence

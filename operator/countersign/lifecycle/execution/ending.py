@@ -1,7 +1,5 @@
 """Turns the journal of an execution that has ended into what the final status stores."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 

@@ -4,8 +4,6 @@ Every plan runs through the loop in ``Engine._run``. The first attempt, a retry 
 a restart take the same path: the journal and the targets show what has been done before.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from dataclasses import replace

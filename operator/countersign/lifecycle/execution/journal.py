@@ -8,8 +8,6 @@ journal to the writes that it makes anyway, and after a crash the stamps on its 
 rest.
 """
 
-from __future__ import annotations
-
 import asyncio
 import secrets
 from collections.abc import Iterable

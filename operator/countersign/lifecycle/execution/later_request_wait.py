@@ -4,8 +4,6 @@ The rollback of the later request would restore this one's change, which is not 
 request had ended by then, nothing would check that change, or roll it back.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta

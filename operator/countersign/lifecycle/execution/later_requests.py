@@ -1,7 +1,5 @@
 """Finds out who has overwritten the steps of a request, while it runs and in the later check."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime

@@ -1,7 +1,5 @@
 """The status messages of a request while it runs. ``view/result`` builds its result."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from countersign.api.progress import ExecutionProgress

@@ -1,7 +1,5 @@
 """Chooses what an execution does next, from the plan and the record of what it has done."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from countersign.api.approval_request_spec import Verify as Verification

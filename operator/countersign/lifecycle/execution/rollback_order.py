@@ -9,8 +9,6 @@ It first chooses the steps to spare because they have helped. For the other step
 5. The deletion of created objects that those workloads have used until then.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from countersign.api.progress import ExecutionProgress

@@ -3,8 +3,6 @@
 All executions get their final status here, also one that was interrupted.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 

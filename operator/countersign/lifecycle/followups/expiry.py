@@ -3,8 +3,6 @@
 This is not a follow-up task, because a pending task would leave the request incomplete for days.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Sequence
 from itertools import product

@@ -1,7 +1,5 @@
 """Checks whether a request helped, some minutes after it has succeeded."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Follows a hold until it ends, reports it in ``status.hold``, and removes its marks."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from typing import cast, get_args
 

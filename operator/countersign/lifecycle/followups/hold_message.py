@@ -1,7 +1,5 @@
 """Builds ``status.hold.message``: how long a hold lasts, or where and why it has ended."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from countersign.api.approval_request import ApprovalRequest

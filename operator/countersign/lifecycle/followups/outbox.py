@@ -4,8 +4,6 @@
 logged and retried here: they cannot change the outcome of a request.
 """
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import suppress
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The follow-up task that waits for the review of a break-glass approval."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest

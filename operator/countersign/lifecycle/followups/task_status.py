@@ -5,8 +5,6 @@ request helped only if the plan has warned that a controller may overwrite the c
 wait for the end of a hold, or for a review.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """The tasks that follow an execution, each with one row in ``TASKS``."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from datetime import datetime

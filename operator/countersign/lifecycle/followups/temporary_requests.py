@@ -4,8 +4,6 @@ Dry runs would fill etcd, and a request with a password shows it to all its read
 policy ``countersign-deletion`` lets the operator delete no other request.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Sequence
 from dataclasses import dataclass

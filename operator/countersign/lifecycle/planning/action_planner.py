@@ -1,7 +1,5 @@
 """Turns the actions of a request into the steps, checks and notes of its plan."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 

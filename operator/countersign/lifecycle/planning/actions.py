@@ -1,7 +1,5 @@
 """Parses the actions of a request into operations, waits and read-only commands."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 

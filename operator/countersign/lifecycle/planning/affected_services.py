@@ -1,7 +1,5 @@
 """Finds the Services whose traffic a step changes, and counts their ready pods."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath

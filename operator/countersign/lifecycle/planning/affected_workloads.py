@@ -3,8 +3,6 @@
 The verification and the observation use this list.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from countersign.cluster.interface import Api, ObjectPath

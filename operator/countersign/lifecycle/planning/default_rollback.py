@@ -4,8 +4,6 @@ No one has chosen this rollback, so it must be complete, and going back must be 
 Restoring half of a plan, or the old version of a database, can cause an outage.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from countersign.api.approval_request import ApprovalRequest
@@ -95,7 +93,7 @@ def _against_step(step: PlanStep, draft: Draft, later: Sequence[PlanStep]) -> Ob
 def _changes_image_with_data(draft: Draft) -> bool:
     """Whether a step gives another image to pods whose files outlast them."""
     before, after = _pod_spec(draft.live), _pod_spec(draft.after or draft.live)
-    volumes = (volume for spec in (before, after) for volume in listed(spec, "volumes"))
+    volumes = (*listed(spec, "volumes") for spec in (before, after))
     has_data = draft.target.kind == "StatefulSet" or any(_LASTING_VOLUMES & {*v} for v in volumes)
     # An operation without a dry run of the whole object only has its changes.
     names_image = any(change.field.endswith(".image") for change in draft.changes)

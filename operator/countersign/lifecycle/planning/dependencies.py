@@ -4,8 +4,6 @@ A claim is not removed while a pod uses it, and pods do not start without their 
 The order stays as proposed: a pod that is deleted first could be replaced, and use the claim again.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Sequence
 

@@ -1,7 +1,5 @@
 """Finds the objects that an operation targets, and dry-runs the operation on each."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
 from dataclasses import replace
 

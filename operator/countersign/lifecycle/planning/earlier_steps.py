@@ -1,7 +1,5 @@
 """Finds steps that cannot be predicted or validated, because of the steps before them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from countersign.cluster.metadata import Workload
@@ -33,7 +31,7 @@ def changing(earlier: Sequence[Drafted], draft: Draft) -> list[Draft]:
 def check_operation(earlier: Sequence[Drafted], operation: Operation) -> None:
     """Raise ``RejectedError`` if a step depends on what Kubernetes does after an earlier one."""
     same = (draft for other, draft in earlier if other.one == operation.one)
-    changes = [change for draft in same for change in draft.changes]
+    changes = [*draft.changes for draft in same]
     if operation.restores_revision and starts_rollout(changes):
         raise unplannable("an earlier step creates a revision")
     is_service = operation.one.kind == "Service" and operation.is_free_form

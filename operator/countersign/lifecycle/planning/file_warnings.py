@@ -1,7 +1,5 @@
 """Warns where a file runs differently than its authors may expect from Helm or Argo CD."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from countersign.lifecycle.planning.dependencies import Drafted, pod_spec_of

@@ -4,8 +4,6 @@ A request with a hold is rejected if the cluster cannot hold changes, or if ther
 hold.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 

@@ -1,7 +1,5 @@
 """Puts the objects of a manifest with hooks into the order in which Helm runs them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from typing import NamedTuple, cast

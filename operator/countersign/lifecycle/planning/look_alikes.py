@@ -1,7 +1,5 @@
 """Rejects letters that look like Latin ones, where they would point approvers to something else."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 
@@ -20,7 +18,7 @@ def reject_look_alikes(changes: Iterable[Change]) -> None:
 
     Any other text can mix alphabets, as messages and patterns in many languages do.
     """
-    for name in (name for change in changes for name in _names_in(change)):
+    for name in (*_names_in(change) for change in changes):
         if found := look_alike(name):
             raise RejectedError(
                 "Invalid",

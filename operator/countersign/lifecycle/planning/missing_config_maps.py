@@ -4,8 +4,6 @@ The dry run accepts such a reference. It is typical of an undo or a ``rollout un
 the name of a generated ConfigMap that has been pruned since.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath

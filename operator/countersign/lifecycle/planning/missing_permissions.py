@@ -4,8 +4,6 @@ Planning stops at the first error. Access reviews find the other missing permiss
 objects that do not exist yet.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import product

@@ -1,7 +1,5 @@
 """Warns if a step sends traffic to a Service that does not exist. The dry run accepts that."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from countersign.cluster.interface import Api

@@ -4,8 +4,6 @@ A dry run reports the result, and ``propose --if-changed`` only adds those steps
 be unable to read pods, or to tell what the executor service account is allowed to do.
 """
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Collection, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta

@@ -3,8 +3,6 @@
 Labels look harmless in a plan, and summaries only count those that record a version.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath

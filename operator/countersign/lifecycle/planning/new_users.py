@@ -1,7 +1,5 @@
 """Finds out whether others depend on an object that a rollback or an undo would delete."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator
 from datetime import datetime
 from itertools import product

@@ -1,7 +1,5 @@
 """Warns if a plan would end the holds of other requests, or be defeated by them."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
@@ -87,7 +85,7 @@ class OtherHolds:
 
         Raises ``ApiError``.
         """
-        synced = {identity for step in steps for identity in _synced_by(*step)}
+        synced = {*_synced_by(*step) for step in steps}
         if not synced:
             return []
         namespaces = {request.metadata.namespace, *(namespace for namespace, _, _ in synced)}
@@ -144,9 +142,8 @@ def _overwritten_holds(
     for changed in objects:
         present = changed.versions[0][1]
         lines = [
-            line
+            *(present if request.spec.hold is None else marks).overwritten(version)
             for version, marks in changed.versions[1:]
-            for line in (present if request.spec.hold is None else marks).overwritten(version)
         ]
         yield from _holds_of(changed, lines, now)
 

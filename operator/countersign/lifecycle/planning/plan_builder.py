@@ -3,8 +3,6 @@
 In a sequence, each dry run sees the simulated results of the earlier steps.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
@@ -216,7 +214,7 @@ class PlanBuilder:
     @property
     def assessed(self) -> list[Drafted]:
         """All changes that count toward the plan's risk, including those of its rollback."""
-        return [drafted for each in self._steps for drafted in each.assessed]
+        return [*each.assessed for each in self._steps]
 
     @property
     def warnings(self) -> Iterator[Notice]:
@@ -236,7 +234,7 @@ class PlanBuilder:
     @property
     def rollback_warnings(self) -> list[Notice]:
         """The warnings that the rollback is incomplete, or deletes data."""
-        return [warning for step in self._steps for warning in step.rollback.warnings]
+        return [*step.rollback.warnings for step in self._steps]
 
     def _repair_warnings(self) -> Iterator[Notice]:
         """Yield a warning for each unavailable workload whose steps are verified together."""

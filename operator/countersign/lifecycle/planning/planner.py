@@ -4,8 +4,6 @@ The planner parses the request's actions, dry-runs each of them, measures the im
 risk, collects warnings, and computes the digest that approvals refer to.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
 from datetime import datetime, timedelta
@@ -309,10 +307,10 @@ class Planner:
         is_unlisted = risk is Risk.CRITICAL and not _only_reads_files(request, assessor, builder)
         if plan.critical_for_reading_files and is_unlisted:
             raise StaleError(f"The risk is now critical for another reason: {'; '.join(reasons)}.")
-        named = {name for step in plan.steps for name in step.deletes}
+        named = {*step.deletes for step in plan.steps}
         # A deletion names its target, also in plans of earlier releases.
         named |= {step.operation.one.described for step in plan.steps if step.is_deletion}
-        deleted = (name for _, draft in builder.drafts for name in draft.deletes)
+        deleted = (*draft.deletes for _, draft in builder.drafts)
         return (risk, "; ".join(reasons)), tuple(name for name in deleted if name not in named)
 
     async def _assessor(self, builder: PlanBuilder, impact: Impact) -> Assessor:

@@ -5,8 +5,6 @@ server's defaults, and the other may not. A default that this module does not kn
 difference, which is safer than hiding a field that someone has set.
 """
 
-from __future__ import annotations
-
 import re
 from typing import Any
 
@@ -17,6 +15,7 @@ from countersign.operations.model.change import Change, compact
 from countersign.operations.objects import quantities
 from countersign.operations.objects.differences import (
     ABSENT,
+    ITEMIZED,
     LAST_APPLIED,
     Difference,
     Path,
@@ -117,7 +116,7 @@ def _without_nulls(value: Any) -> Any:
 def _is_real(difference: Difference, old: JsonObject, new: JsonObject) -> bool:
     """Whether a difference is more than a default or another spelling."""
     path, before, after = difference.path, difference.before, difference.after
-    if before is ...:  # What an emptied map or list had are differences of their own.
+    if before is ITEMIZED:
         return False
     if before is ABSENT:
         return not _is_default(new, path, after)

@@ -1,7 +1,5 @@
 """Plans a step that the API server rejects now, but may accept once the earlier steps have run."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from contextlib import suppress

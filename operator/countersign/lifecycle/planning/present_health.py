@@ -4,8 +4,6 @@
 message of a controller, which the requester may be unable to read.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 

@@ -4,8 +4,6 @@ Approvers approve the step's undo operation. Its changes are determined when the
 and it runs only if they restore what the request has changed, and nothing else.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 
 from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject

@@ -4,8 +4,6 @@ Permissions are checked with dry runs. ``reversal.py`` determines the exact chan
 starts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from http import HTTPStatus

@@ -4,8 +4,6 @@ These are Countersign's role bindings, the protection of a namespace, and the la
 policies select it. RBAC cannot exclude a name or a label from a permission.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from countersign.api.approval_request import ApprovalRequest

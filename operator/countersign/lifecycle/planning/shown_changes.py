@@ -3,8 +3,6 @@
 The results are only for display. docs/contributing/rules/risk.md says who gains what.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass

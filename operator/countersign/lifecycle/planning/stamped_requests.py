@@ -1,7 +1,5 @@
 """Reads the requests that were executed on an object, which its stamp names."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
 
 from countersign.api.approval_request import ApprovalRequest

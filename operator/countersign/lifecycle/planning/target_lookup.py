@@ -4,8 +4,6 @@ The plan then is the same as if the request had named that object. So approvers,
 digest see the object that is acted on.
 """
 
-from __future__ import annotations
-
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Api
 from countersign.cluster.pods import Pod, selected_pods

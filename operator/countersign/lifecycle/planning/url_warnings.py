@@ -1,7 +1,5 @@
 """Warns approvers if a URL check of a plan may not be able to trigger a rollback."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Sequence
 from datetime import datetime, timedelta

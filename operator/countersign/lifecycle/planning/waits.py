@@ -3,8 +3,6 @@
 They become waits before or after a step, or are left out with a note.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """Orders the warnings of a plan, so that those that do not fit are the least important."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from countersign.operations.model.plan import MAX_WARNINGS, Plan
@@ -51,7 +49,7 @@ def with_notices(plan: Plan, notices: Iterable[Notice]) -> Plan:
     by_reason: dict[str, list[Notice]] = {reason: [] for reason in _REASONS}
     for notice in dict.fromkeys(notices):
         by_reason[notice.reason].append(notice)
-    turns = (turn for group in by_reason.values() for turn in enumerate(group))
+    turns = (*enumerate(group) for group in by_reason.values())
     ranked = [notice for _, notice in sorted(turns, key=lambda turn: turn[0] > 0)]
     as_text, count = ranked, len(ranked) + (plan.more_notices or 0)
     if count > MAX_WARNINGS:

@@ -1,7 +1,5 @@
 """The interface of a chat service. Each service implements ``Bot`` in one file."""
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass

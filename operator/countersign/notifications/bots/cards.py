@@ -1,7 +1,5 @@
 """Draws a request as it is now, and the replies to its news."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from datetime import datetime

@@ -1,7 +1,5 @@
 """What a user confirms with a click, and which requests can be approved that way."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
@@ -95,5 +93,5 @@ def _if_it_fits(
 
 def _has_shortened_changes(request: ApprovalRequest) -> bool:
     steps = request.status.plan.steps if request.status.plan else ()
-    changes = (change for step in steps if not step.all_changes for change in step.changes)
+    changes = (*step.changes for step in steps if not step.all_changes)
     return any(is_shortened(text) for c in changes for text in (c.field, c.before, c.after))

@@ -1,7 +1,5 @@
 """Watches requests, and notifies the queue of each bot of those that have changed."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Sequence
 

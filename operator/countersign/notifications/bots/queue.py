@@ -4,8 +4,6 @@ Each request is read right before it is drawn, so neither a retry nor a restart 
 state, or remind of a decided request. A request whose update fails backs off alone.
 """
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import suppress
 from dataclasses import replace

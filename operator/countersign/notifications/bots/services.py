@@ -1,12 +1,12 @@
 """Creates the bots of a configuration."""
 
-from __future__ import annotations
-
 from countersign.errors import ConfigError
 from countersign.i18n.language import Language
+from countersign.loading import needing_extra
 from countersign.notifications.bots.bot import Bot
 from countersign.notifications.bots.telegram import TelegramBot
 from countersign.notifications.config import BotConfig
+lazy from countersign.notifications.bots.slack import SlackBot
 
 
 def create_bot(name: str, config: BotConfig, language: Language) -> Bot:
@@ -17,8 +17,5 @@ def create_bot(name: str, config: BotConfig, language: Language) -> Bot:
         raise ConfigError(f"bots.{name}: {error}.") from None
     if config.service == "telegram":
         return TelegramBot(config, language)
-    try:
-        from countersign.notifications.bots.slack import SlackBot
-    except ImportError:
-        raise ConfigError(f"bots.{name}: Slack requires pip install '.[slack]'.") from None
-    return SlackBot(config, language)
+    with needing_extra("slack", f"bots.{name}: Slack"):
+        return SlackBot(config, language)

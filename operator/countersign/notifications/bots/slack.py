@@ -4,8 +4,6 @@ Untrusted text is only in Block Kit's ``plain_text`` and in the ``text`` element
 where Slack reads no markup.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import secrets

@@ -1,7 +1,5 @@
 """Reads what the message of a request shows."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 

@@ -4,8 +4,6 @@ Messages have no ``parse_mode``, so nothing is markup. Telegram still turns addr
 commands into links unless they are inside code.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import re

@@ -1,7 +1,5 @@
 """Remembers the message of each request and bot in a ConfigMap of the operator's namespace."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import datetime, timedelta
 

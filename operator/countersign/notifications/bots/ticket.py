@@ -1,7 +1,5 @@
 """What a button stands for. It fits into Telegram's 64 bytes."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from typing import Literal

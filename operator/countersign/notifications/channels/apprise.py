@@ -7,8 +7,6 @@
   are replaced by similar ones.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import os
@@ -18,18 +16,17 @@ from contextlib import suppress
 from functools import partial
 from http import HTTPStatus
 from threading import Thread
-from typing import TYPE_CHECKING
 
-from countersign.errors import ConfigError, to_install
+lazy from apprise import Apprise, AppriseAsset, NotifyFormat, NotifyType, OverflowMode
+
+from countersign.errors import ConfigError
 from countersign.i18n.language import ENGLISH, Language
+from countersign.loading import needing_extra
 from countersign.notifications.channels.queue import DeliveryResult
 from countersign.notifications.config import SecretReference
 from countersign.notifications.protection import Message, ProtectionNotification
 from countersign.notifications.text.layout import ChatFormat, lay_out
 from countersign.notifications.text.payload import headline
-
-if TYPE_CHECKING:
-    from apprise import Apprise
 
 _TIMEOUT = partial(asyncio.timeout, 30.0)
 """Some services require pauses between the parts of a message."""
@@ -146,22 +143,17 @@ def _response(*, delivered: bool) -> DeliveryResult:
 
 
 def _service(url: str, reference: SecretReference) -> Apprise:
-    try:
-        from apprise import Apprise, AppriseAsset, OverflowMode  # noqa: PLC0415 - optional
-    except ModuleNotFoundError:
-        raise ConfigError(
-            f"type: apprise requires an additional library: {to_install('apprise')}"
-        ) from None
-    asset = AppriseAsset(
-        app_id=_NAME,
-        app_desc=_NAME,
-        app_url="",
-        async_mode=False,
-        http_redirects=False,
-        interpret_escapes=False,
-        interpret_emojis=False,
-        storage_mode="memory",
-    )
+    with needing_extra("apprise", "type: apprise"):
+        asset = AppriseAsset(
+            app_id=_NAME,
+            app_desc=_NAME,
+            app_url="",
+            async_mode=False,
+            http_redirects=False,
+            interpret_escapes=False,
+            interpret_emojis=False,
+            storage_mode="memory",
+        )
     plugin = None
     with suppress(Exception):  # Its text may contain the URL.
         plugin = Apprise.instantiate(url, asset=asset)
@@ -179,8 +171,6 @@ def _service(url: str, reference: SecretReference) -> Apprise:
 
 
 def _send(service: Apprise, message: Message, language: Language) -> bool:
-    from apprise import NotifyFormat, NotifyType  # noqa: PLC0415
-
     if isinstance(message, ProtectionNotification):
         kind = NotifyType.WARNING
     elif not message.tone:

@@ -4,8 +4,6 @@ Words that could be read as markup are in code spans, and ``allowed_mentions`` i
 one is mentioned.
 """
 
-from __future__ import annotations
-
 from typing import Any
 from urllib.parse import urlsplit
 

@@ -1,7 +1,5 @@
 """Channels that send HTTP requests. Their URLs are secrets, and are never logged."""
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from collections.abc import Callable
 from datetime import datetime

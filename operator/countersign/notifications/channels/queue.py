@@ -4,8 +4,6 @@ After a failure the whole channel pauses, with exponential backoff. A message th
 behind the others, so that one that the service cannot process does not block them.
 """
 
-from __future__ import annotations
-
 import asyncio
 import random
 import time

@@ -4,8 +4,6 @@ Words that could be read as markup are in code spans. ``&``, ``<`` and ``>`` are
 there are no mentions or links, and ``verbatim`` keeps Slack from adding links.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

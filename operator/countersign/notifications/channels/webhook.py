@@ -5,8 +5,6 @@ They are signed as in Standard Webhooks: HMAC-SHA256 of ``<id>.<timestamp>.<body
 (``v1,<base64>``). docs/reference/webhooks.md shows how to verify it.
 """
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import hmac

@@ -1,7 +1,5 @@
 """The lines of a chat message, in the language of the team. They contain untrusted text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from enum import IntEnum

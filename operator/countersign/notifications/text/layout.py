@@ -3,8 +3,6 @@
 Warnings get space before the diff does, and a message always reports what it leaves out.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 

@@ -1,7 +1,5 @@
 """Writes untrusted text into the Markdown dialects of Slack and Discord, so that it stays text."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

@@ -3,8 +3,6 @@
 The headline is in the language of the team. That of a result has the names of workloads.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The lines of a chat message about a result, which follow its headline."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from countersign.i18n.language import Language

@@ -5,8 +5,6 @@ answers 409, both are repeated. If the object does not exist any more, the step 
 of who deleted it.
 """
 
-from __future__ import annotations
-
 from abc import abstractmethod
 from collections.abc import Sequence
 from typing import ClassVar

@@ -1,7 +1,5 @@
 """What a dry run has changed in an object."""
 
-from __future__ import annotations
-
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.operations.bases.stamp import STAMP

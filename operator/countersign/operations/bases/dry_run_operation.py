@@ -10,8 +10,6 @@ before a server-side apply does, the two are merged. Fields that both set are st
 because creations are never forced.
 """
 
-from __future__ import annotations
-
 from abc import abstractmethod
 from collections.abc import Sequence
 from typing import ClassVar

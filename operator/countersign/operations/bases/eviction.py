@@ -1,7 +1,5 @@
 """Evicts pods, as far as their disruption budgets allow it."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterable
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Titles that name the changed fields in words: ``Raise the memory limit of web to 1Gi``."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Literal
 

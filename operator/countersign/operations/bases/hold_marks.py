@@ -1,7 +1,5 @@
 """Writes the marks of a hold in the same API request as the change, so no sync comes between."""
 
-from __future__ import annotations
-
 from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import strings
 from countersign.operations.holds.marks import HELD, Marks, Metadata

@@ -4,8 +4,6 @@ Fields that the API server maintains, as in the output of ``kubectl get -o yaml`
 Fields that would change the meaning of the request are rejected.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from typing import Any
@@ -44,7 +42,7 @@ def read_manifest(text: str) -> tuple[JsonObject, ...]:
 
 def objects_to_apply(written: Sequence[Any]) -> tuple[JsonObject, ...]:
     """Return the objects of a manifest's documents. Raises ``RejectedError``."""
-    found = [each for document in written for each in _expanded(document)]
+    found = [*_expanded(document) for document in written]
     if not found:
         raise _rejected("The manifest has no object. Write at least one.")
     if len(found) > MAX_STEPS:
@@ -77,7 +75,7 @@ def objects_in(document: Any) -> list[Any]:
     # The API server leaves these fields out of the items of a list of one kind.
     implied = {} if kind == "List" else {"apiVersion": api_version, "kind": kind[: -len("List")]}
     items = (implied | item if isinstance(item, dict) else item for item in document["items"])
-    return [inner for item in items for inner in objects_in(item)]
+    return [*objects_in(item) for item in items]
 
 
 def target_of(manifest: JsonObject) -> Target:

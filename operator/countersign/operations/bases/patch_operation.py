@@ -10,8 +10,6 @@ done. If the plan would be different now, it is stale. Otherwise something irrel
 such as the status, and the patch is repeated with the new version.
 """
 
-from __future__ import annotations
-
 from abc import abstractmethod
 from collections.abc import Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Operations that change the containers of a pod template."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Annotated

@@ -5,8 +5,6 @@ with a scheduling gate, which is removed only after the request's status has rec
 pod that an outdated attempt creates never starts. See decision 29.
 """
 
-from __future__ import annotations
-
 import hashlib
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta

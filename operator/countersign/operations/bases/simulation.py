@@ -1,7 +1,5 @@
 """The cluster as the earlier steps of a plan will leave it, made from their dry runs."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Sequence
 from contextlib import AbstractAsyncContextManager, suppress
 from dataclasses import dataclass, replace

@@ -3,8 +3,6 @@
 It is written in the same API request as the change itself, so either both are there or neither.
 """
 
-from __future__ import annotations
-
 import re
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath

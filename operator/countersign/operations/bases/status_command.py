@@ -6,8 +6,6 @@ alone therefore means that the command may have been given. A later attempt give
 object is still in the approved state, which every command ends.
 """
 
-from __future__ import annotations
-
 from abc import abstractmethod
 from dataclasses import replace
 

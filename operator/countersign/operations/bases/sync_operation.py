@@ -5,8 +5,6 @@ Argo CD syncs when the Application's field ``operation`` is set, reports the pro
 user name that started the sync, which identifies the request. See decision 22.
 """
 
-from __future__ import annotations
-
 from abc import abstractmethod
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """``Grants``: what to allow in a namespace, as options of ``setup`` and as values of the chart."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 

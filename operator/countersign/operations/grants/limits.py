@@ -4,8 +4,6 @@ Resources are written as in ``kubectl api-resources -o name``. The chart gets th
 docs/reference/threats.md has the reasons.
 """
 
-from __future__ import annotations
-
 from countersign.cluster.kinds import Resource
 from countersign.schema.resources import GROUP
 

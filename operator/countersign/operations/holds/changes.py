@@ -1,7 +1,5 @@
 """Splits the change of an object into the parts that a hold can keep, and those that it cannot."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from dataclasses import dataclass, replace

@@ -3,8 +3,6 @@
 Planning decides this for each step, and stores it in ``notHeld``.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from functools import reduce

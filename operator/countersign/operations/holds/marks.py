@@ -1,7 +1,5 @@
 """The label and the annotations with which a hold is stored on an object."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import astuple, dataclass
 from datetime import datetime

@@ -6,8 +6,6 @@ A held field can have partners, which are validated or released together with it
 partner, the held value could make the sync invalid, so the hold on that field ends instead.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
@@ -98,7 +96,7 @@ def _own_partners(
 ) -> list[Partner]:
     """Return the earlier and new partners of a request; none if it holds no field."""
     earlier = (partner for partner in marks.partners if partner.request == request)
-    new = (partner for line in fields for partner in partners_of(line))
+    new = (*partners_of(line) for line in fields)
     return list(dict.fromkeys((*earlier, *new, *images))) if fields else []
 
 

@@ -1,7 +1,5 @@
 """Paths and values of held fields, written as the admission policy ``countersign-hold`` does."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from typing import Any

@@ -3,8 +3,6 @@
 A Service counts as a workload whose pods are those that it sends traffic to.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from countersign.cluster.metadata import Workload

@@ -1,7 +1,5 @@
 """The pods of an Argo Rollout, also if it takes its template from a Deployment."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath

@@ -5,8 +5,6 @@ rules that hold for all operations. What is not known of an object, or of the po
 never lowers the risk. A disruption budget that cannot be read does not raise it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple

@@ -5,8 +5,6 @@ listed once for each namespace with affected pods, and pods only if the object i
 their number and labels (see docs/reference/risk.md). ``unknown`` lists what was not measured.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter
 from collections.abc import Awaitable, Collection, Iterable, Iterator, Sequence
@@ -158,7 +156,7 @@ async def measure(
     without_replicas |= _stopped_workloads(at_once, namespaces) - _protected(
         drafts, found, namespaces
     )
-    using = [pod for of_step in found for pod in of_step.using]
+    using = [*of_step.using for of_step in found]
     outdated = outdated_workloads([draft for _, draft in drafts], affected, using)
     counts = _count_pods(disruptions, without_replicas, outdated)
     counts += [AffectedWorkload(name=name) for of_step in affected for name in of_step.workloads]
@@ -411,7 +409,7 @@ def _services(
     affected: Iterable[AffectedPods], namespaces: Iterable[_Namespace], losses: Sequence[Disruption]
 ) -> Iterator[str]:
     """Yield the Services that the steps change, and those that select disrupted pods."""
-    yield from (name for of_step in affected for name in of_step.services)
+    yield from (*of_step.services for of_step in affected)
     for namespace in namespaces:
         with_label: dict[tuple[str, str], list[Disruption]] = {}
         for loss in (loss for loss in losses if loss.namespace == namespace.name):

@@ -1,7 +1,5 @@
 """``ChangedField``: a field that a step changes, with the questions that ``dangers.py`` asks."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass
 from functools import cached_property

@@ -1,7 +1,5 @@
 """The objects whose change only the report of another controller can judge."""
 
-from __future__ import annotations
-
 from countersign.cluster.kinds import built_in
 from countersign.operations.flux import FLUX_KINDS
 from countersign.operations.model.change import touches

@@ -1,7 +1,5 @@
 """Applies the table in ``dangers.py`` to the dry run of a step, or to a stored step."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace

@@ -7,8 +7,6 @@ removed ``readOnly`` does, so the package ``pods`` finds the privileges of built
 names their rules. The paths remain for custom kinds, whose pods we cannot find.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial

@@ -1,7 +1,5 @@
 """The data that an action deletes, also if the action is not a deletion."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from countersign.cluster.interface import JsonObject

@@ -13,8 +13,6 @@ A rollout that replaces pods gradually does not violate it: it evicts no pods, a
 determines how many may be missing.
 """
 
-from __future__ import annotations
-
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import int_or_percent, number, part
 

@@ -1,7 +1,5 @@
 """How long the pods of a step need at least, and how long their own settings allow."""
 
-from __future__ import annotations
-
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, number, part
 from countersign.cluster.pod_spec import PodSpec

@@ -3,8 +3,6 @@
 During any other step, a page can be down on purpose, or until a later step brings it back.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from countersign.cluster.objects import part

@@ -1,7 +1,5 @@
 """Warns about what may overwrite a change: autoscalers, GitOps tools, Helm and owners."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace

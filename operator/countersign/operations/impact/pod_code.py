@@ -1,7 +1,5 @@
 """The service account as which an action runs code of the requester's choice."""
 
-from __future__ import annotations
-
 from countersign.cluster.interface import JsonObject, ServiceAccount
 from countersign.cluster.objects import part
 from countersign.operations.model.operation import Draft, Operation

@@ -1,7 +1,5 @@
 """Recognizes changes that give pods a power which their security settings do not show."""
 
-from __future__ import annotations
-
 import re
 
 from countersign.operations.impact.changed_field import CONTAINERS, ChangedField

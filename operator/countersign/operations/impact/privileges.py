@@ -1,10 +1,8 @@
 """Tells whether a changed field gives pods privileges, or only takes some away."""
 
-from __future__ import annotations
-
 from countersign.cluster.objects import listed
 from countersign.operations.impact.changed_field import CONTAINERS, ChangedField
-from countersign.operations.objects.differences import ABSENT, compare, is_same
+from countersign.operations.objects.differences import ABSENT, ITEMIZED, compare, is_same
 from countersign.operations.objects.fields import value_at
 from countersign.operations.objects.node_access import (
     DEFAULT_CAPABILITIES,
@@ -106,7 +104,7 @@ def _is_granting(name: str) -> bool:
 def _only_tightens(field: ChangedField) -> bool:
     """Whether pods can certainly do no more after the change than before it."""
     name, before, after = field.names[-1], field.before, field.after
-    is_emptied_map = before is ...  # What it contained has changes of its own.
+    is_emptied_map = before is ITEMIZED
     becomes_strictest = name in _STRICTEST and is_same(after, _STRICTEST[name])
     was_unconfined = before in _NO_PROFILE and _is_profile(field)
     was_loosest = was_unconfined or (name in _LOOSEST and is_same(before, _LOOSEST[name]))

@@ -4,8 +4,6 @@ The kubelet updates the files of a mounted volume. It does not update environmen
 mount with ``subPath``, and an init container that has ended does not run again.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
@@ -103,7 +101,7 @@ def removed_keys_in_use(draft: Draft, using: Sequence[Pod]) -> set[str]:
     if not (removed := removed_keys(draft)):
         return set()
     groups = ChangedKeys(_FIELDS[draft.target.kind], draft.target, removed).uses_by(using)
-    return {key for _, uses in groups for use in uses for key in use.keys}
+    return {*use.keys for _, uses in groups for use in uses}
 
 
 class _Use(NamedTuple):
@@ -202,4 +200,4 @@ class ChangedKeys:
 
 
 def _data(version: JsonObject | None) -> JsonObject:
-    return {key: value for field in _DATA for key, value in part(version, field).items()}
+    return {**part(version, field) for field in _DATA}

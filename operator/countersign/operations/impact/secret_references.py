@@ -4,12 +4,10 @@ Kubernetes has no list of the fields that refer to a Secret, and custom kinds ad
 field counts if its name has the word "secret", unless it is known to give no access.
 """
 
-from __future__ import annotations
-
 import re
 
 from countersign.operations.impact.changed_field import CONTAINERS, ChangedField
-from countersign.operations.objects.differences import Element
+from countersign.operations.objects.differences import ITEMIZED, Element
 from countersign.text.untrusted import clip
 
 _CERTIFICATE_FIELDS = {
@@ -37,7 +35,7 @@ def gives_secret(field: ChangedField) -> bool:
     Removing a whole reference does not count. Removing a part does, because a volume without its
     ``items`` has all keys of the Secret.
     """
-    if not field.is_change or field.before is ... or field.is_moved or _gives_no_access(field):
+    if not field.is_change or field.before is ITEMIZED or field.is_moved or _gives_no_access(field):
         return False
     if _chooses_external_secret(field) or _renders_unsealed_values(field):
         return field.is_set

@@ -1,7 +1,5 @@
 """Recognizes a plan that may take a service down on purpose."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from countersign.operations.model.plan import PlanStep

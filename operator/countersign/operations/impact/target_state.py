@@ -1,7 +1,5 @@
 """The state of a target when it is planned, in one sentence."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 
 from countersign.cluster.interface import JsonObject

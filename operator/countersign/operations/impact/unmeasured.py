@@ -4,8 +4,6 @@ Patch, Apply, Label, Annotate and DeleteResource work on any kind. Their impact 
 this module lists the kind and the change as measured.
 """
 
-from __future__ import annotations
-
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import built_in
 from countersign.cluster.metadata import controller_of, custom_owner_of

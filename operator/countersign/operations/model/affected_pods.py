@@ -4,8 +4,6 @@ For a workload, this follows from the object itself: its template has the pods' 
 status their number. Other pods have to be looked up (``PodSearch``).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 

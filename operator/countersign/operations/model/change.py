@@ -1,7 +1,5 @@
 """``Change``: one field that an action changes, and the digests that approvals cover."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import re

@@ -1,7 +1,5 @@
 """Checks on metrics and URLs, as a plan lists them: what is measured, and when."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from math import ceil
 from typing import Literal, NamedTuple

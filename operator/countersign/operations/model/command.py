@@ -1,7 +1,5 @@
 """``Command``: how an operation is written as a command and in plain sentences."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """What a dry run reports about the workloads that use its ConfigMaps."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 from pydantic import Field

@@ -1,7 +1,5 @@
 """The static attributes of an operation: its kinds, its command and its permissions."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any, ClassVar
 

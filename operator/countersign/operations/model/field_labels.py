@@ -1,7 +1,5 @@
 """What titles and the net change call well-known fields: ``memory limit``, ``label tier``."""
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 

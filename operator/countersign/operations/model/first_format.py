@@ -7,8 +7,6 @@ Every difference is included and unambiguous: a shortened text ends with a diges
 and a shortened list with a digest of the rest.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from itertools import takewhile

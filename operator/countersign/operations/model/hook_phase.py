@@ -1,7 +1,5 @@
 """When a hook runs."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 

@@ -5,8 +5,6 @@ These are a name without a kind (``restart web``), and an object that stands for
 never store it. Plans contain the object that was found.
 """
 
-from __future__ import annotations
-
 from countersign.operations.model.definition import Definition
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.target import Target

@@ -1,7 +1,5 @@
 """Why a plan lacks the rollback that a request gets by default."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 from pydantic import Field

@@ -11,8 +11,6 @@ parser, the CRD, the ClusterRoles and the documentation are derived from these c
 other list of operations.
 """
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass

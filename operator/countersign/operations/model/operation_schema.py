@@ -1,7 +1,5 @@
 """The schema of operations in the CRD, and its validation rules in CEL."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from typing import Any
 

@@ -1,7 +1,5 @@
 """What an execution is given and what it returns."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta

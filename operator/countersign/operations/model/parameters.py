@@ -1,7 +1,5 @@
 """The base class of the operations' parameters, and types and limits that several of them use."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The permissions that the ClusterRoles of operations contain."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from typing import Any
@@ -27,7 +25,7 @@ def operations_on_any_kind() -> tuple[type[Operation], ...]:
 
 def kind_verbs() -> tuple[str, ...]:
     """The verbs of the operations on any kind, which include those of their undo."""
-    writes = (verb for operation in operations_on_any_kind() for verb in operation.verbs)
+    writes = (*operation.verbs for operation in operations_on_any_kind())
     return tuple(sorted({*_READ, *writes}))
 
 

@@ -1,7 +1,5 @@
 """Parts of titles and effects that several operations share."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from countersign.i18n.phrase import Phrase

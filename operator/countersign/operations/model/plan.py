@@ -1,7 +1,5 @@
 """Plans: which objects an action changes, and how."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

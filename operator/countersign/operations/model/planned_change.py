@@ -1,7 +1,5 @@
 """``PlannedChange``: the object and the changes that were approved."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass

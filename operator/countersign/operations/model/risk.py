@@ -1,7 +1,5 @@
 """Levels of risk, and how risky it is to change an object of a kind or to replace its pods."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import NamedTuple
 

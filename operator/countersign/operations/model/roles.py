@@ -4,8 +4,6 @@ Each operation names its role, and a role contains the permissions that its oper
 ``make generate`` writes them to ``manifests/cluster/executors.yaml``.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 EXECUTOR = "countersign-executor"

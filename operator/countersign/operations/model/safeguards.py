@@ -1,7 +1,5 @@
 """What approvers approve in addition to the steps of a plan."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """``Setback``: the warning that a plan would reverse what the team has decided since."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 from pydantic import Field

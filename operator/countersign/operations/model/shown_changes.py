@@ -1,7 +1,5 @@
 """``ShownChanges``: what summaries show of a step whose exact changes would mislead or bury."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Literal
 

@@ -1,7 +1,5 @@
 """The target of an operation, and the exact object that it resolved to when the plan was made."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import Any

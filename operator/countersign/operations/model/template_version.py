@@ -4,8 +4,6 @@ A digest of the value would let anyone who can read the request check guesses, a
 ``resourceVersion`` changes with every status.
 """
 
-from __future__ import annotations
-
 from pydantic import Field
 
 from countersign.cluster.interface import JsonObject

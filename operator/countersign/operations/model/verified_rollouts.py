@@ -1,7 +1,5 @@
 """Finds the step whose verification already waits for the rollout that a wait names."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from countersign.operations.model.plan import PlanStep

@@ -3,8 +3,6 @@
 Helm charts change them on most objects in each release, so plans mention them only once.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

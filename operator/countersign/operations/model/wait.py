@@ -1,7 +1,5 @@
 """``Wait``: what a request checks or waits for. It is not an operation, and changes nothing."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Literal
 

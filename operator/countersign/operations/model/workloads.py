@@ -1,7 +1,5 @@
 """What a plan records about workloads: how a step affects them, and their health."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import Annotated, Literal
 

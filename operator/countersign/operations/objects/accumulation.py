@@ -5,8 +5,6 @@ the API server validates it in a dry run, and the execution compares the real ch
 wrong one stops the request instead of being applied.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Sequence
 from typing import Any
 
@@ -110,7 +108,7 @@ def _merged_list(kind: str, path: tuple[str, ...], old: Any, patch: list[Any]) -
         else:
             same = groups.setdefault(identity, [None])
             same[0] = _merged_map(kind, path, same[0], element)
-    return _in_order(key, [element for same in groups.values() for element in same], patch, old)
+    return _in_order(key, [*same for same in groups.values()], patch, old)
 
 
 def _except(values: list[Any], unwanted: list[Any]) -> list[Any]:
@@ -145,7 +143,7 @@ def _in_order(key: str, merged: list[Any], patch: list[Any], old: list[Any]) -> 
         [identity for identity in groups if identity not in named],
         [_identity(key, element) for element in old],
     )
-    return [element for identity in order for element in groups[identity]]
+    return [*groups[identity] for identity in order]
 
 
 def ordered[Key: Hashable](wanted: list[Key], others: list[Key], live: list[Key]) -> list[Key]:

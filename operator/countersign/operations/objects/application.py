@@ -1,7 +1,5 @@
 """Reads an Argo CD Application: what it would apply, where, and which syncs it has made."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from typing import Any

@@ -1,7 +1,5 @@
 """Reads the state of an Argo Rollout: its revision, its step, and what it waits for."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from countersign.cluster.interface import JsonObject

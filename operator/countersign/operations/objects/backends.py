@@ -1,7 +1,5 @@
 """The Services to which an Ingress, or a route of the Gateway API or OpenShift, sends traffic."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from countersign.cluster.interface import JsonObject

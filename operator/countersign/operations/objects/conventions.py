@@ -4,8 +4,6 @@ The result is ``unverified`` if the status cannot show that. Nothing waits for w
 the same manifest may have to provide, such as the first consumer of a claim.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 

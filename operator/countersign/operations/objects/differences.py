@@ -4,8 +4,6 @@ Approvers rely on them, so every difference is included and unambiguous: a chang
 is shown, and ``"3"`` is distinguished from ``3``.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections import Counter
@@ -26,9 +24,11 @@ _PLAIN_KEY = re.compile(r"[A-Za-z0-9_-]+", re.ASCII)
 _QUIET_KEY = re.compile(r"[A-Za-z0-9._/:-]+", re.ASCII)
 _LONGEST_JSON = 1024
 EMPTIED = "…"
-"""The old value of a map or list whose former content has changes of its own."""
-ABSENT: Any = object()
+"""How plans write ``ITEMIZED``."""
+ABSENT = sentinel("ABSENT")
 """The value of a missing field."""
+ITEMIZED = sentinel("ITEMIZED")
+"""The old value of a map or list that was emptied: what it had are differences of their own."""
 
 
 class Element(str):
@@ -44,8 +44,7 @@ Path = tuple[str, ...]
 class Difference:
     """A field that differs and has no subfields.
 
-    A missing value is ``ABSENT``. If a map or list was emptied, ``before`` is ``...``, because its
-    former content has differences of its own.
+    A missing value is ``ABSENT``. If a map or list was emptied, ``before`` is ``ITEMIZED``.
     """
 
     path: Path
@@ -78,7 +77,7 @@ def _both(type_: type, before: Any, after: Any) -> bool:
 
 def _maps(before: Any, after: Any, path: Path, *, by_content: bool) -> Iterator[Difference]:
     if after == {} and path:
-        yield Difference(path, ..., {})
+        yield Difference(path, ITEMIZED, {})
     was, will = ({} if before is ABSENT else before), ({} if after is ABSENT else after)
     for key in sorted({*was, *will} - _named_by_path(path, was, will)):
         yield from compare(
@@ -90,7 +89,7 @@ def _lists(before: Any, after: Any, path: Path, *, by_content: bool) -> Iterator
     """Compare elements by their ``name`` if all have one, else by index or by content."""
     was, will = ([] if before is ABSENT else before), ([] if after is ABSENT else after)
     if after == []:
-        yield Difference(path, ..., [])
+        yield Difference(path, ITEMIZED, [])
     old, new = _by_name(was), _by_name(will)
     order = None
     if old is not None and new is not None:
@@ -163,7 +162,7 @@ def text_of(value: Any) -> str | None:
     """Write a value as plans do; None if it is missing."""
     if value is ABSENT:
         return None
-    if value is ...:
+    if value is ITEMIZED:
         return EMPTIED
     if isinstance(value, str) and not _looks_like_json(value):
         return value

@@ -3,8 +3,6 @@
 A field is named by the keys of its path. A key in a list is the name of an element, or its index.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from typing import Any

@@ -4,8 +4,6 @@
 has changed, so the others of an adopted object still belong to kubectl or Helm.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import datetime
 

@@ -4,8 +4,6 @@ Credentials hide in such values under any name, so no list of patterns finds the
 opposite list: what is not on it is kept from users who may not be able to read its object.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from functools import lru_cache

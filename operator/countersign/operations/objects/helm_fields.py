@@ -3,8 +3,6 @@
 Helm keeps its own record in a Secret, which no executor reads, so ``managedFields`` decide.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.cluster.interface import JsonObject
@@ -20,7 +18,7 @@ from countersign.operations.objects.managed_fields import (
 from countersign.operations.objects.three_way_merge import apply_patch
 
 _CONTENT = ("spec", "data", "binaryData")
-_REMOVED: Any = object()
+_REMOVED = sentinel("_REMOVED")
 type _Path = tuple[str, ...]
 
 

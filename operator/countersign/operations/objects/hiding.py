@@ -5,8 +5,6 @@ passwords, the old data of ConfigMaps and Secrets, and the values of variables a
 not plainly harmless. It shows what the requester has written, because the request has that anyway.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -78,13 +76,13 @@ class Hiding:
 
     @cached_property
     def _private(self) -> set[str]:
-        settings = (setting for version in self.versions for setting in settings_in(version))
+        settings = (*settings_in(version) for version in self.versions)
         return {text for text, shown in settings if text != shown}
 
     @cached_property
     def _written(self) -> set[str]:
         values = [leaf.after for leaf in compare(ABSENT, self.written)]
-        words = [word for value in values if isinstance(value, list) for word in value]
+        words = [*value for value in values if isinstance(value, list)]
         return set(map(compact, values + words))
 
 

@@ -1,7 +1,5 @@
 """The hooks of Helm and Argo CD: objects that those programs create only at certain times."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 

@@ -1,7 +1,5 @@
 """References to container images."""
 
-from __future__ import annotations
-
 import re
 
 _IMAGE = re.compile(r"(.*?)(?::([^:/@]+))?(?:@(.+))?")

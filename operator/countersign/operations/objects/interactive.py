@@ -4,8 +4,6 @@ A request has no input, so they would succeed without doing anything. This is no
 control: a console that is not recognized needs an approval like any other command.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from itertools import dropwhile

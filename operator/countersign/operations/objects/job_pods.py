@@ -1,7 +1,5 @@
 """Finds the pod and the container that show how a Job has ended."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from countersign.cluster.interface import Api, JsonObject

@@ -4,8 +4,6 @@ A path has keys, indexes such as ``[0]``, and filters such as ``[?(@.type=="Read
 these can lead out of ``.status``.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from typing import Any
@@ -31,7 +29,7 @@ def has_value(live: JsonObject, path: str, wanted: str | None) -> bool:
     """Whether a path leads to exactly one value, which kubectl would print as ``wanted``."""
     values: list[Any] = [{"status": live.get("status")}]
     for segment in _SEGMENT.finditer(path):
-        values = [child for parent in values for child in _children(parent, segment)]
+        values = [*_children(parent, segment) for parent in values]
     if len(values) != 1 or wanted is None:
         return len(values) == 1
     text = values[0] if isinstance(values[0], str) else json.dumps(values[0])

@@ -1,7 +1,5 @@
 """Pairs the entries of two lists that have no names, as a reader would: by their content."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import product
 from typing import Any, NamedTuple

@@ -4,8 +4,6 @@ A set of fields is a tree. Its keys are ``f:NAME`` for a field, ``k:JSON`` for t
 with these keys, ``v:JSON`` for the element with this value, and ``.`` for the node itself.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any

@@ -1,7 +1,5 @@
 """Tells which settings let a pod reach its node, and which of them let it control the node."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterator
@@ -69,8 +67,8 @@ def volume_controls_node(spec: JsonObject, volume: JsonObject) -> bool:
 
 
 def _mounts_of(spec: JsonObject, volume: JsonObject) -> list[JsonObject]:
-    containers = (container for kind in _CONTAINERS for container in listed(spec, kind))
-    mounts = (mount for container in containers for mount in listed(container, "volumeMounts"))
+    containers = (*listed(spec, kind) for kind in _CONTAINERS)
+    mounts = (*listed(container, "volumeMounts") for container in containers)
     return [mount for mount in mounts if mount.get("name") == volume.get("name")]
 
 
@@ -91,7 +89,7 @@ def node_access(spec: JsonObject) -> list[NodeAccess]:
 
 
 def _node_access(spec: JsonObject) -> Iterator[NodeAccess]:
-    containers = [container for kind in _CONTAINERS for container in listed(spec, kind)]
+    containers = [*listed(spec, kind) for kind in _CONTAINERS]
     for context in (part(holder, "securityContext") for holder in (spec, *containers)):
         # A host process is what Windows has in place of a privileged container.
         if context.get("privileged") or part(context, "windowsOptions").get("hostProcess"):

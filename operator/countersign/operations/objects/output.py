@@ -4,8 +4,6 @@ It is shortened, and passwords and invisible characters are removed, because use
 request may not have permission to read what the program reads.
 """
 
-from __future__ import annotations
-
 import re
 
 from countersign.cluster.interface import OUTPUT_LIMIT

@@ -1,7 +1,5 @@
 """What a patch must not change: the object's identity, Countersign's marks and a Secret's data."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Quantities of resources, such as ``500m`` and ``1Gi``."""
 
-from __future__ import annotations
-
 import re
 from fractions import Fraction
 

@@ -5,8 +5,6 @@ that reads only one of them, or add ``replicas: 0``. So the last-applied record 
 has to show that the present form is the controller's.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -4,8 +4,6 @@ Those of a Deployment are stored in ReplicaSets, those of a StatefulSet or Daemo
 ControllerRevisions.
 """
 
-from __future__ import annotations
-
 import hmac
 import re
 from collections.abc import Iterable

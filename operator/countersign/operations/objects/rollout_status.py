@@ -3,8 +3,6 @@
 It is complete by the rules of ``kubectl rollout status``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from countersign.cluster.interface import JsonObject

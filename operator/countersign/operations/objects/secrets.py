@@ -8,8 +8,6 @@ publishing a secret on purpose.
 A requester can overrule a wrong guess with ``spec.notPasswords``, so rare cases need no rule here.
 """
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Iterator, Sequence

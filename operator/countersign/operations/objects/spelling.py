@@ -5,8 +5,6 @@ For its own kinds, the API server does that before it stores anything, so a dry 
 result. A custom resource is stored as it was sent, until its controller writes it again.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from fractions import Fraction

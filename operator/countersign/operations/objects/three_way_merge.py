@@ -11,8 +11,6 @@ The keys of lists come from the object's ``managedFields``, so no schema is need
 whole, so the patch needs the object's resourceVersion as a precondition.
 """
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Iterator, Sequence

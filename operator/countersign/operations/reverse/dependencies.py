@@ -1,7 +1,5 @@
 """How the reverse of a step depends on the other steps of its plan. Steps are named by index."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 
 from countersign.operations.model.change import Change, keys_of

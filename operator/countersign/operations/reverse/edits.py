@@ -10,8 +10,6 @@ into the manifest in kubectl's ``last-applied-configuration``. An absent member 
 - ``reorder``: the element follows the one that ``after`` selects again, or else is at ``index``.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
@@ -123,7 +121,7 @@ def _by_keys(
         yield from edits_between(old.get(key, ABSENT), new.get(key, ABSENT), [*path, selector])
     order = list(old)
     blocks = SequenceMatcher(None, order, list(new), autojunk=False).get_matching_blocks()
-    in_place = {index for start, _, size in blocks for index in range(start, start + size)}
+    in_place = {*range(start, start + size) for start, _, size in blocks}
     for index, key in enumerate(order):
         if index not in in_place:
             place = {"index": index} | ({"after": json.loads(order[index - 1])} if index else {})

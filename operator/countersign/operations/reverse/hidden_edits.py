@@ -4,8 +4,6 @@ An edit is stored in the request. So an old value is marked as ``saved``, and co
 or a copy. A private value that the change has brought back is replaced by ``wasOutline``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 

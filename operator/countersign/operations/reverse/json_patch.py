@@ -1,7 +1,5 @@
 """Turns edits into a standard JSON patch for one version of an object."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from countersign.cluster.interface import JsonObject

@@ -3,8 +3,6 @@
 Plans, results, the rollback section and ``kubectl countersign undo`` all take the answer from here.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass
 from typing import Literal

@@ -1,7 +1,5 @@
 """Applies edits to an object that other writers may have changed since."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from copy import deepcopy
 from itertools import islice
@@ -89,7 +87,7 @@ def _edited(node: Any, edit: Edit, depth: int, same: _IsSame) -> Any:
     kind: type = dict if isinstance(key, str) else list
     if node is not ABSENT and not isinstance(node, kind):
         raise ChangedSinceError(path[:depth])
-    parent = kind() if node is ABSENT else node
+    parent: Any = kind() if node is ABSENT else node
     if not isinstance(key, str):
         _edit_element(parent, edit, depth, same)
     elif (child := _edited(parent.get(key, ABSENT), edit, depth + 1, same)) is ABSENT:

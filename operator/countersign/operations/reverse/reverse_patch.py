@@ -1,7 +1,5 @@
 """The operation that reverses a change to the fields of an object, of any kind."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Any
 
@@ -13,6 +11,7 @@ from countersign.operations.model.parameters import CopyReference
 from countersign.operations.model.template_version import DEPLOYMENT_REVISION
 from countersign.operations.objects.differences import (
     ABSENT,
+    ITEMIZED,
     LAST_APPLIED,
     compare,
     is_data,
@@ -124,7 +123,7 @@ def _hides_a_password(
         values = (each.before, each.after)
         if is_data(kind, each.path[0]) or any(any(settings_in(v, each.path)) for v in values):
             continue
-        if each.before not in (ABSENT, ...) and contains_secret(each.before, each.path):
+        if each.before not in (ABSENT, ITEMIZED) and contains_secret(each.before, each.path):
             return True
         is_unwritten = each.after is not ABSENT and not hiding.is_written(each.after)
         if is_unwritten and contains_secret(each.after, each.path):

@@ -4,8 +4,6 @@ Kubernetes keeps earlier pod templates anyway, so restoring from them needs no c
 permission to create one. docs/contributing/rules/hidden-values.md lists who gains what.
 """
 
-from __future__ import annotations
-
 import hmac
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ It is an immutable ConfigMap next to the original, and belongs to the request. T
 account writes and reads it. docs/contributing/rules/defenses.md lists who gains what.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

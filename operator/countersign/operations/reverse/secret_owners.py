@@ -4,8 +4,6 @@ Their controllers can adopt a Secret that existed before, and that pods use. The
 read Secrets to find that out, so a rollback or an undo always leaves the Secret of such an object.
 """
 
-from __future__ import annotations
-
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.operations.model.target import ObjectReference, Target

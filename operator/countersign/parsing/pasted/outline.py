@@ -1,7 +1,5 @@
 """Decides what becomes of each line of a text: a change, a check, nothing, or a rejection."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace

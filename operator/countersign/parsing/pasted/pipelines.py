@@ -1,7 +1,5 @@
 """Takes pipes, redirections, ``||`` and ``--context`` off a command, and keeps them as fields."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Sequence

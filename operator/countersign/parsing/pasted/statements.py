@@ -1,7 +1,5 @@
 """Splits a pasted text into commands, comments and the output of commands."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager

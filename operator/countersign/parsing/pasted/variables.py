@@ -1,7 +1,5 @@
 """Fills in the variables that a text assigns. The environment is never read."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Callable, Sequence

@@ -1,7 +1,5 @@
 """Example sentences for error messages, in the language and script of the rejected text."""
 
-from __future__ import annotations
-
 import re
 from difflib import SequenceMatcher
 

@@ -4,8 +4,6 @@ The operations define the sentences, and ``sentences.lark`` the rules that they 
 grammar is LALR(1) without conflicts, so no sentence has two meanings and parsing takes linear time.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from importlib.resources import files

@@ -6,8 +6,6 @@ can be a restart or a new version. 服务 can be a Service or the program behind
 kind: the name is looked up among the workloads, for operations that work only on those.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 
@@ -154,9 +152,7 @@ _SIMPLIFIED = (
 _AS_READ = str.maketrans(f"{_TRADITIONAL}（）：，、！", f"{_SIMPLIFIED}():,,!")
 
 _KINDS = {word: kind for kind, synonyms in KINDS.items() for word in synonyms.split("|")}
-_PARTS = {
-    part for synonyms in (*KINDS.values(), *WORDS.values()) for part in re.split("[ |]", synonyms)
-}
+_PARTS = {*re.split("[ |]", synonyms) for synonyms in (*KINDS.values(), *WORDS.values())}
 _AFTER_ENGLISH = r"(?![A-Z0-9_\/-]|\.[A-Z0-9])"
 """What must not follow an English word, since both would be a name."""
 
@@ -196,7 +192,7 @@ def terminals() -> Iterable[str]:
     jobs = {"JOB": KINDS["job"], "CRONJOB": KINDS["cronjob"]}
     kinds = "|".join(words for words in KINDS.values() if words not in jobs.values())
     rows = {**WORDS, **jobs, "KIND": kinds}
-    known = {word for words in rows.values() for word in words.split("|")}
+    known = {*words.split("|") for words in rows.values()}
     for name, words in rows.items():
         patterns = "|".join(_pattern(word, known) for word in words.split("|"))
         yield f"{name}.3: /{patterns}/i\n"

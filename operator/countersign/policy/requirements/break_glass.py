@@ -3,8 +3,6 @@
 ``policy/emergency.py`` applies them to a request.
 """
 
-from __future__ import annotations
-
 from typing import Literal
 
 from pydantic import Field

@@ -1,7 +1,5 @@
 """Which operations can be approved in chat, and which relayed entries count."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import datetime
 

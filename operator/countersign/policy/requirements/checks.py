@@ -4,8 +4,6 @@ Requesters choose the names of targets, and some kinds allow any character in th
 therefore have a placeholder only in the quoted value of a label matcher, where escaping is known.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from datetime import timedelta

@@ -4,8 +4,6 @@ The team has declared them harmless, so they get no safeguards and count toward 
 requests. docs/reference/threats.md describes who gains what.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from pydantic import Field

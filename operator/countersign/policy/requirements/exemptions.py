@@ -3,8 +3,6 @@
 All policies that require signatures have to allow it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from datetime import datetime, timedelta

@@ -1,7 +1,5 @@
 """Freeze windows: times in which no request begins."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import datetime
 
@@ -36,7 +34,7 @@ class FreezeWindows(Requirement):
     )
 
     def delays(self, review: Review) -> Iterator[Delay]:
-        groups = {group for signature in review.approvals for group in signature.groups}
+        groups = {*signature.groups for signature in review.approvals}
         for window in self.freeze_windows:
             until = window.active_until(review.now)
             if until is None or not groups.isdisjoint(window.override_groups):

@@ -1,7 +1,5 @@
 """The limits of holds: the longest one, and those that can be approved automatically."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import timedelta
 

@@ -3,8 +3,6 @@
 Neither can be added to an existing request, so a request that lacks one is denied.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from urllib.parse import unquote, urlsplit

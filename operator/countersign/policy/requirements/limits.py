@@ -1,7 +1,5 @@
 """Limits how often targets are changed, and warns if one is changed again and again."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator
 from datetime import datetime, timedelta
 

@@ -1,7 +1,5 @@
 """The entries of ``ownRequests.also``, with which a team adds to the list for own requests."""
 
-from __future__ import annotations
-
 import json
 import re
 

@@ -1,7 +1,5 @@
 """Who must approve, which approvals count, and whether they are enough."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

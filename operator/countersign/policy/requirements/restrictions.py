@@ -1,7 +1,5 @@
 """Requirements that no signature can satisfy: expiry, denial and the kill switch."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """The requirement that a plan includes its rollback."""
 
-from __future__ import annotations
-
 from pydantic import Field
 
 from countersign.api.approval_request_spec import AT_MOST_AN_HOUR

@@ -5,8 +5,6 @@ ends. If it does not exist, the time of the change is used. If it exists twice, 
 the first and ends at the second one, so that it is never too short.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from datetime import MAXYEAR, UTC, date, datetime, time, timedelta
 from enum import StrEnum

@@ -3,8 +3,6 @@
 This is an automatic approval, because requesters cannot approve their own requests.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from datetime import timedelta
 
@@ -194,7 +192,7 @@ def undo_key(operation: Operation) -> str:
 
 def recorded_undo(other: ApprovalRequest) -> list[tuple[str, PlanStep]]:
     """The ``undo_key`` of each operation that can be part of a request's undo, with its step."""
-    return [pair for undo in _undos(other) for pair in undo]
+    return [*undo for undo in _undos(other)]
 
 
 def _undos(request: ApprovalRequest) -> Iterator[list[tuple[str, PlanStep]]]:

@@ -1,7 +1,5 @@
 """The requirement that a team's pages answer no worse after a change than before it."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 from http import HTTPStatus

@@ -1,7 +1,5 @@
 """Login at the server in the cluster. Each request to the API server is made as the user."""
 
-from __future__ import annotations
-
 import secrets
 import time
 from collections.abc import Iterable, Mapping, Sequence

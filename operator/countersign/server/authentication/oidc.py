@@ -1,7 +1,5 @@
 """Logs users in with OpenID Connect: authorization code flow with PKCE."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import json

@@ -1,7 +1,5 @@
 """Sessions in encrypted cookies, so that any replica can answer any request."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import json

@@ -1,7 +1,5 @@
 """Executions in little memory, because the operator keeps all of them to compute trust."""
 
-from __future__ import annotations
-
 import sys
 from dataclasses import dataclass
 from datetime import datetime

@@ -8,8 +8,6 @@ ConfigMap had. A batch has one part of its records, so that a search unpacks onl
 If several batches have the same key, the one that was written last counts.
 """
 
-from __future__ import annotations
-
 import base64
 import gzip
 import hashlib

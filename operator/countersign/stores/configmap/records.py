@@ -9,8 +9,6 @@ A record has several keys:
 So a merge patch can add to a record without reading it first, and repeating it changes nothing.
 """
 
-from __future__ import annotations
-
 import itertools
 import re
 from collections import defaultdict
@@ -128,7 +126,7 @@ def entries_of(shards: Iterable[Data]) -> list[KnowledgeEntry]:
 
 def timeline_of(shards: Iterable[Data], owner: str) -> list[TimelineEvent]:
     """Return the events of a record, oldest first."""
-    texts = {key: text for data in shards for key, text in data.items()}
+    texts = {**data for data in shards}
     keys = (key for key in sorted(texts) if split_key(key) == (owner, "timeline"))
     decoded = (decode(_Page, key, texts[key]) for key in keys)
     pages = sorted(filter(None, decoded), key=_page_order)
@@ -198,7 +196,7 @@ def keys_to_prune(data: Data, max_records: int) -> list[str]:
     commands, and a new one displaces only its own kind.
     """
     records = by_owner(data)
-    pruned = [key for record in records.values() for key in _old_pages(record)]
+    pruned = [*_old_pages(record) for record in records.values()]
     size = size_of(data) - size_of({key: data[key] for key in pruned})
     if len(records) <= max_records and size <= SHARD_BYTES:
         return pruned

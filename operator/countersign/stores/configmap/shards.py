@@ -1,7 +1,5 @@
 """Data in a fixed number of ConfigMaps ("shards"), because small ones are faster to write."""
 
-from __future__ import annotations
-
 import asyncio
 import hashlib
 from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Iterable, Mapping

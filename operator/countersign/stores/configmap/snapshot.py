@@ -1,7 +1,5 @@
 """All records of the ConfigMaps as one read has found them, unpacked only while they are used."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import chain

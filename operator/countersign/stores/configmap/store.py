@@ -5,8 +5,6 @@ the whole ConfigMap. If that has become too large, its oldest records move into 
 Only if the user has set a limit are they deleted instead.
 """
 
-from __future__ import annotations
-
 import asyncio
 import hashlib
 import json
@@ -220,7 +218,7 @@ class ConfigMapStore(Store):
         return frequency_of((each.at for each in occurrences if each.anomaly == wanted), now)
 
     async def _read_occurrences(self) -> Mapping[str, Occurrence]:
-        texts = (each for data in await self._anomalies.read() for each in data.items())
+        texts = (*data.items() for data in await self._anomalies.read())
         found = filter(None, (decode(Occurrence, key, text) for key, text in texts))
         return {each.id: each for each in found}
 

@@ -1,7 +1,5 @@
 """The archive in a database."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import AsyncIterator, Collection, Sequence
 from datetime import datetime

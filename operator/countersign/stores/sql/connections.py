@@ -1,7 +1,5 @@
 """Connections to the database, for the knowledge base and the archive."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator, Callable, Mapping
 from contextlib import asynccontextmanager

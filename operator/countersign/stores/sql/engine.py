@@ -1,7 +1,5 @@
 """Creates SQLAlchemy engines for PostgreSQL and SQLite. Error messages never contain the URL."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 import sqlite3

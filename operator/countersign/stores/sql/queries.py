@@ -1,7 +1,5 @@
 """Selects and searches records."""
 
-from __future__ import annotations
-
 import itertools
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Collection, Sequence

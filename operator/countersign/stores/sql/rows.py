@@ -1,7 +1,5 @@
 """Writes records as rows."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -77,7 +75,7 @@ async def save_execution(connection: AsyncConnection, execution: Execution) -> N
 async def add_executions(connection: AsyncConnection, executions: Sequence[Execution]) -> None:
     """Insert the executions whose IDs are new."""
     await add_rows(connection, EXECUTIONS, [*map(_execution_row, executions)])
-    await add_rows(connection, TARGETS, [row for each in executions for row in _target_rows(each)])
+    await add_rows(connection, TARGETS, [*_target_rows(each) for each in executions])
 
 
 def _execution_row(execution: Execution) -> dict[str, Any]:

@@ -1,7 +1,5 @@
 """The current schema, and its migration."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Stores records in PostgreSQL or SQLite. Nothing is ever deleted."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Sequence
 from datetime import UTC, datetime
 from itertools import batched

@@ -3,8 +3,6 @@
 The steps are those of ``shown_plan``.
 """
 
-from __future__ import annotations
-
 from enum import IntEnum, auto
 
 from countersign.operations.impact.dangerous_changes import dangers_of_step

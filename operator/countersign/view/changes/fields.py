@@ -3,8 +3,6 @@
 The rank is a guess from names and values. It decides what is shown first, and never the risk.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace

@@ -4,8 +4,6 @@ Unlike ``evidence.net_change``, it keeps what a later step replaces or deletes, 
 also approve the states between the steps.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -229,9 +227,8 @@ def _object_lines(
     # The audit passes the steps as they are stored.
     steps = [shown_step(step) if again(step) else step for step in steps]
     lines = [
-        line
+        *_actions(step, language, is_replaced=bool(makes_way(steps, index)))
         for index, step in enumerate(steps)
-        for line in _actions(step, language, is_replaced=bool(makes_way(steps, index)))
     ]
     lines += _again_lines(steps, language)
     steps = [step for step in steps if repeated_with(step) is None]  # Its line has all of it.
@@ -452,7 +449,7 @@ def _part_line(
         _part_name(part, language, with_container=several),
     )
     own = (h for h in fields if h.path in paths and not _needs_own_line(h, part))
-    dangers = [danger for history in own for danger in history.dangers.values()]
+    dangers = [*history.dangers.values() for history in own]
     has_note = dangers and (part.kind is PROBES or not part.is_removed)
     mark = language.word(dangers[0].rule.note) if has_note else ""
     if part.is_removed:

@@ -3,8 +3,6 @@
 A plan has a change for each of its fields, but users think of it as one change.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """The changes of a plan as approvers read them: what needs attention comes first."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace

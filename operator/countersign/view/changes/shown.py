@@ -3,8 +3,6 @@
 The steps that this returns are only for display. See ``ShownChanges``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from countersign.operations.impact.dangerous_changes import dangers_of_step

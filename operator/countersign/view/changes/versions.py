@@ -1,7 +1,5 @@
 """Recognizes the step of a release: a file that gives an application a new version."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from functools import lru_cache
 
@@ -39,8 +37,6 @@ def new_version(step: PlanStep) -> str:
 def _first_container(manifest: str) -> str | None:
     with suppress(RejectedError):  # An earlier release has accepted it.
         [body, *_] = read_manifest(manifest)
-        containers = (
-            own for place in POD_SPECS for own in listed(part(body, *place), "containers")
-        )
+        containers = (*listed(part(body, *place), "containers") for place in POD_SPECS)
         return next((str(container.get("name")) for container in containers), None)
     return None

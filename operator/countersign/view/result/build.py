@@ -4,8 +4,6 @@ A result tells the state of production, then the cause and what has become of th
 the next step. Numbers go into its table, and the evidence into its details.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 

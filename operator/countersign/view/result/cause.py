@@ -1,7 +1,5 @@
 """Why a request has failed, or may fail, in a few words. The details have the evidence."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from countersign.api.causes import CANCELLATIONS, Cause, Failure, Symptom

@@ -1,7 +1,5 @@
 """The limits of what a result says, which everyone is told, and the details behind it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """What has become of the change, and what a request has left behind that needs action."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

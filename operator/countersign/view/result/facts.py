@@ -1,7 +1,5 @@
 """The stored facts of a request that has started, as the parts of its result need them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property

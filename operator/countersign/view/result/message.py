@@ -1,7 +1,5 @@
 """A result as text, for ``status.message`` and for other readers who get no table."""
 
-from __future__ import annotations
-
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.outcome import ChangeState, Health
 from countersign.api.status import ResultNote

@@ -3,8 +3,6 @@
 All texts are translated, but not escaped: they can contain names and errors from the cluster.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 

@@ -3,8 +3,6 @@
 It names no command, because that depends on the user: see ``view/offers.py``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from countersign.api.causes import Cause

@@ -1,7 +1,5 @@
 """The state of production in one sentence."""
 
-from __future__ import annotations
-
 from countersign.api.outcome import ChangeState, Health
 from countersign.evidence.results.readings import Pods, UrlReading
 from countersign.i18n.phrase import Phrase

@@ -1,7 +1,5 @@
 """The numbers of a result: ready pods and answers of URLs before, at their worst, and now."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 from datetime import timedelta

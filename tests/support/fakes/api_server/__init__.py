@@ -4,8 +4,6 @@
 as ``Connection`` does). The contract tests in tests/integration/cluster compare it with a real one.
 """
 
-from __future__ import annotations
-
 from tests.support.fakes.api_server.errors import (
     EXECUTOR,
     Fault,

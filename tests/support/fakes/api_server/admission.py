@@ -1,7 +1,5 @@
 """What the API server rejects: invalid ConfigMaps, and what our CRDs forbid."""
 
-from __future__ import annotations
-
 import re
 
 from countersign.api.phase import ENDED, may_follow

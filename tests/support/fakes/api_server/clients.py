@@ -1,7 +1,5 @@
 """The operator's own clients, each on a fake API server, and what tests look at."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any
 

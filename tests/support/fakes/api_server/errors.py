@@ -1,7 +1,5 @@
 """Errors of an API server, and faults for a test's next requests."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from countersign.cluster.interface import JsonObject, ObjectPath, ServiceAccount

@@ -1,7 +1,5 @@
 """Field ownership, which server-side apply checks and every write updates."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 
@@ -30,7 +28,7 @@ _IDENTITY = {
     "deletionGracePeriodSeconds",
     "managedFields",
 }
-_ABSENT = object()
+_ABSENT = sentinel("_ABSENT")
 _ATOMIC = {"nodeSelector", "matchLabels", "selector"}
 
 

@@ -1,7 +1,5 @@
 """What each form of a patch makes of an object, as the API server would do it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.cluster.interface import JsonObject, PatchType

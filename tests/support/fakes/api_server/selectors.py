@@ -1,7 +1,5 @@
 """Label and field selectors of a query, as the API server reads them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator
 

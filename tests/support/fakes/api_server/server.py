@@ -1,7 +1,5 @@
 """The requests that the fake API server answers."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter, deque
 from collections.abc import AsyncIterator, Callable, Sequence

@@ -1,7 +1,5 @@
 """Objects as the API server keeps them: with UIDs, versions, and watches on them."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 from collections import defaultdict, deque

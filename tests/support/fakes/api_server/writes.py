@@ -1,7 +1,5 @@
 """What the API server makes of an object that is created, patched, applied, deleted or evicted."""
 
-from __future__ import annotations
-
 import copy
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """``show``: one request in full."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest
@@ -71,7 +69,7 @@ def test_a_request_is_shown_with_everything_that_an_approver_needs() -> None:
     ]
     lines = list(details(pending(spec={"signatures": entries}), NOW))
     assert plain(lines) == SHOWN
-    assert {("- 3", "red"), ("+ 5", "green")} < {span for each in lines for span in each.spans}
+    assert {("- 3", "red"), ("+ 5", "green")} < {*each.spans for each in lines}
 
 
 def test_without_wide_a_simple_change_is_stated_once() -> None:

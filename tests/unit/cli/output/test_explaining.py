@@ -1,7 +1,5 @@
 """``explain``: what a request still needs, and who could give it."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

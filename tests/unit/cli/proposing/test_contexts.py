@@ -1,7 +1,5 @@
 """A command with `--context` is proposed only in the cluster of that context."""
 
-from __future__ import annotations
-
 import json
 from functools import partial
 from types import SimpleNamespace

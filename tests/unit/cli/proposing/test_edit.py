@@ -1,7 +1,5 @@
 """A proposed `kubectl edit` becomes a patch with the user's changes, and nothing else."""
 
-from __future__ import annotations
-
 import json
 import shlex
 import shutil

@@ -1,7 +1,5 @@
 """What audit logs and ``managedFields`` call the plugin: real commands, over HTTP."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.cli.plugin.app import invoke

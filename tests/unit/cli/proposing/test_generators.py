@@ -1,7 +1,5 @@
 """Which commands become manifests, and the arguments that kubectl gets for them."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """``propose --playbook``: a repair that worked before, for an incident that is like those."""
 
-from __future__ import annotations
-
 import json
 import shlex
 from typing import Any

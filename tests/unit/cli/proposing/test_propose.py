@@ -1,7 +1,5 @@
 """``propose``: what options mean."""
 
-from __future__ import annotations
-
 import io
 import sys
 from pathlib import Path
@@ -132,7 +130,7 @@ def test_options_override_fields_of_a_file(
     metadata: str, options: list[str], sent: dict[str, str], api: StoringApi, tmp_path: Path
 ) -> None:
     file = tmp_path / "request.yaml"
-    file.write_text(FILE.replace("{METADATA}", metadata), "utf-8")
+    file.write_text(FILE.replace("{METADATA}", metadata))
     assert invoke(["propose", "-f", str(file), "-d", "OOM.", *options]) == Exit.DONE
     body = api.created[-1]
     assert body["metadata"] == {"namespace": "shop", **sent}
@@ -147,7 +145,7 @@ def test_a_file_for_one_namespace_is_not_proposed_in_another(
     api: StoringApi, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     file = tmp_path / "request.yaml"
-    file.write_text(FILE.replace("{METADATA}", "{name: web, namespace: shop}"), "utf-8")
+    file.write_text(FILE.replace("{METADATA}", "{name: web, namespace: shop}"))
     assert invoke(["propose", "-f", str(file), "-n", "billing"]) == Exit.REFUSED
     assert "The file is for namespace shop, but -n specifies billing." in capsys.readouterr().err
     assert invoke(["propose", "-f", str(file), "-n", "shop"]) == Exit.DONE

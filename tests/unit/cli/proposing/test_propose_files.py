@@ -1,7 +1,5 @@
 """``propose`` with files, directories, kustomizations and commands that name them."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

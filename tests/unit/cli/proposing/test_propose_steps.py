@@ -1,7 +1,5 @@
 """``propose`` with several steps, and with a rollback."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.cli.plugin.app import invoke

@@ -1,7 +1,5 @@
 """``propose`` for a repair whose incident is in another namespace."""
 
-from __future__ import annotations
-
 import json
 import shlex
 

@@ -1,7 +1,5 @@
 """How the options of ``propose`` are read."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """The status names who can give missing approvals, according to the API server."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The status reports the emergency stops and freeze windows that block a request."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from countersign.api.phase import Phase

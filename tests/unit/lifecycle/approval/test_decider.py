@@ -1,7 +1,5 @@
 """Trust is read only if a decision depends on it."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

@@ -1,7 +1,5 @@
 """An approval is fresh, counts once, and is not the author's. A request does not wait forever."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

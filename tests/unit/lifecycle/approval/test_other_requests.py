@@ -1,7 +1,5 @@
 """When the operator lists other requests for a plan, and what follows if it cannot."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.api.phase import Phase

@@ -1,7 +1,5 @@
 """Reconciling requests with policies, also if these change after the approval."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 from typing import Any

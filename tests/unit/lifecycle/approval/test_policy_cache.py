@@ -1,7 +1,5 @@
 """The policy cache. Decisions wait until it is complete."""
 
-from __future__ import annotations
-
 import asyncio
 from datetime import datetime, timedelta
 from typing import Any

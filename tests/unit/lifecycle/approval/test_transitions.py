@@ -1,7 +1,5 @@
 """The status that each step writes."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from datetime import datetime, timedelta
 from typing import Any

@@ -1,7 +1,5 @@
 """A request that undoes another one: what is checked first, and what the original reports."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """A request that is cancelled while it is executed."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

@@ -1,7 +1,5 @@
 """What follows a failure, by its cause. `test_safeguards.py` has the generated cases."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from math import inf
@@ -69,7 +67,7 @@ def test_a_plan_of_an_earlier_release_is_left_by_a_plain_cancellation_as_its_app
 
 
 def test_the_manual_has_the_table_of_the_code():
-    manual = (Path(__file__).parents[4] / "docs/reference/verdicts.md").read_text("utf-8")
+    manual = (Path(__file__).parents[4] / "docs/reference/verdicts.md").read_text()
     answers = "(Roll back|Observe|Leave)"
     rows = re.findall(rf"^\| .+ \| (`.+`) \| {answers} \| {answers} \|$", manual, re.MULTILINE)
     kinds = [plan_with(rollback=True), plan_with(rollback=True, rollback_required=True)]

@@ -3,8 +3,6 @@
 `tests/delivery` and `tests/argocd` have the real controllers.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 

@@ -1,7 +1,5 @@
 """The cases of `decide`, which needs neither an API server nor a clock, and the loop around it."""
 
-from __future__ import annotations
-
 import asyncio
 from types import SimpleNamespace
 

@@ -3,8 +3,6 @@
 `tests/e2e/steps/test_keeping.py` tests who may do that.
 """
 
-from __future__ import annotations
-
 import asyncio
 from math import inf
 from unittest.mock import AsyncMock

@@ -1,7 +1,5 @@
 """URLs are requested during a slow rollout, on virtual time. Ready pods answer in turn."""
 
-from __future__ import annotations
-
 import io
 import itertools
 import random

@@ -1,7 +1,5 @@
 """The outcome of a plan of format 3 accounts for every step."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

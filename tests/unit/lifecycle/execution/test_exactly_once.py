@@ -1,7 +1,5 @@
 """Property: no operation is executed twice, with faults, crashes and a kill switch in any order."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from dataclasses import dataclass

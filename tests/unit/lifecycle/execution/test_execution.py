@@ -1,7 +1,5 @@
 """Executions without errors."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

@@ -1,7 +1,5 @@
 """A failed wait after a command or a Job does not make that look as if it were still running."""
 
-from __future__ import annotations
-
 import asyncio
 from unittest.mock import patch
 

@@ -1,7 +1,5 @@
 """A request is not `Healthy` if a CronJob, a route, a phase or a deletion shows a fault."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """A rollback gives up its fields on an object of Helm 4. ``tests/chart`` has the real Helm."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

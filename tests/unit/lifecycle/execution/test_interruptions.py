@@ -1,7 +1,5 @@
 """An operator process is stopped after a change, and the next one finds out what was done."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

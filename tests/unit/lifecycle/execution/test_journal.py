@@ -1,7 +1,5 @@
 """What the journal gives to a step, and when it leaves the request to another attempt."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

@@ -1,7 +1,5 @@
 """A later approved request that replaces a change is no foreign writer."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 

@@ -1,7 +1,5 @@
 """A metric check does not undo a repair. It allows 0.01, from second 60 to 120 after the rollout."""
 
-from __future__ import annotations
-
 from math import inf, nan
 
 import pytest

@@ -3,8 +3,6 @@
 ``tests/chart/test_checks.py`` has the real Prometheus.
 """
 
-from __future__ import annotations
-
 import asyncio
 from math import inf, nan
 from typing import Any

@@ -1,7 +1,5 @@
 """What happens next follows from the plan and the record alone."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from countersign.api.approval_request_spec import Verify as Verification

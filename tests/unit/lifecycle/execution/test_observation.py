@@ -1,7 +1,5 @@
 """After its last step, a request ends in the same way however its action is written."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

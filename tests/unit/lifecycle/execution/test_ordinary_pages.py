@@ -3,8 +3,6 @@
 `tests/e2e/steps/test_real_applications.py` has the real applications.
 """
 
-from __future__ import annotations
-
 import itertools
 
 import pytest

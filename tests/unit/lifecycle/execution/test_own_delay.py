@@ -3,8 +3,6 @@
 `tests/chaos/test_paused_operator.py` pauses a real process.
 """
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

@@ -1,7 +1,5 @@
 """A rollback spares a change that has helped, and a requester cannot use that to avoid one."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 

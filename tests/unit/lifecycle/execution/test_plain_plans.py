@@ -1,7 +1,5 @@
 """A plain plan is checked and recorded like a sequence, without further writes."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.api.phase import Phase

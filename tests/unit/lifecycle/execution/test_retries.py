@@ -1,7 +1,5 @@
 """Retries after transient errors."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """When a rollback waits, and what it reports about the workloads."""
 
-from __future__ import annotations
-
 import asyncio
 from datetime import timedelta
 

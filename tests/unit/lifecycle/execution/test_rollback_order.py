@@ -1,7 +1,5 @@
 """What a rollback does next, and what it keeps."""
 
-from __future__ import annotations
-
 from countersign.api.progress import ExecutionProgress, Failure, Recovery, StepProgress
 from countersign.evidence.changes.leftovers import steps_still_needed
 from countersign.lifecycle.execution.actions import Apply, Finish, Recover, StepRef, Verify

@@ -1,7 +1,5 @@
 """The wait for a StatefulSet after a rollback, and which of its stuck pods are deleted."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

@@ -1,7 +1,5 @@
 """A request stays open while a later one that has replaced its change can still be rolled back."""
 
-from __future__ import annotations
-
 import asyncio
 import io
 from dataclasses import replace

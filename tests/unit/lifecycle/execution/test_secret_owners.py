@@ -3,8 +3,6 @@
 `tests/e2e/steps/test_secret_owners.py` has the real garbage collector.
 """
 
-from __future__ import annotations
-
 import json
 
 import pytest

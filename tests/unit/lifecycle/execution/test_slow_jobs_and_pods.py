@@ -1,7 +1,5 @@
 """A Job gets the time of its deadline, and a pod that of its probes. Being late is no harm."""
 
-from __future__ import annotations
-
 import asyncio
 from datetime import timedelta
 
@@ -43,9 +41,7 @@ def ends(harness, second, condition):
 
 def timeouts(harness):
     sections = view_of(harness.request).sections
-    return [
-        line for section in sections if section.title == "Timeout" for line in section.own_lines
-    ]
+    return [*section.own_lines for section in sections if section.title == "Timeout"]
 
 
 @in_virtual_time

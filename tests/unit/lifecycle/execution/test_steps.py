@@ -1,7 +1,5 @@
 """Plans of several steps, and operations that cannot be repeated."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

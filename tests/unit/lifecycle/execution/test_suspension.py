@@ -1,7 +1,5 @@
 """While a policy suspends a request that has begun, no further step of it starts."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

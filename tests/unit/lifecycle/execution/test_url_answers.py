@@ -1,7 +1,5 @@
 """The reason that a URL's progress gives for rounds that are missing."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 import pytest

@@ -3,8 +3,6 @@
 `tests/e2e/steps/test_url_checks.py` has a real API server and real web servers.
 """
 
-from __future__ import annotations
-
 import itertools
 import random
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Neither a wait nor another request keeps a URL check from noticing harm."""
 
-from __future__ import annotations
-
 import asyncio
 from math import inf
 

@@ -1,7 +1,5 @@
 """A URL that fails too often is `Unknown`, and rounds that do not count say nothing."""
 
-from __future__ import annotations
-
 import itertools
 
 import pytest

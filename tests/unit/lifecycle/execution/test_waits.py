@@ -1,7 +1,5 @@
 """Waits between steps."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.api.phase import Phase

@@ -1,7 +1,5 @@
 """The tasks of deleted requests: a bounded number of requests is kept in memory."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager

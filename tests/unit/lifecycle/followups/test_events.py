@@ -1,7 +1,5 @@
 """The Events of a request show its plan, its approval and its result, and delay none of them."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Some minutes after a success: whether the request helped, and what follows from the answer."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Messages are listed in the status until they are delivered, and sent by any process."""
 
-from __future__ import annotations
-
 import asyncio
 from datetime import timedelta
 from typing import Any

@@ -1,7 +1,5 @@
 """Follow-up tasks: each is done once, whatever fails."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from typing import Any

@@ -3,8 +3,6 @@
 `tests/e2e/test_own_requests.py` tests who may approve and review.
 """
 
-from __future__ import annotations
-
 import asyncio
 from datetime import timedelta
 from unittest.mock import AsyncMock

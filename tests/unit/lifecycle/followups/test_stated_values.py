@@ -1,7 +1,5 @@
 """A value that a requester states to be no password stays in the request."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.api.phase import Phase

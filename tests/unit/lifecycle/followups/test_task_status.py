@@ -1,7 +1,5 @@
 """The follow-up tasks in the status of a request."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest

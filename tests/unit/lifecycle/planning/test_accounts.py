@@ -1,7 +1,5 @@
 """Nothing is executed if the service account does not exist or does not allow it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.api.phase import Phase

@@ -1,7 +1,5 @@
 """A step that cannot complete before a later one is verified after it."""
 
-from __future__ import annotations
-
 from countersign.lifecycle.planning.dependencies import verified_after
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Draft

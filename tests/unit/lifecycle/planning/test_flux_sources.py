@@ -1,7 +1,5 @@
 """``flux reconcile --with-source`` reconciles each source in a step of its own, and waits for it."""
 
-from __future__ import annotations
-
 import asyncio
 from types import SimpleNamespace
 from typing import Any

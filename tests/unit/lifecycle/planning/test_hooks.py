@@ -1,7 +1,5 @@
 """The hooks of a manifest run in Helm's order, and a failed one stops the release."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.lifecycle.planning.planner import Planner

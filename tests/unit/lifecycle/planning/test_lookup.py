@@ -1,7 +1,5 @@
 """Planning finds the workload for a name, and the pod for a workload."""
 
-from __future__ import annotations
-
 from countersign.api.phase import Phase
 from countersign.cluster.interface import JsonObject
 from tests.support.fakes.api_server import forbidden, unavailable

@@ -1,7 +1,5 @@
 """The warning that new pods need a ConfigMap. `tests/e2e/steps` has `rollout undo` and an undo."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

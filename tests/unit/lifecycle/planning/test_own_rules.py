@@ -1,7 +1,5 @@
 """The operator keeps a namespace's protection even where admission would not."""
 
-from __future__ import annotations
-
 import json
 
 from countersign.operations.objects.differences import LAST_APPLIED

@@ -1,7 +1,5 @@
 """Planning of requests."""
 
-from __future__ import annotations
-
 import asyncio
 from datetime import timedelta
 from typing import Any

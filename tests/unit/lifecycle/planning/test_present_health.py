@@ -1,7 +1,5 @@
 """What a dry run reports about objects that it would leave unchanged."""
 
-from __future__ import annotations
-
 import asyncio
 from copy import deepcopy
 

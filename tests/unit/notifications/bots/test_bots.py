@@ -1,7 +1,5 @@
 """What the bots send, and how they report errors."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import AsyncIterator, Iterator

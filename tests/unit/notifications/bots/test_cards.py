@@ -1,7 +1,5 @@
 """What the messages, replies and confirmations of bots show."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest
@@ -117,7 +115,7 @@ def test_every_reply_names_the_cluster_and_the_request() -> None:
         finished(error="No."),
         changed(finished(), hold=hold),
     )
-    due = [reply for state in states for reply in replies_to(state).values()]
+    due = [*replies_to(state).values() for state in states]
     assert len(due) == 5
     for reply in due:
         title, *lines = text_of(reply.card).split("\n")

@@ -1,7 +1,5 @@
 """The message of a request follows it through outages and restarts."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from collections.abc import AsyncIterator, Callable, Iterator

@@ -1,7 +1,5 @@
 """The limits of approval in chat that depend on time and on policies."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import Any
 

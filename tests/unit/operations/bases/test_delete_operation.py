@@ -1,7 +1,5 @@
 """What is known of an object that a request deletes."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.errors import ApiError

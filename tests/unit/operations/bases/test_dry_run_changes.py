@@ -1,7 +1,5 @@
 """What a write made of an object."""
 
-from __future__ import annotations
-
 from countersign.operations.bases.dry_run_changes import (
     without_placeholders,
 )

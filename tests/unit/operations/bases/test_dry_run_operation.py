@@ -1,7 +1,5 @@
 """Writes whose effect a dry run shows are executed once, and only as approved."""
 
-from __future__ import annotations
-
 from contextlib import nullcontext
 from dataclasses import replace
 from typing import Any

@@ -1,7 +1,5 @@
 """Which pods could not be evicted, and why."""
 
-from __future__ import annotations
-
 from countersign.cluster.pods import Pod
 from countersign.errors import ApiError
 from countersign.operations.bases.eviction import evict_all, exhausted

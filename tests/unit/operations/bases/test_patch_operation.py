@@ -1,7 +1,5 @@
 """An operation is executed exactly once, whatever the harness does meanwhile."""
 
-from __future__ import annotations
-
 import copy
 from collections.abc import Callable
 from typing import Any

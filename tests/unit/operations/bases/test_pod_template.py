@@ -1,7 +1,5 @@
 """Where containers are, how they are named, and how a patch reaches them."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Plans report how many pods a rollout replaces, whatever starts it."""
 
-from __future__ import annotations
-
 import re
 
 from countersign.cluster.interface import JsonObject

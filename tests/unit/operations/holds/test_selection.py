@@ -1,7 +1,5 @@
 """Which fields a hold keeps."""
 
-from __future__ import annotations
-
 import copy
 import json
 from datetime import UTC, datetime

@@ -1,7 +1,5 @@
 """Our own assessment of risk."""
 
-from __future__ import annotations
-
 import itertools
 from typing import Any
 

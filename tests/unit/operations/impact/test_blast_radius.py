@@ -1,7 +1,5 @@
 """The measured blast radius."""
 
-from __future__ import annotations
-
 import asyncio
 from dataclasses import replace
 from typing import Any, cast

@@ -1,7 +1,5 @@
 """One table of dangerous changes gives the risk, its reason and the headline."""
 
-from __future__ import annotations
-
 import json
 
 from countersign.api.phase import Phase

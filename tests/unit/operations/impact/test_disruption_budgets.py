@@ -1,7 +1,5 @@
 """Whether a PodDisruptionBudget is violated."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.operations.impact.disruption_budgets import is_violated

@@ -1,7 +1,5 @@
 """Who will overwrite a change: autoscalers, GitOps and owning controllers."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

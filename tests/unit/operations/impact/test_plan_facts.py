@@ -1,7 +1,5 @@
 """What a plan reports besides its changes: deleted data, state, restarts, and what is unknown."""
 
-from __future__ import annotations
-
 import json
 import re
 from typing import Any

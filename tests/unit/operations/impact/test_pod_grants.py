@@ -1,7 +1,5 @@
 """Annotations, host aliases, priorities and commands can give pods as much as a privilege."""
 
-from __future__ import annotations
-
 import json
 
 from countersign.i18n.language import Language, Locale

@@ -1,7 +1,5 @@
 """Which changes give pods a Secret or a privilege. See docs/contributing/rules/defenses.md."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 
 from hypothesis import given

@@ -1,7 +1,5 @@
 """Apply creates or changes an object once, and takes over other managers' fields only if asked."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

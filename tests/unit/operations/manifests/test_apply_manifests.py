@@ -1,7 +1,5 @@
 """The objects of an Apply: separated, cleaned, or rejected."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

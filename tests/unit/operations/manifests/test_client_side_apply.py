@@ -1,7 +1,5 @@
 """Apply with ``clientSide``. End-to-end tests compare its result with that of kubectl."""
 
-from __future__ import annotations
-
 import json
 
 from countersign.cluster.interface import JsonObject

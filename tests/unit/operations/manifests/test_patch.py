@@ -1,7 +1,5 @@
 """Patch: the user's patch, with the stamp and the preconditions in the same write."""
 
-from __future__ import annotations
-
 import json
 
 from countersign.cluster.interface import JsonObject, PatchType

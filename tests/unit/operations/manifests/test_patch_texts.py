@@ -1,7 +1,5 @@
 """What a patch may not touch by any path, and texts that are not patches."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Which pods an operation affects, based on the operation and its object."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

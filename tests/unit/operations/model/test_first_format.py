@@ -1,7 +1,5 @@
 """Shortened changes: bounded, in one line each, and never the same for two effects."""
 
-from __future__ import annotations
-
 from countersign.operations.model.change import Change
 from countersign.operations.model.first_format import MAX_CHANGES, VALUE_LIMIT, first_format
 from countersign.operations.model.planned_change import differing

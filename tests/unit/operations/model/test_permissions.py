@@ -1,7 +1,5 @@
 """The ClusterRoles of the operations."""
 
-from __future__ import annotations
-
 from countersign.operations.model.permissions import all_roles, manifest
 from tests.support.objects.manifests import MANIFESTS, documents
 

@@ -1,7 +1,5 @@
 """The plan that users approve."""
 
-from __future__ import annotations
-
 import hashlib
 import itertools
 import re

@@ -1,7 +1,5 @@
 """A plan of format 3, as an operator has stored it. Do not change the file: approvals bind to it."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import yaml
@@ -11,7 +9,7 @@ from countersign.operations.model.plan import plan_digest
 from countersign.operations.model.safeguards import Safeguards
 from tests.support.objects.builders import request
 
-STORED = yaml.safe_load(Path(__file__).with_name("plan_format_3.yaml").read_text("utf-8"))
+STORED = yaml.safe_load(Path(__file__).with_name("plan_format_3.yaml").read_text())
 PLAN = request(status={"plan": STORED}).status.plan
 
 

@@ -1,7 +1,5 @@
 """The targets of operations."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.errors import RejectedError

@@ -1,7 +1,5 @@
 """Changes that are carried over. `test_predicted_patches.py` compares patches with the API server."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.operations.objects import accumulation

@@ -1,7 +1,5 @@
 """What the status of an object without a rollout shows about a change."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.cluster.interface import JsonObject

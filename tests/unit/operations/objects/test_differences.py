@@ -1,7 +1,5 @@
 """What differs between two objects: readable, bounded, and never the same for two differences."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Finding a field, its owners, and whether its value is generated."""
 
-from __future__ import annotations
-
 from countersign.operations.holds.values import text_at
 from countersign.operations.model.change import Change, keys_of
 from countersign.operations.objects.fields import is_generated, managers

@@ -1,7 +1,5 @@
 """The templates of a workload's revisions."""
 
-from __future__ import annotations
-
 from countersign.operations.objects.revisions import template_of
 
 

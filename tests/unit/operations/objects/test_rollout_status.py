@@ -1,7 +1,5 @@
 """How far a workload has come, as ``kubectl rollout status`` judges it."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

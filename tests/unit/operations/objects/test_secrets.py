@@ -1,7 +1,5 @@
 """Which texts contain a password, and what is shown of them."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

@@ -1,7 +1,5 @@
 """Values that a controller has written back. `tests/e2e/plugin` has files on a real API server."""
 
-from __future__ import annotations
-
 from countersign.operations.objects.differences import ABSENT
 from countersign.operations.objects.spelling import can_be_respelled, means_the_same
 from tests.support.for_each import for_each

@@ -1,7 +1,5 @@
 """CordonNode and UncordonNode: one boolean, set and removed."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from countersign.cluster.interface import JsonObject

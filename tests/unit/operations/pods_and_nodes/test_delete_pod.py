@@ -1,7 +1,5 @@
 """DeletePod deletes exactly the pod that was approved, and no other."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

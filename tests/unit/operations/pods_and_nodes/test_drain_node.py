@@ -1,7 +1,5 @@
 """DrainNode cordons once, evicts pod by pod, and never overrides a user who uncordons the node."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

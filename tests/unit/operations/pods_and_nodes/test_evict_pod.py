@@ -1,7 +1,5 @@
 """EvictPod respects disruption budgets, and names those that block the eviction."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

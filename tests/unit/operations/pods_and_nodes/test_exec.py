@@ -1,7 +1,5 @@
 """Exec runs a command once, in exactly the pod that was approved, and keeps its output."""
 
-from __future__ import annotations
-
 from contextlib import nullcontext
 from typing import Any
 

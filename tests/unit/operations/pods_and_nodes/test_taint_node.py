@@ -1,7 +1,5 @@
 """TaintNode: the list of taints as kubectl would leave it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

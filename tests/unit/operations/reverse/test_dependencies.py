@@ -1,7 +1,5 @@
 """What a rollback keeps, because a step that stays applied needs it."""
 
-from __future__ import annotations
-
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import OPERATIONS
 from countersign.operations.model.target import ObjectReference, Target

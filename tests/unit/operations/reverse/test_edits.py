@@ -1,7 +1,5 @@
 """Edits restore what was there, and leave the changes of other writers."""
 
-from __future__ import annotations
-
 import json
 import time
 

@@ -1,7 +1,5 @@
 """The JSON patch that makes the edits of a rollback."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.errors import RejectedError

@@ -1,7 +1,5 @@
 """The plan, the rollback section and the undo agree on what can be undone."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.api.phase import Phase

@@ -1,7 +1,5 @@
 """The undo of a change is a patch that shows no hidden value."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """The copy from which a rollback restores the data of a ConfigMap."""
 
-from __future__ import annotations
-
 import pytest
 
 from countersign.cluster.interface import ObjectPath

@@ -1,10 +1,8 @@
 """The command ``changes``."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from datetime import datetime
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import Annotated, Literal
 
 import typer
 
@@ -13,10 +11,8 @@ from countersign.cli.plugin.options import ClusterOptions, command, period
 from countersign.cli.plugin.output.lines import Line, columns, line
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.times import age
-
-if TYPE_CHECKING:
-    from countersign.client.protection.direct_changes import DirectChange
-    from countersign.cluster.interface import JsonObject
+lazy from countersign.client.protection.direct_changes import DirectChange, find_direct_changes
+lazy from countersign.cluster.interface import JsonObject
 
 _FIELDS = 3
 """The fields that are shown of each change, without ``-o wide``."""
@@ -64,8 +60,6 @@ async def changes(
     overwritten changes are not recorded there, and user names are only in the API server's audit
     log. This command only reads, and the namespace does not have to be protected.
     """
-    from countersign.client.protection.direct_changes import find_direct_changes
-
     screen = Screen()
     async with where.connect() as client:
         found = await find_direct_changes(client, client.namespace)

@@ -1,7 +1,5 @@
 """The last part of ``propose --if-changed``: deleting what the files no longer have."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

@@ -4,12 +4,9 @@ For the latter, kubectl runs ``kubectl_complete-countersign`` with the words so 
 last one is to be completed. It expects one suggestion per line and a directive of Cobra at the end.
 """
 
-from __future__ import annotations
-
 import io
 import os
 import shlex
-import sys
 from contextlib import redirect_stdout
 from typing import Annotated, Literal
 
@@ -17,9 +14,6 @@ import typer
 
 from countersign.cli.plugin.app import PROGRAM, VARIABLE, invoke
 from countersign.cli.plugin.output.screen import Screen
-
-_NO_FILES = ":4"
-"""Cobra's directive for suggesting no file names."""
 
 
 def completion(
@@ -37,13 +31,6 @@ def completion(
     own completion uses kubectl_complete-countersign, which is installed with the plugin.
     """
     Screen().document(_run(f"source_{shell}", {}, []))
-
-
-def main() -> None:
-    """Entry point of ``kubectl_complete-countersign``."""
-    for suggestion in suggestions(sys.argv[1:]):
-        print(suggestion)
-    print(_NO_FILES)
 
 
 def suggestions(words: list[str]) -> list[str]:

@@ -1,14 +1,12 @@
 """The command ``exec``."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import stat
 import sys
 from contextlib import aclosing, suppress
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
 
@@ -22,11 +20,11 @@ from countersign.cluster.interface import OUTPUT_LIMIT
 from countersign.errors import ApiError
 from countersign.text.quoting import command_text
 from countersign.text.suggestions import suggested
-
-if TYPE_CHECKING:
-    from countersign.api.approval_request import ApprovalRequest
-    from countersign.api.conditions import Condition
-    from countersign.client.api import Client
+lazy from countersign.api.approval_request import ApprovalRequest
+lazy from countersign.api.conditions import Condition, ConditionType
+lazy from countersign.client import api, proposals, steps, waiting
+lazy from countersign.client.api import Client, command_on
+lazy from countersign.schema.resources import DECIDING
 
 _UNCHANGED = "Users with the role countersign-shell get exact output from kubectl exec or cp."
 
@@ -112,8 +110,6 @@ async def exec_(options: ExecOptions, where: ClusterOptions, invocation: typer.C
     The request stores the last 8,192 characters of each stream, without recognized passwords and
     control characters. Anyone who can read requests can read them. For more options, use propose.
     """
-    from countersign.client import proposals, steps
-
     screen, seconds = Screen(), TimeoutOptions(options.timeout).seconds
     spec = RequestFields(
         description=options.description,
@@ -142,8 +138,6 @@ async def _wait_for_output(
     client: Client, request: ApprovalRequest, seconds: float | None, screen: Screen
 ) -> ApprovalRequest:
     """Wait until the command has ended. Report where it runs, and each reason to wait."""
-    from countersign.client import api, waiting
-
     reported, place = "", ""
     left = f"{request.key} stays open. To cancel it: {api.command_on(request, 'cancel')}"
     versions = waiting.versions(client, request, is_patient=True)
@@ -171,9 +165,6 @@ async def _wait_for_output(
 
 def _cause_of_wait(request: ApprovalRequest) -> Condition | None:
     """Return the condition Approved, if the operator has decided that the request must wait."""
-    from countersign.api.conditions import ConditionType
-    from countersign.schema.resources import DECIDING
-
     approved = request.status.condition(ConditionType.APPROVED)
     is_waiting = approved and approved.status == "False" and approved.reason != DECIDING
     return approved if is_waiting else None
@@ -193,8 +184,6 @@ def _print_output(request: ApprovalRequest, screen: Screen) -> int:
 
     Raises ``UnsuccessfulError`` if there is none.
     """
-    from countersign.client.api import command_on
-
     output, warning = request.command_output, ("warning: ", "bold yellow")
     if output is not None:
         screen.streams(output.stdout, output.stderr)

@@ -1,12 +1,10 @@
 """The command ``history``."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any, Literal
+from typing import Annotated, Any, Literal
 
 import typer
 
@@ -33,16 +31,22 @@ from countersign.cli.plugin.output.tables import (
     place,
 )
 from countersign.client.errors import UnreachableError
-from countersign.client.records.history import Latest, Selection
 from countersign.client.times import timestamp
 from countersign.cluster.interface import JsonObject
 from countersign.stores.archive import CLUSTER
 from countersign.text.suggestions import cluster_name
-
-if TYPE_CHECKING:
-    from countersign.api.approval_request import ApprovalRequest
-    from countersign.client.api import Client
-    from countersign.client.records.archive_report import ArchiveReport, Removed
+lazy from countersign.api.approval_request import ApprovalRequest
+lazy from countersign.cli.plugin.output.details import event_lines
+lazy from countersign.client.api import Client
+lazy from countersign.client.knowledge import archived
+lazy from countersign.client.namespaces import read_scope
+lazy from countersign.client.records import audit
+lazy from countersign.client.records.archive_report import ArchiveReport, Removed, read_report
+lazy from countersign.client.records.history import Latest, Selection
+lazy from countersign.client.records.recent import add_latest
+lazy from countersign.client.records.unlisted import compare_with_knowledge_base
+lazy from countersign.client.transport.decoding import read
+lazy from countersign.parsing.kinds import is_built_in
 
 _NAMED = 5
 """The most executions without a request that are named."""
@@ -169,8 +173,6 @@ async def history(
     """
     screen = Screen()
     if output.output == "csv":
-        from countersign.client.records import audit
-
         source = invocation.get_parameter_source("limit")
         limit = choice.limit if source and source.name == "COMMANDLINE" else None
         rows = await _find(choice, scope, where, limit, as_rows=True)
@@ -208,11 +210,6 @@ async def _find(
     as_rows: bool = False,
 ) -> Latest[Any]:
     """The latest requests as JSON, or as rows of the table for auditors."""
-    from countersign.client.namespaces import read_scope
-    from countersign.client.records.archive_report import read_report
-    from countersign.client.records.recent import add_latest
-    from countersign.client.records.unlisted import compare_with_knowledge_base
-
     phases = chosen_phases(choice.phase, ENDED)
     start, end = period(choice.since, choice.until, datetime.now(UTC))
     async with where.connect() as client:
@@ -251,8 +248,6 @@ async def _add_archive(
     latest: Latest[Any], file: Path | None, report: ArchiveReport | None
 ) -> list[Removed] | None:
     """Add the requests of a file, or else of the database. Returns what that archive lacks."""
-    from countersign.client.knowledge import archived
-
     selection = latest.selection
     async with archived(file) as archive:
         if archive is not None:
@@ -283,8 +278,6 @@ def _item(item: JsonObject, *_: object) -> JsonObject:
 
 
 async def _audit_row(client: Client) -> Callable[[JsonObject, ApprovalRequest, bool], Any]:
-    from countersign.client.records import audit
-
     here = await audit.cluster_name(client)
     # An archive can be that of another cluster, so a request without a name there gets none.
     return lambda item, request, archived: audit.row(
@@ -350,9 +343,6 @@ def _mention_others(screen: Screen, latest: Latest[Any]) -> None:
 
 
 def _show_timelines(screen: Screen, items: Iterable[JsonObject]) -> None:
-    from countersign.cli.plugin.output.details import event_lines
-    from countersign.client.transport.decoding import read
-
     for number, request in enumerate(map(read, items)):
         if number:
             screen.print()
@@ -362,8 +352,6 @@ def _show_timelines(screen: Screen, items: Iterable[JsonObject]) -> None:
 
 def nothing_ended(selection: Selection, *, dated: bool = False) -> str:
     """Return the message for an empty history. ``dated`` is whether a period was given."""
-    from countersign.parsing.kinds import is_built_in
-
     target = selection.target or ""
     about = f" about {target}" if target else ""
     when = "in this period" if dated else "yet"

@@ -1,9 +1,5 @@
 """The commands ``holds`` and ``release``."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from countersign.cli.plugin import formats
 from countersign.cli.plugin.options import (
     ClusterOptions,
@@ -15,9 +11,17 @@ from countersign.cli.plugin.options import (
 from countersign.cli.plugin.output.lines import Row, headed_columns
 from countersign.cli.plugin.output.screen import Screen
 from countersign.cli.plugin.output.tables import mention_covered, place
-
-if TYPE_CHECKING:
-    from countersign.client.targets.holds import HeldTarget
+lazy from countersign.client.errors import ClientError
+lazy from countersign.client.namespaces import read_scope
+lazy from countersign.client.targets.holds import (
+    HeldTarget,
+    after_release,
+    end_hold,
+    held_targets,
+    requests_of,
+)
+lazy from countersign.i18n.language import ENGLISH
+lazy from countersign.view.hold import how_to_end, unlabel_command
 
 
 @command
@@ -29,10 +33,6 @@ async def holds(scope: NamespaceScope, where: ClusterOptions, output: OutputOpti
 
     Without a cluster-wide role, -A lists the namespaces that you can read.
     """
-    from countersign.client.namespaces import read_scope
-    from countersign.client.targets.holds import held_targets, requests_of
-    from countersign.view.hold import unlabel_command
-
     async with where.connect() as client:
         namespace = None if scope.all_namespaces else client.namespace
         covered = await read_scope(client, namespace, client.version, Screen().info)
@@ -62,11 +62,6 @@ async def release(name: Name, where: ClusterOptions, output: OutputOptions) -> N
 
     The requester and anyone who can approve the request can end its hold. You cannot resume it.
     """
-    from countersign.client.errors import ClientError
-    from countersign.client.targets.holds import after_release, end_hold
-    from countersign.i18n.language import ENGLISH
-    from countersign.view.hold import how_to_end
-
     async with where.connect() as client:
         item = await end_hold(client, name)
         request = await after_release(client, item)

@@ -1,7 +1,5 @@
 """The option ``--if-changed`` of ``propose``: carries out the answers of ``answer_for``."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Sequence
 from dataclasses import dataclass, field

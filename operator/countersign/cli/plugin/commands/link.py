@@ -1,9 +1,7 @@
 """The commands ``link`` and ``unlink``."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import Annotated, Literal
 
 import typer
 
@@ -11,10 +9,14 @@ from countersign.cli.plugin.options import ClusterOptions, command
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
 from countersign.text.suggestions import suggested
-
-if TYPE_CHECKING:
-    from countersign.api.chat_link import ChatLink
-    from countersign.client.api import Client
+lazy from countersign.api.chat_link import ChatLink
+lazy from countersign.client.api import Client
+lazy from countersign.client.chat_links import (
+    create_link,
+    delete_links,
+    own_links,
+    wait_for_account,
+)
 
 Service = Literal["slack", "telegram"]
 
@@ -34,8 +36,6 @@ async def link(
     If you have more than 64 groups, the link stores those that let you approve or that policies
     name, and the command lists them. Run it again after you get a new role.
     """
-    from countersign.client.chat_links import create_link, delete_links
-
     screen, unconfirmed = Screen(), None
     try:
         async with where.connect() as client:
@@ -73,8 +73,6 @@ def _report_groups(screen: Screen, created: ChatLink) -> None:
 
 async def _confirmed_use(screen: Screen, client: Client, created: ChatLink) -> ChatLink:
     """Wait for the link to have an account, and end the command unless the user confirms it."""
-    from countersign.client.chat_links import wait_for_account
-
     with screen.waiting() as show:
         show("Waiting for the code")
         used = await wait_for_account(client, created)
@@ -92,8 +90,6 @@ async def _keep_only(screen: Screen, client: Client, confirmed: ChatLink) -> Non
 
     Earlier links of the confirmed account stay, because pending approvals name them.
     """
-    from countersign.client.chat_links import delete_links, own_links
-
     links = await own_links(client, confirmed.spec.service)
     others = [link for link in links if link.status.account != confirmed.status.account]
     await delete_links(client, others)
@@ -114,8 +110,6 @@ async def unlink(
     Also revokes your unused codes. Your approvals from chat stop counting for requests that have
     not started.
     """
-    from countersign.client.chat_links import delete_links, own_links
-
     async with where.connect() as client:
         links = await own_links(client, service)
         await delete_links(client, links)

@@ -1,24 +1,25 @@
 """The command ``mcp``."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import shlex
 import sys
 from collections.abc import AsyncIterator, Callable, Coroutine
 from contextlib import asynccontextmanager, suppress
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import Annotated, Any
 
 import typer
 
 from countersign.cli.plugin.options import ClusterOptions, command
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError, CredentialsError
-from countersign.errors import libraries_of
-
-if TYPE_CHECKING:
-    from countersign.client.api import Client
+from countersign.loading import load, needing_extra
+lazy from countersign.client.api import Client
+lazy from countersign.client.person import Tier
+lazy from countersign.cluster.transport.kubeconfig import kubeconfigs
+lazy from countersign.mcp.tools import create_server
+lazy from countersign.network.http import origin
+lazy from countersign.operations.model.risk import Risk
 
 _FOR_AGENTS = (
     "This MCP server is meant to be started by an AI agent (docs/guides/agents.md). Press "
@@ -44,14 +45,8 @@ async def mcp(
     Model Context Protocol. The server has no tool that approves requests. See docs/guides/agents.md
     for how to configure your agent.
     """
-    try:
-        from countersign.mcp.tools import create_server
-    except ModuleNotFoundError as error:
-        raise ClientError(
-            "This command requires the MCP SDK: pipx inject countersign-operator "
-            f"{libraries_of('mcp')}, or pip install {libraries_of('mcp')} if you installed "
-            "Countersign with pip."
-        ) from error
+    with needing_extra("mcp", "This command"):
+        load(create_server)
     _check_url(web_page)
     async with _connect(where) as client:
 
@@ -73,8 +68,6 @@ async def mcp(
 @asynccontextmanager
 async def _connect(where: ClusterOptions) -> AsyncIterator[Client]:
     """Connect, and explain how to replace an agent's kubeconfig, because it cannot log in."""
-    from countersign.cluster.transport.kubeconfig import kubeconfigs
-
     try:
         async with where.connect() as client:
             yield client
@@ -126,8 +119,6 @@ async def _serve_terminal(serve: Callable[[], Coroutine[Any, Any, None]]) -> Non
 
 def _check_url(web_page: str | None) -> None:
     """Raise ``ClientError`` for a URL that agents' programs could not open."""
-    from countersign.network.http import origin
-
     try:
         _ = web_page and origin(web_page)
     except ValueError as error:
@@ -138,9 +129,6 @@ def _check_url(web_page: str | None) -> None:
 
 async def _warning(client: Client) -> str:
     """The warning if the agent's identity may approve requests; empty if it may not."""
-    from countersign.client.person import Tier
-    from countersign.operations.model.risk import Risk
-
     tiers = {Tier(each, client.namespace) for each in Risk}
     # Alone: after a 401, the API server closes the connection, and other calls get another error.
     me = await client.who()

@@ -1,11 +1,9 @@
 """The commands of ``policy``."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterator, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
 
@@ -16,11 +14,12 @@ from countersign.cli.plugin.output.lines import Line, indented, line
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
 from countersign.errors import ConfigError
+from countersign.loading import load, needing_extra
 from countersign.text.files import read_stream, read_text
-
-if TYPE_CHECKING:
-    from countersign.api.status import MissingSignatures
-    from countersign.client.policy_test.report import LeftOut, ReplayedRequest, ReplayReport
+lazy from countersign.api.status import MissingSignatures
+lazy from countersign.client.policy_test.policy_files import policies_of
+lazy from countersign.client.policy_test.replay import replay
+lazy from countersign.client.policy_test.report import LeftOut, ReplayedRequest, ReplayReport
 
 _SHOWN = 5
 """The most requests of each kind that are shown, unless with -o wide."""
@@ -54,12 +53,13 @@ async def replay_file(
     The report lists requests that would have run automatically or with the approvals they had,
     needed more approvals, been denied or delayed, not been denied, or had a safeguard such as a
     rollback added to their plans.
-    """
-    from countersign.client.policy_test.policy_files import policies_of
-    from countersign.client.policy_test.replay import replay
 
+    The command needs the Python extra policy-test, and prints how to install it if it is missing.
+    """
     if output.output == "name":
         raise ClientError("-o name is not supported by this command. Use -o json or -o yaml.")
+    with needing_extra("policy-test", "This command"):
+        load(policies_of)
     back = age_limit(since)
     try:
         text = read_stream(sys.stdin.buffer) if file == "-" else read_text(Path(file))

@@ -1,12 +1,10 @@
 """The command ``propose``."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import AsyncExitStack, contextmanager
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
 
@@ -29,11 +27,16 @@ from countersign.cli.plugin.inputs.request_options import PlanWaitOptions, Reque
 from countersign.cli.plugin.options import ClusterOptions, OutputOptions, command
 from countersign.cli.plugin.output.screen import Screen
 from countersign.cluster.interface import JsonObject
-
-if TYPE_CHECKING:
-    from countersign.api.approval_request import ApprovalRequest
-    from countersign.client.api import Client
-    from countersign.client.proposals import Proposal
+from countersign.loading import load
+lazy from countersign.api.approval_request import ApprovalRequest
+lazy from countersign.cli.plugin.commands.if_changed import IfChanged
+lazy from countersign.cli.plugin.inputs import repairs
+lazy from countersign.client import playbooks, proposals, unchanged_objects
+lazy from countersign.client.api import Client
+lazy from countersign.client.proposals import Proposal
+lazy from countersign.client.proposing import contexts, exported_objects, installation_hooks
+lazy from countersign.client.proposing.manifests import short_name
+lazy from countersign.client.proposing.release_files import namespace_warning
 
 _WARNING = ("warning: ", "bold yellow")
 
@@ -101,23 +104,17 @@ async def propose(
     async with AsyncExitStack() as stack:
         drafts = stack.enter_context(_kept_on_error(screen))
         client = await stack.enter_async_context(where.connect())
-        # These imports and the parser are slow, so they run while kubectl logs in.
-        from countersign.cli.plugin.inputs import repairs
-        from countersign.client import clusters, playbooks, proposals
-
+        load(proposals, playbooks)  # These and the parser are slow, and kubectl is logging in.
         await repairs.reject_ssh(client, text_of(words), terms.incident)
         spec, outline = terms.spec(), outline_of(words)
         repair = source.repair(action, terms.incident)
-        if client.connection.runs_login:  # It must not share the terminal with an editor.
-            await clusters.wait_for_name(client)
+        await client.connection.wait_for_login()  # It must not share the terminal with an editor.
         if repair:
             proposed = Proposed(await playbooks.repair_body(client, repair, spec, terms.name))
         else:
             proposed = source.read(outline, spec, terms.name, where, drafts)
         unchanged, run = await _prepare(client, proposed, screen), None
         if until.if_changed:
-            from countersign.cli.plugin.commands.if_changed import IfChanged
-
             run = IfChanged(client, proposed, unchanged, until, screen, output)
             if await run.has_answered():
                 return
@@ -186,11 +183,6 @@ async def _prepare(client: Client, proposed: Proposed, screen: Screen) -> list[s
 
     Returns the names of those objects.
     """
-    from countersign.client import unchanged_objects
-    from countersign.client.proposing import contexts, exported_objects, installation_hooks
-    from countersign.client.proposing.manifests import short_name
-    from countersign.client.proposing.release_files import namespace_warning
-
     for note in proposed.notes:
         screen.info(note)
     contexts.check_contexts(proposed.commands, client)

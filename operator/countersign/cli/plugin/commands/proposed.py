@@ -1,9 +1,6 @@
 """What ``propose`` and ``undo`` print about a request that they have created."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING
 
 from countersign.cli.plugin import formats
 from countersign.cli.plugin.commands.wait import wait_for
@@ -14,11 +11,14 @@ from countersign.client.goal import Goal
 from countersign.client.transport.decoding import read
 from countersign.cluster.interface import JsonObject
 from countersign.text.suggestions import in_cluster
-
-if TYPE_CHECKING:
-    from countersign.api.approval_request import ApprovalRequest
-    from countersign.client.api import Client
-    from countersign.client.proposals import Proposal
+lazy from countersign.api.approval_request import ApprovalRequest
+lazy from countersign.cli.plugin.output.details import brief
+lazy from countersign.client.api import Client, command_on
+lazy from countersign.client.approvers import against_own_approval, is_on_call
+lazy from countersign.client.policies import explain_request
+lazy from countersign.client.proposals import Proposal
+lazy from countersign.client.targets import job_logs, old_values
+lazy from countersign.view.offers import APPROVE_OWN
 
 _PLANNING_SECONDS = 5.0
 """How long to wait for the plan without --wait."""
@@ -54,9 +54,6 @@ async def show_plan(
 
 async def print_plan(client: Client, request: ApprovalRequest, screen: Screen) -> None:
     """Print the whole plan of a request, its state, and what its requester can do next."""
-    from countersign.cli.plugin.output.details import brief
-    from countersign.client.targets import job_logs, old_values
-
     old = await old_values.read_for_requester(client, request, is_private=screen.is_private)
     logs = await job_logs.read(client, request)
     screen.print_lines(brief(request, datetime.now(UTC), old, logs))
@@ -67,9 +64,6 @@ async def advise_on_call(client: Client, request: ApprovalRequest, screen: Scree
     """Tell a requester on call how to approve the request alone, or why that is not possible."""
     if request.status.own_approval is None:
         return
-    from countersign.client.approvers import against_own_approval, is_on_call
-    from countersign.view.offers import APPROVE_OWN
-
     me = await client.who()
     if not (request.is_proposed_by(me.name) and is_on_call(request, me)):
         return
@@ -84,8 +78,6 @@ async def advise_on_call(client: Client, request: ApprovalRequest, screen: Scree
 
 async def warn_of_delays(client: Client, request: ApprovalRequest, screen: Screen) -> None:
     """Warn a requester of what their own approval does not lift, such as a freeze window."""
-    from countersign.client.policies import explain_request
-
     found = await explain_request(client, request, client.now())
     if reasons := "; ".join(each.message.rstrip(".") for each in found.explanation.obstructions):
         screen.info(
@@ -101,9 +93,6 @@ def check_not_denied(request: ApprovalRequest) -> None:
 
 def warn_of_others(screen: Screen, proposal: Proposal) -> None:
     """Warn if another open request proposes the same action, or else if a denied one did."""
-    from countersign.client.api import command_on
-    from countersign.client.transport.decoding import read
-
     other, denied = proposal.other, proposal.denied
     cancel = command_on(read(proposal.item), "cancel")
     if other is not None:

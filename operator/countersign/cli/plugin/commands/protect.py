@@ -1,27 +1,31 @@
 """The command ``protect``."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
 
 from countersign.cli.plugin.options import ClusterOptions, command
 from countersign.cli.plugin.output.lines import Line, indented, line, sentences
 from countersign.cli.plugin.output.screen import Screen
-from countersign.client.errors import ClientError
+from countersign.client.errors import ClientError, lacks_permission
 from countersign.errors import ApiError
 from countersign.schema.resources import IMPERSONATION_RISK, SHELL_RISKS
 from countersign.text.suggestions import suggested
-
-if TYPE_CHECKING:
-    from countersign.client.api import Client
-    from countersign.client.granted import Subject
-    from countersign.client.protection.namespaces import ProtectionPlan
-    from countersign.client.protection.write_access import WriteAccess
+lazy from countersign.client.api import Client
+lazy from countersign.client.granted import Subject
+lazy from countersign.client.protection.namespaces import (
+    Protection,
+    ProtectionPlan,
+    apply_protection,
+    missing_permissions,
+    named_writers,
+    plan_protection,
+)
+lazy from countersign.client.protection.write_access import WriteAccess
+lazy from countersign.client.protection.writers import writer_for
 
 _DONE = {
     "refuse": "Changes in namespace {} now require approval.",
@@ -104,9 +108,6 @@ async def protect(
 
     Requires the get, patch and protect verbs on the namespace, which cluster administrators have.
     """
-    from countersign.client.errors import lacks_permission
-    from countersign.client.protection.namespaces import missing_permissions
-
     if wanted.warn + wanted.audit + wanted.off > 1:
         raise ClientError("Specify only one of --warn, --audit and --off.")
     async with where.connect() as client:
@@ -130,17 +131,11 @@ async def _protect(
     client: Client, names: list[str], wanted: ProtectionOptions, safety: SafetyOptions
 ) -> list[str]:
     """Plan, apply and report the change. Returns the objections, if any prevent it."""
-    from countersign.client.protection.namespaces import (
-        Protection,
-        apply_protection,
-        plan_protection,
-    )
-
     milder = Protection.WARN if wanted.warn else Protection.AUDIT if wanted.audit else None
     mode = None if wanted.off else milder or Protection.REFUSE
     add, remove, screen = wanted.writer or (), wanted.no_writer or (), Screen()
     plans = [await plan_protection(client, each, mode, add, remove) for each in names]
-    objections = [text for plan in plans for text in _objections(plan, safety)]
+    objections = [*_objections(plan, safety) for plan in plans]
     applies = not (objections or safety.dry_run)
     for plan in plans:
         if applies:
@@ -238,11 +233,11 @@ def _rejected(access: WriteAccess, verdict: str) -> Iterator[Line]:
     programs = access.programs.items()
     yield from _section(
         f"Programs whose changes {verdict}",
-        (text for each, evidence in programs for text in _entry(access, each, evidence)),
+        (*_entry(access, each, evidence) for each, evidence in programs),
     )
     yield from _section(
         f"Writers whose changes {verdict} unless they come from a pod",
-        (text for each in access.idle_writers for text in _entry(access, each, "no pod found")),
+        (*_entry(access, each, "no pod found") for each in access.idle_writers),
     )
     if access.idle_writers:
         yield indented(
@@ -266,9 +261,6 @@ def _section(heading: str, lines: Iterable[Line]) -> list[Line]:
 
 def _naming(plan: ProtectionPlan, access: WriteAccess) -> str:
     """Return the ``protect`` command that also names each program in use as a ``--writer``."""
-    from countersign.client.protection.namespaces import named_writers
-    from countersign.client.protection.writers import writer_for
-
     before = named_writers(plan.live)
     wanted = dict.fromkeys((*plan.writers, *map(writer_for, access.programs)))
     words = ["protect", plan.namespace]

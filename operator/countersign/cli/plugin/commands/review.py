@@ -1,7 +1,5 @@
 """The command ``review``."""
 
-from __future__ import annotations
-
 from typing import Annotated
 
 import typer
@@ -13,6 +11,7 @@ from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
 from countersign.client.transport.gather import gather
 from countersign.text.suggestions import in_cluster
+lazy from countersign.client import reviews
 
 
 @command
@@ -39,8 +38,6 @@ async def review(
     it. A request gets one review, which is final. It changes neither the result nor the cluster.
     To reverse the change, use kubectl countersign undo.
     """
-    from countersign.client import reviews
-
     if accepts == objects:
         raise ClientError("Specify either --accept or --object. Nothing was submitted.")
     if objects and not (message or "").strip():

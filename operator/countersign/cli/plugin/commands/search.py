@@ -1,14 +1,12 @@
 """The command ``search``, also for ``countersign search``."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 from collections.abc import AsyncIterator, Sequence
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import Annotated, Literal
 
 import typer
 
@@ -29,11 +27,13 @@ from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError, NotFoundError
 from countersign.client.times import age, timestamp
 from countersign.errors import CountersignError
-
-if TYPE_CHECKING:
-    from countersign.client.api import Client
-    from countersign.stores.records import KnowledgeEntry
-    from countersign.stores.store import Store
+lazy from countersign.cli.plugin.output.details import timeline
+lazy from countersign.client import knowledge
+lazy from countersign.client.api import Client
+lazy from countersign.client.knowledge import DATABASE
+lazy from countersign.stores.records import LISTED_COMMAND, KnowledgeEntry
+lazy from countersign.stores.search import Query
+lazy from countersign.stores.store import Store
 
 EntryFormat = Literal["table", "wide", "json"]
 _MAX_SEARCHED = 1000
@@ -158,8 +158,6 @@ async def search(wanted: SearchOptions, source: StoreLocation) -> None:
 
 def knowledge_store(source: StoreLocation) -> AbstractAsyncContextManager[Store]:
     """Open the database that the environment names, or else the operator's ConfigMaps."""
-    from countersign.client import knowledge
-
     if source.cluster_name is not None and os.environ.get(knowledge.DATABASE):
         raise ClientError(
             f"--cluster-name cannot choose a database. Remove it, or unset {knowledge.DATABASE}."
@@ -178,9 +176,6 @@ def knowledge_store(source: StoreLocation) -> AbstractAsyncContextManager[Store]
 
 async def answer(screen: Screen, store: Store, wanted: SearchOptions) -> None:
     """Search and show the results. Exits with status 1 if there are none."""
-    from countersign.client.knowledge import DATABASE
-    from countersign.stores.search import Query
-
     if wanted.show is not None:
         if any((wanted.text, wanted.tag, wanted.category, wanted.outcome, wanted.since)):
             raise ClientError("--show cannot be combined with search terms or filters.")
@@ -219,8 +214,6 @@ async def answer(screen: Screen, store: Store, wanted: SearchOptions) -> None:
 
 
 async def _show(screen: Screen, store: Store, name: str, form: EntryFormat) -> None:
-    from countersign.cli.plugin.output.details import timeline
-
     entry = await find_entry(store, name)
     events = await store.timeline(entry.id)
     if form == "json":
@@ -249,9 +242,6 @@ async def find_entry(store: Store, name: str) -> KnowledgeEntry:
     Raises ``ClientError``. Of several entries about a request, the newest one about its execution
     is returned. That of an incident that it resolved is written later, and has no timeline.
     """
-    from countersign.stores.records import LISTED_COMMAND
-    from countersign.stores.search import Query
-
     entry = await store.get(name)
     if entry is not None:
         return entry

@@ -1,9 +1,6 @@
 """The commands ``show`` and ``explain``."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING
 
 from countersign.api.phase import Phase
 from countersign.cli.plugin import formats
@@ -11,11 +8,14 @@ from countersign.cli.plugin.options import ClusterOptions, Name, OutputOptions, 
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.transport.decoding import read
 from countersign.client.transport.gather import gather, send
-
-if TYPE_CHECKING:
-    from countersign.api.approval_request import ApprovalRequest
-    from countersign.client.api import Client
-    from countersign.view.offers import Permissions
+from countersign.loading import load
+lazy from countersign.api.approval_request import ApprovalRequest
+lazy from countersign.cli.plugin.output.details import details, link_fields
+lazy from countersign.cli.plugin.output.explanation import explanation, policy_lines
+lazy from countersign.client import approvers, playbooks, policies
+lazy from countersign.client.api import Client
+lazy from countersign.client.targets import job_logs, old_values, origins
+lazy from countersign.view.offers import Permissions
 
 
 @command
@@ -30,10 +30,7 @@ async def show(name: Name, where: ClusterOptions, output: OutputOptions) -> None
             formats.write(Screen(), output.output, [await client.get(name)])
             return
         response = await send(client.get(name))
-        from countersign.cli.plugin.output.details import details
-        from countersign.client import playbooks
-        from countersign.client.targets import job_logs, old_values, origins
-
+        load(details, playbooks, approvers, job_logs, old_values, origins)
         request = read(await response)
         links, (old, git, logs), (objection, changed, may) = await gather(
             playbooks.read_links(client, request),
@@ -54,8 +51,6 @@ async def _for_user(
     client: Client, request: ApprovalRequest
 ) -> tuple[str | None, str | None, Permissions]:
     """Return why the user cannot approve, a notice for approvers, and the user's permissions."""
-    from countersign.client import approvers
-
     if request.phase is Phase.PENDING and request.status.missing_signatures:
         own = await approvers.own_signature(client, request)
         return own.explanation, own.notice, own.permissions()
@@ -69,10 +64,6 @@ async def explain(name: Name, where: ClusterOptions, output: OutputOptions) -> N
     Lists the policies that apply, which of their requirements are met, and anything else that the
     request is waiting for, such as the end of a freeze window.
     """
-    from countersign.cli.plugin.output.details import link_fields
-    from countersign.cli.plugin.output.explanation import explanation, policy_lines
-    from countersign.client import approvers, playbooks, policies
-
     async with where.connect() as client:
         item, now = await client.get(name), datetime.now(UTC)
         request = read(item)

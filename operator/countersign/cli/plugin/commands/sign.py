@@ -1,11 +1,9 @@
 """The commands ``approve``, ``deny``, ``withdraw`` and ``cancel``."""
 
-from __future__ import annotations
-
 import sys
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import Annotated, Literal
 
 import typer
 
@@ -18,15 +16,20 @@ from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError, DeclinedError
 from countersign.client.transport.decoding import read
 from countersign.client.transport.gather import gather, send
+from countersign.loading import load
 from countersign.text.suggestions import in_cluster, suggested
-
-if TYPE_CHECKING:
-    from countersign.api.approval_request import ApprovalRequest
-    from countersign.client.api import Client
-    from countersign.client.person import Person
-    from countersign.client.signing import Decision
-    from countersign.client.since_planned import Targets
-    from countersign.cluster.interface import JsonObject
+lazy from countersign.api.approval_request import ApprovalRequest
+lazy from countersign.api.phase import MOVING
+lazy from countersign.cli.plugin.output.details import confirmation
+lazy from countersign.client import api, proposals, signing, waiting
+lazy from countersign.client.api import Client, command_on
+lazy from countersign.client.approvers import allowed_tiers, is_on_call, missing_role, tier_of
+lazy from countersign.client.person import Person
+lazy from countersign.client.signing import Decision
+lazy from countersign.client.since_planned import Targets, look_at_targets, targets_and_notice
+lazy from countersign.client.targets import old_values
+lazy from countersign.cluster.interface import JsonObject
+lazy from countersign.view.setback import setback_notice
 
 _QUESTIONS = {
     "Approve": "Approve this plan?",
@@ -115,8 +118,7 @@ async def _sign(
     screen, comment, changed = Screen(), options.message, None
     async with where.connect() as client:
         response = await send(gather(client.get(name), client.who()))
-        from countersign.client import api, signing
-
+        load(signing, waiting, look_at_targets)
         item, me = await response
         request, decision = read(item), signing.Decision[decision_name]
         digest = signing.digest_to_sign(request, me, options.plan, decision)
@@ -164,9 +166,6 @@ async def _check_permission(
     where: ClusterOptions,
 ) -> None:
     """Raise ``ClientError`` if the user lacks permission to approve or deny."""
-    from countersign.client import api, signing
-    from countersign.client.approvers import allowed_tiers, is_on_call, missing_role, tier_of
-
     if request.is_proposed_by(me.name):  # Its own approval needs neither role.
         return
     tier, approvers, who = tier_of(request), request.status.approvers, "Ask a user who has it"
@@ -189,8 +188,6 @@ async def _check_permission(
 
 async def _check_target(client: Client, request: ApprovalRequest, decision: Decision) -> str | None:
     """Return a notice for approvers, if any. Raises ``ClientError`` if the request cannot run."""
-    from countersign.client.since_planned import targets_and_notice
-
     if decision == "Deny":
         return None
     targets, notice = await targets_and_notice(client, request)
@@ -200,19 +197,13 @@ async def _check_target(client: Client, request: ApprovalRequest, decision: Deci
 
 async def _check_unseen(client: Client, request: ApprovalRequest, screen: Screen) -> None:
     """Like ``_check_target`` for --yes, which shows nothing of the plan but its worst warning."""
-    from countersign.client.since_planned import look_at_targets
-
     _check_can_run(request, await look_at_targets(client, request))
     if (plan := request.current_plan) is not None and plan.setback is not None:
-        from countersign.view.setback import setback_notice
-
         notice = setback_notice(request, plan.setback, now=datetime.now(UTC))
         screen.warning(notice.text, notice.command)
 
 
 def _check_can_run(request: ApprovalRequest, targets: Targets) -> None:
-    from countersign.client.api import command_on
-
     if targets.obstacle is not None:
         detail = f" {targets.change}" if targets.fails else ""
         raise ClientError(
@@ -230,8 +221,6 @@ async def _show_signed(
     output: OutputOptions,
 ) -> None:
     """Show how the operator counted a signature. Raises ``ClientError`` if it does not count."""
-    from countersign.client import api, signing, waiting
-
     signed = read(item)
     with screen.waiting() as show:
         show(f"{signed.key} has your decision. Waiting for the operator to count it")
@@ -243,9 +232,6 @@ async def _show_signed(
     if output.for_programs:
         await write_latest(client, item, screen, output)
     elif objection is not None:
-        from countersign.cli.plugin.output.details import confirmation
-        from countersign.client.targets import old_values
-
         old = await old_values.read(client, request, is_private=screen.is_private)
         screen.print_lines([line(), *confirmation(request, datetime.now(UTC), old, None), line()])
     elif approved is None:
@@ -274,9 +260,6 @@ def _question(request: ApprovalRequest, me: Person, decision: Decision, comment:
 async def _show_for_confirmation(
     client: Client, request: ApprovalRequest, changed: str | None
 ) -> None:
-    from countersign.cli.plugin.output.details import confirmation
-    from countersign.client.targets import old_values
-
     # Use the same stream as the question, because standard output may be redirected.
     screen = Screen(sys.stderr)
     old = await old_values.read(client, request, is_private=screen.is_private)
@@ -300,8 +283,6 @@ async def _confirm(
 
 def _instead(request: ApprovalRequest, me: Person, decision: Decision) -> str:
     """Return how to end a request that the user does not approve, because it stays open."""
-    from countersign.client.api import command_on
-
     if decision == "Deny":
         return ""
     verb = "cancel" if request.is_proposed_by(me.name) else "deny"
@@ -311,8 +292,6 @@ def _instead(request: ApprovalRequest, me: Person, decision: Decision) -> str:
 @command
 async def withdraw(name: Name, where: ClusterOptions, output: OutputOptions) -> None:
     """Withdraw your approval of a Pending request."""
-    from countersign.client import signing
-
     async with where.connect() as client:
         item = await signing.withdraw(client, name)
     if output.for_programs:
@@ -351,9 +330,6 @@ async def cancel(
     plain cancellation, and --keep stops a running rollback. If all steps are complete, nothing
     shows harm, and it was not canceled before, --keep lets the request succeed unverified.
     """
-    from countersign.api.phase import MOVING
-    from countersign.client import api, proposals
-
     async with where.connect() as client:
         item = await proposals.cancel(client, name, message, roll_back=roll_back, keep=keep)
     screen = Screen()

@@ -1,9 +1,6 @@
 """The command ``status``."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
-from typing import TYPE_CHECKING
 
 import typer
 
@@ -15,10 +12,10 @@ from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
 from countersign.client.times import timestamp
 from countersign.schema.resources import IMPERSONATION_RISK, INSTALL_COMMAND
-
-if TYPE_CHECKING:
-    from countersign.client.installation import Installation, Versions
-    from countersign.client.installation.storage import Storage
+lazy from countersign.client.installation import Installation, Versions, inspect
+lazy from countersign.client.installation.storage import Storage, mebibytes
+lazy from countersign.client.installation.ungranted import ungranted_notice
+lazy from countersign.text.suggestions import connection_options
 
 _NAMESPACES = 10
 
@@ -40,9 +37,6 @@ async def status(
     For a single namespace, it also names the kinds that exist there and that no request can
     change, if you can read the roles and their bindings.
     """
-    from countersign.client.installation import inspect
-    from countersign.text.suggestions import connection_options
-
     if output.output == "name":
         raise ClientError("-o name is not supported by this command. Use -o json or -o yaml.")
     async with where.connect() as client:
@@ -95,8 +89,6 @@ def _lines(found: Installation, options: str) -> Iterator[Line]:
 
 def _ungranted(kinds: Mapping[str, tuple[str, ...]]) -> Iterator[Line]:
     """A team may not want requests to change a kind, so this is no problem."""
-    from countersign.client.installation.ungranted import ungranted_notice
-
     for namespace, names in kinds.items():
         yield line()
         yield sentences(ungranted_notice(namespace, names))
@@ -138,8 +130,6 @@ def _requests(found: Storage) -> str:
 
 
 def _census(found: Storage) -> str:
-    from countersign.client.installation.storage import mebibytes
-
     if (census := found.census) is None:
         return "unknown"
     bound = "at least " if "requests" in census.incomplete else ""

@@ -1,7 +1,5 @@
 """The command ``ui``."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import signal
@@ -14,6 +12,8 @@ import typer
 
 from countersign.cli.plugin.options import ClusterOptions, command
 from countersign.cli.plugin.output.screen import Screen
+lazy from countersign.client.clusters import context_name
+lazy from countersign.server.local import serve
 
 
 @command
@@ -34,9 +34,6 @@ async def ui(
     works once, and only on this machine. To use it from other devices, run it in the cluster
     (docs/guides/web-ui.md).
     """
-    from countersign.client.clusters import context_name
-    from countersign.server.local import serve
-
     screen, context = Screen(), context_name(where.kubeconfig, where.context)
     async with where.connect() as client, serve(client, port, context) as url:
         # End as after Ctrl-C: a killed process would leave temporary files of the kubeconfig.

@@ -1,9 +1,7 @@
 """The command ``undo``."""
 
-from __future__ import annotations
-
 import sys
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
 
@@ -13,10 +11,15 @@ from countersign.cli.plugin.inputs.request_options import read_link
 from countersign.cli.plugin.options import ClusterOptions, Name, OutputOptions, command
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import DeclinedError
-
-if TYPE_CHECKING:
-    from countersign.api.approval_request import ApprovalRequest
-    from countersign.client.api import Client
+lazy from countersign.api.approval_request import ApprovalRequest
+lazy from countersign.cli.plugin.output.plans import net_lines
+lazy from countersign.client import proposals, signing
+lazy from countersign.client.api import Client
+lazy from countersign.client.approvers import is_on_call
+lazy from countersign.client.policies import explain_request
+lazy from countersign.client.proposing import undo_operations
+lazy from countersign.client.undo_preview import preview_undo
+lazy from countersign.i18n.language import ENGLISH
 
 
 @command
@@ -60,11 +63,6 @@ async def undo(
 
     The command waits a few seconds for the plan, unless you add -o.
     """
-    from countersign.client import proposals, signing
-    from countersign.client.approvers import is_on_call
-    from countersign.client.policies import explain_request
-    from countersign.client.proposing import undo_operations
-
     screen, links = Screen(), [read_link(each) for each in link or ()]
     async with where.connect() as client:
         request = await client.request(name)
@@ -94,10 +92,6 @@ async def undo(
 
 async def _confirm(screen: Screen, client: Client, request: ApprovalRequest) -> None:
     """Show the preview and ask. Raises ``DeclinedError`` if the answer is not yes."""
-    from countersign.cli.plugin.output.plans import net_lines
-    from countersign.client.undo_preview import preview_undo
-    from countersign.i18n.language import ENGLISH
-
     preview = await preview_undo(client, request, await client.who(), ENGLISH)
     Screen(sys.stderr).print_lines(net_lines(preview.change))
     for warning in preview.warnings:

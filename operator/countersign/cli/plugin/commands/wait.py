@@ -1,15 +1,12 @@
 """The command ``wait``, which ``propose --wait`` uses as well."""
 
-from __future__ import annotations
-
 import asyncio
 import sys
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from importlib import import_module
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
 
@@ -21,7 +18,7 @@ from countersign.cli.plugin.options import (
     TimeoutOptions,
     command,
 )
-from countersign.cli.plugin.output.lines import phase
+from countersign.cli.plugin.output.lines import phase, sentences
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError, UnsuccessfulError, from_api_error
 from countersign.client.goal import Goal
@@ -29,10 +26,22 @@ from countersign.client.transport.decoding import read
 from countersign.client.transport.gather import send
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
-
-if TYPE_CHECKING:
-    from countersign.api.approval_request import ApprovalRequest
-    from countersign.client.api import Client
+from countersign.loading import load
+lazy from countersign.api.approval_request import ApprovalRequest
+lazy from countersign.api.outcome import ChangeState, Health
+lazy from countersign.api.tasks import PLAYBOOK
+lazy from countersign.cli.plugin.output.details import draft_line, output_lines
+lazy from countersign.cli.plugin.output.headline import offer_lines
+lazy from countersign.cli.plugin.output.progress import ProgressLog
+lazy from countersign.cli.plugin.output.result import detail_lines, result_lines
+lazy from countersign.client import playbooks, waiting
+lazy from countersign.client.api import Client, command_on
+lazy from countersign.client.approvers import permissions_on
+lazy from countersign.client.targets import old_values
+lazy from countersign.evidence.results.outcome import outcome_of
+lazy from countersign.view.offers import ANYONE
+lazy from countersign.view.result.build import result_of
+lazy from countersign.view.summary import summary_of
 
 _LAST_READ_SECONDS = 5.0
 _OPERATOR_SECONDS = 10.0
@@ -77,7 +86,7 @@ async def wait(
     screen, seconds = Screen(), until.seconds
     async with where.connect() as client:
         response = await send(client.get(name))
-        import_module("countersign.cli.plugin.output.progress")  # And with it the models.
+        load(ProgressLog)
         request = await wait_for(
             client, await response, until.goal, seconds, screen, output, fail_fast=until.fail_fast
         )
@@ -89,9 +98,6 @@ async def wait(
 
 def print_result(screen: Screen, request: ApprovalRequest) -> None:
     """Print the result of a request, or its state if it has not started."""
-    from countersign.cli.plugin.output.result import result_lines
-    from countersign.view.result.build import result_of
-
     if (result := result_of(request)) is None:
         message = f" {request.status.message}" if request.status.message else ""
         screen.print((request.key, "bold"), " is ", phase(request), f".{message}")
@@ -102,13 +108,8 @@ def print_result(screen: Screen, request: ApprovalRequest) -> None:
 
 async def _show_draft(client: Client, request: ApprovalRequest, screen: Screen) -> None:
     """Report whether the repair has become a playbook that waits for approval."""
-    from countersign.api.tasks import PLAYBOOK
-
     if PLAYBOOK not in request.status.tasks:
         return
-    from countersign.cli.plugin.output.details import draft_line
-    from countersign.client import playbooks, waiting
-
     await waiting.followed_up(client, request, PLAYBOOK)
     latest = await client.request(request.key)
     if draft := (await playbooks.read_links(client, latest)).draft:
@@ -142,19 +143,12 @@ async def wait_for(
     digest is added to them.
     Raises ``UnsuccessfulError`` if the request ends without reaching the goal.
     """
-    from countersign.api.outcome import Health
-    from countersign.cli.plugin.output.progress import ProgressLog
-    from countersign.client import waiting
-    from countersign.evidence.results.outcome import outcome_of
-
     request = read(item)
     log = ProgressLog(screen, request, goal, shown_plans)
 
     async def report(version: ApprovalRequest) -> None:
         old = None
         if log.has_plan_to_show(version):
-            from countersign.client.targets import old_values
-
             old = await old_values.read_for_requester(client, version, is_private=screen.is_private)
         log.update(version, old)
 
@@ -203,8 +197,6 @@ async def _wait(
     report: Callable[[ApprovalRequest], Awaitable[None]] | None = None,
 ) -> ApprovalRequest:
     """Wait, say so if no operator answers, and name the request in whatever ends the wait early."""
-    from countersign.client import waiting
-
     latest = request
     alarm: asyncio.TimerHandle | None = None
 
@@ -244,16 +236,6 @@ async def _wait(
 
 async def _report_failure(client: Client, request: ApprovalRequest) -> str:
     """Print the result of an unsuccessful request and what to do, and return the error."""
-    from countersign.cli.plugin.output.details import output_lines
-    from countersign.cli.plugin.output.headline import offer_lines
-    from countersign.cli.plugin.output.lines import sentences
-    from countersign.cli.plugin.output.result import detail_lines, result_lines
-    from countersign.client.api import command_on
-    from countersign.client.approvers import permissions_on
-    from countersign.view.offers import ANYONE
-    from countersign.view.result.build import result_of
-    from countersign.view.summary import summary_of
-
     may, result = ANYONE, result_of(request)
     with suppress(ApiError):  # The exit status must report the request's failure.
         may = await permissions_on(client, request)
@@ -288,9 +270,6 @@ def _has_failed_in_a_job(request: ApprovalRequest) -> bool:
 
 
 def _why_not_healthy(request: ApprovalRequest) -> str:
-    from countersign.api.outcome import ChangeState, Health
-    from countersign.evidence.results.outcome import outcome_of
-
     outcome = outcome_of(request)
     is_in_place = outcome.change in (ChangeState.APPLIED, ChangeState.NONE)
     if is_in_place or outcome.health == Health.FAILING:

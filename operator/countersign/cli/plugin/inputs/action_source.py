@@ -1,11 +1,9 @@
 """Where ``propose`` takes the action from: a text, options, a file or a playbook."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import Annotated, Any
 
 import typer
 
@@ -13,20 +11,24 @@ from countersign.cli.plugin.names import playbook_names
 from countersign.client.errors import ClientError
 from countersign.cluster.interface import JsonObject
 from countersign.text.quoting import command_text
-
-if TYPE_CHECKING:
-    from countersign.cli.plugin.inputs.local_machine import LocalMachine
-    from countersign.cli.plugin.options import ClusterOptions
-    from countersign.client.playbooks import Repair
-    from countersign.client.proposing.apply_command import ApplyCommand
-    from countersign.client.proposing.manifests import ManifestFile
-    from countersign.parsing.pasted.outline import Command, Outline
+lazy from countersign.cli.plugin.inputs.local_machine import LocalMachine
+lazy from countersign.cli.plugin.options import ClusterOptions
+lazy from countersign.client import actions, proposals, steps
+lazy from countersign.client.playbooks import Repair
+lazy from countersign.client.proposing import contexts, left_out
+lazy from countersign.client.proposing.apply_command import ApplyCommand, FileOptions, apply_command
+lazy from countersign.client.proposing.manifests import ManifestFile
+lazy from countersign.client.proposing.release_files import how_to_render
+lazy from countersign.parsing.pasted.outline import Command, Outline
 
 _ONE_ACTION = (
     "Specify exactly one of: an action, --operation with --target, -f FILE, or --playbook with "
     '--incident. For example: kubectl countersign propose "kubectl rollout restart '
     'deployment/web".'
 )
+# Aliases, because a dataclass would load the lazy imports in its annotations.
+type _Files = Sequence[ManifestFile]
+type _Commands = Sequence[Command]
 
 
 @dataclass(frozen=True)
@@ -34,9 +36,9 @@ class Proposed:
     """The body of a new request, the files with its objects, and notes for the user."""
 
     body: JsonObject
-    files: Sequence[ManifestFile] = ()
+    files: _Files = ()
     notes: Sequence[str] = ()
-    commands: Sequence[Command] = ()
+    commands: _Commands = ()
     hooks: Sequence[JsonObject] = ()
     """The hooks that are left out of the files."""
     arguments: Sequence[str] = ()
@@ -132,8 +134,6 @@ class ActionSource:
 
     def repair(self, action: list[str] | None, incident: str | None) -> Repair | None:
         """What to propose for the incident; None if the action is given in another way."""
-        from countersign.client.playbooks import Repair
-
         if action or self._has_files or self.operation is not None:
             return None
         if not incident:
@@ -154,10 +154,6 @@ class ActionSource:
         This can read stdin, run kubectl and open an editor. Edited files are added to ``drafts``.
         Raises ``ClientError``.
         """
-        from countersign.cli.plugin.inputs.local_machine import LocalMachine
-        from countersign.client import actions, proposals
-        from countersign.client.proposing import left_out
-
         if self.operation is not None:
             self._reject_force_conflicts()
             operation = actions.from_parts(self.operation, self.target or [], self.parameter or [])
@@ -191,8 +187,6 @@ class ActionSource:
     def _read_steps(
         self, outline: Outline, spec: dict[str, Any], name: str | None, machine: LocalMachine
     ) -> Proposed:
-        from countersign.client import steps
-
         if self._has_files and len(outline.commands) > 1:
             raise ClientError(
                 "With several steps, write -f and -k in the kubectl apply command of the step that "
@@ -201,7 +195,7 @@ class ActionSource:
         if self._has_files:
             raise ClientError(_ONE_ACTION)
         runbook = steps.runbook_of(outline, machine)
-        files = [file for step in runbook.steps for file in step.files]
+        files = [*step.files for step in runbook.steps]
         if not files:
             self._reject_force_conflicts()
         elif self.force_conflicts:
@@ -228,10 +222,6 @@ class ActionSource:
     def read_files(
         self, spec: dict[str, Any], name: str | None, chosen: str | None, machine: LocalMachine
     ) -> Proposed:
-        from countersign.client import actions, proposals
-        from countersign.client.proposing.apply_command import FileOptions
-        from countersign.client.proposing.release_files import how_to_render
-
         options = FileOptions(self.file or [], self.kustomize, self.recursive)
         files = machine.to_apply(machine.read_manifests(options))
         body = actions.from_files(files, force_conflicts=self.force_conflicts, client_side=True)
@@ -256,8 +246,6 @@ def text_of(action: list[str]) -> str:
 
 def outline_of(action: list[str]) -> Outline | None:
     """Parse the text of an action, if there is one. Raises ``ClientError``."""
-    from countersign.client import steps
-
     return steps.read_outline([text_of(action)]) if action else None
 
 
@@ -269,16 +257,11 @@ def context_for(action: list[str], where: ClusterOptions) -> str | None:
     """
     if where.context or "--context" not in text_of(action):
         return where.context
-    from countersign.client import steps
-    from countersign.client.proposing import contexts
-
     return contexts.common_context(steps.read_outline([text_of(action)]).commands)
 
 
 def _only_apply(outline: Outline) -> ApplyCommand | None:
     """Return the only command if it applies files, which is the same as ``propose -f``."""
-    from countersign.client.proposing.apply_command import apply_command
-
     first, *others = outline.commands
     is_apply = first.verb == "apply" and not (others or first.pipeline.has_input)
     return apply_command(first.pipeline.text) if is_apply else None

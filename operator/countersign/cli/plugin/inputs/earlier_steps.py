@@ -1,7 +1,5 @@
 """What earlier steps do to an object that the plugin reads in order to write a later step."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterator, Sequence
 
@@ -76,7 +74,7 @@ class NamedObjects:
         return replicas
 
     def _manifest(self, step: ProposedStep) -> JsonObject | None:
-        for manifest in (own for file in step.files for own in file.objects()):
+        for manifest in (*file.objects() for file in step.files):
             name, namespace = map(part(manifest, "metadata").get, ("name", "namespace"))
             is_named = self._may_be(manifest["kind"], name, namespace or step.namespace)
             if is_named and len(self._named) == 1:

@@ -4,8 +4,6 @@ The patch contains only what was edited, so it keeps what other writers have cha
 shows no other value to the users who can read the request.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import shlex
@@ -17,7 +15,7 @@ from collections.abc import Iterator, Sequence
 from copy import deepcopy
 from difflib import SequenceMatcher
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import yaml
 
@@ -37,9 +35,7 @@ from countersign.parsing.kinds import render_kind
 from countersign.parsing.secret_data import NO_SECRETS
 from countersign.parsing.targets import parse_targets
 from countersign.text.files import MANIFEST_LIMIT
-
-if TYPE_CHECKING:
-    from countersign.cli.plugin.options import ClusterOptions
+lazy from countersign.cli.plugin.options import ClusterOptions
 
 _HEADER = "# Your changes are proposed as a patch. Nothing changes until that is approved.\n"
 _LIMIT = f"The values that you change count in full, and can have {MANIFEST_LIMIT} characters."
@@ -81,7 +77,7 @@ def _edited(before: JsonObject, drafts: list[Path]) -> Any:
         file.write(_HEADER + (f"# {_LIMIT}\n" if is_large else "") + text)
     drafts.append(Path(name))
     _run(editor, name)
-    edited = [own for file in read_files([name], recursive=False) for own in file.objects()]
+    edited = [*file.objects() for file in read_files([name], recursive=False)]
     if edited in ([], [before]):
         drafts.pop().unlink()
         raise ClientError("Nothing was proposed, because you made no change in the editor.")

@@ -5,15 +5,12 @@ fixed lists, each flag as ``--name=value``, so that no word of the text can turn
 select another server or user. Only the plugin does this; the request contains just the manifest.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from os.path import expanduser
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from countersign.cli.plugin.inputs import kubectl
 from countersign.cli.plugin.inputs.earlier_steps import NamedObjects
@@ -23,9 +20,7 @@ from countersign.client.proposing.manifests import ManifestFile
 from countersign.client.steps import ProposedStep
 from countersign.cluster.interface import JsonObject
 from countersign.parsing.rejection import quote
-
-if TYPE_CHECKING:
-    from countersign.cli.plugin.options import ClusterOptions
+lazy from countersign.cli.plugin.options import ClusterOptions
 
 _FILE_FLAGS = ("from-env-file", "from-file")
 

@@ -1,7 +1,5 @@
 """Runs the user's kubectl to get a manifest from it."""
 
-from __future__ import annotations
-
 import io
 import os
 import shutil

@@ -5,8 +5,6 @@ turn that off. So the kustomization and all that it includes are checked first, 
 without any protocol. This prevents surprises; approvers see the resulting objects in any case.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterator

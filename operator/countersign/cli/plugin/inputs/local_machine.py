@@ -1,16 +1,14 @@
 """Gives a proposed text access to the files, the kubectl and the editor of its user."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from os.path import expanduser, relpath
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from countersign.cli.plugin.inputs import editor, generators, kustomization, manifest_files
 from countersign.cli.plugin.inputs.manifest_files import read_file
+from countersign.cli.plugin.options import ClusterOptions
 from countersign.client import actions
 from countersign.client.errors import ClientError
 from countersign.client.proposing.apply_command import FileOptions
@@ -23,9 +21,6 @@ from countersign.parsing.characters import MAX_TEXT
 from countersign.parsing.pasted.outline import Command
 from countersign.parsing.runbook import kubectl_call
 from countersign.text.documents import DocumentError, document
-
-if TYPE_CHECKING:
-    from countersign.cli.plugin.options import ClusterOptions
 
 
 @dataclass

@@ -1,7 +1,5 @@
 """Reads the files and directories of ``propose -f``, as ``kubectl apply`` finds them."""
 
-from __future__ import annotations
-
 import re
 import sys
 from collections.abc import Iterator, Sequence
@@ -47,7 +45,7 @@ def read_file(name: str) -> ManifestFile:
 
 
 def _expanded(names: Sequence[str], *, recursive: bool) -> Iterator[str]:
-    for name in (each for given in names for each in given.split(",")):
+    for name in (*given.split(",") for given in names):
         if not name:
             raise ClientError("The file name is empty. Use -f FILE.")
         try:

@@ -1,7 +1,5 @@
 """Advice for ``propose`` when a repair and its incident are in different namespaces."""
 
-from __future__ import annotations
-
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.api import Client
 from countersign.client.clusters import wait_for_name

@@ -1,12 +1,11 @@
 """The options of ``propose``, and how their values are read."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from typing import Annotated, Any
 
 import typer
+lazy from pydantic import ValidationError
 
 from countersign.cli.plugin.names import incident_names
 from countersign.cli.plugin.options import TimeoutOptions, read_duration
@@ -14,6 +13,12 @@ from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
 from countersign.client.goal import Goal
 from countersign.cluster.interface import JsonObject
+lazy from countersign.api.approval_request_spec import Link
+lazy from countersign.api.duration import parse_duration
+lazy from countersign.client.times import age
+lazy from countersign.operations.model.risk import Risk
+lazy from countersign.schema.models import format_seconds, format_time
+lazy from countersign.text.untrusted import one_line
 
 NotPasswords = Annotated[
     list[str] | None,
@@ -155,9 +160,6 @@ class RequestFields:
 
     def spec(self) -> dict[str, Any]:
         """The fields of the request's spec. Raises ``ClientError``."""
-        from countersign.operations.model.risk import Risk
-        from countersign.text.untrusted import one_line
-
         if self.risk is not None and self.risk not in list(Risk):
             raise ClientError(f"--risk {self.risk!r}: expected low, medium, high or critical.")
         if self.author is not None and not self.author.strip():  # Such as an unset variable.
@@ -217,10 +219,6 @@ class PlanWaitOptions(TimeoutOptions):
 
 def read_link(text: str) -> JsonObject:
     """Parse NAME=URL. Raises ``ClientError``, which does not repeat a password in the URL."""
-    from pydantic import ValidationError
-
-    from countersign.api.approval_request_spec import Link
-
     name, _, url = text.partition("=")
     try:
         return Link(name="-".join(name.split()), url=url).to_json()
@@ -234,9 +232,6 @@ def read_link(text: str) -> JsonObject:
 
 def _scheduled(text: str, now: datetime) -> str:
     """Parse the value of --not-before, and print the time. Raises ``ClientError``."""
-    from countersign.client.times import age
-    from countersign.schema.models import format_seconds
-
     time = point_in_time(text, now, "--not-before")
     moment = datetime.fromisoformat(time)
     shown = format_seconds(moment)
@@ -257,9 +252,6 @@ def point_in_time(text: str, now: datetime, option: str) -> str:
 
     A time without a time zone is read as UTC, with a warning on standard error.
     """
-    from countersign.api.duration import parse_duration
-    from countersign.schema.models import format_seconds, format_time
-
     try:
         return format_time(now + parse_duration(text))
     except ValueError:

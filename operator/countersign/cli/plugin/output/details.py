@@ -1,7 +1,5 @@
 """Formats a request for ``show``, for the prompt of ``approve``, and after ``propose``."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
@@ -48,6 +46,8 @@ from countersign.view.outcome import outcome_sentence
 from countersign.view.request import OldValues, view_of
 from countersign.view.result.build import result_of
 from countersign.view.review import decision_sentence, review_sentence
+lazy from countersign.incidents.trust import playbook_trust
+lazy from countersign.policy.requirement import rounded
 
 _REASON_LIMIT = 260
 """Four lines. A longer reason would push the change away from the prompt."""
@@ -308,9 +308,6 @@ def _incident(name: str, incident: Incident | str | None) -> Span:
 def _playbook(name: str, playbook: Playbook | str | None, now: datetime) -> Span:
     if not isinstance(playbook, Playbook):
         return (f"{name} ({playbook})", "yellow") if playbook else (name, "")
-    from countersign.incidents.trust import playbook_trust
-    from countersign.policy.requirement import rounded
-
     spec, status = playbook.spec, playbook.status
     record = "never used"
     if status.executions:

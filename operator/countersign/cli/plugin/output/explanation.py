@@ -1,7 +1,5 @@
 """Formats the explanation of what a request still needs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from countersign.api.approval_request import ApprovalRequest

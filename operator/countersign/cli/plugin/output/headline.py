@@ -1,7 +1,5 @@
 """Lays out the first line about a request that has not started, and what users can do."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from countersign.api.approval_request import ApprovalRequest

@@ -1,10 +1,7 @@
 """The table of ``history``."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from datetime import UTC, datetime, timedelta
-from typing import TYPE_CHECKING
 
 from countersign.cli.plugin.output.lines import (
     Line,
@@ -23,9 +20,12 @@ from countersign.cli.plugin.output.tables import (
 from countersign.client.times import age
 from countersign.cluster.interface import JsonObject
 from countersign.stores.archive import ended_at
-
-if TYPE_CHECKING:
-    from countersign.api.approval_request import ApprovalRequest
+lazy from countersign.api.approval_request import ApprovalRequest
+lazy from countersign.client.transport.decoding import read
+lazy from countersign.view.headline import no_help
+lazy from countersign.view.outcome import outcome_sentence
+lazy from countersign.view.review import decision_sentence, review_sentence
+lazy from countersign.view.title import net_summary
 
 _COLUMNS = ("WHEN", "NAME", "PHASE", "REQUESTED-BY", "SIGNED-BY", "TOOK")
 _PEOPLE = ("REQUESTED-BY", "SIGNED-BY")
@@ -39,11 +39,6 @@ def history_table(
     items: Sequence[JsonObject], now: datetime, *, namespaces: bool, width: int | None = None
 ) -> list[Line]:
     """Format past requests, each with what it was to change, and why it did not succeed."""
-    from countersign.client.transport.decoding import read
-    from countersign.view.outcome import outcome_sentence
-    from countersign.view.review import decision_sentence, review_sentence
-    from countersign.view.title import net_summary
-
     requests = [read(each) for each in items]
     times = [_when(ended_at(each), now) for each in items]
     rows = [{"WHEN": when, **_row(each)} for when, each in zip(times, requests, strict=True)]
@@ -82,8 +77,6 @@ def _people(request: ApprovalRequest, row: Row) -> str:
 
 def _aftermath(request: ApprovalRequest) -> Iterator[str]:
     """Yield which requests undid this one, that it did not help, and why it did not succeed."""
-    from countersign.view.headline import no_help
-
     is_fully_undone = bool(request.status.undone_by)
     if request.undone_by:
         undone = "undone" if is_fully_undone else "partly undone"

@@ -4,16 +4,16 @@ Requests contain untrusted text. An escape sequence in a description could overw
 user is about to approve, so invisible characters are escaped, and no markup is interpreted.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
+
+lazy from rich.cells import cell_len
 
 from countersign.text.untrusted import escape
-
-if TYPE_CHECKING:
-    from countersign.api.approval_request import ApprovalRequest
+lazy from countersign.api.approval_request import ApprovalRequest
+lazy from countersign.evidence.results.outcome import outcome_of
+lazy from countersign.view.outcome import tone_of
+lazy from countersign.view.summary import summary_of
 
 _LABEL = 14
 """Width of the labels on the left."""
@@ -75,8 +75,6 @@ def headed_columns(names: Sequence[str], rows: Iterable[Row], *, gap: int = 3) -
 
 def columns(rows: Sequence[Sequence[str | Span]], *, gap: int = 3) -> list[Line]:
     """Format a table without a heading."""
-    from rich.cells import cell_len
-
     cells = [[line(each).spans[0] for each in row] for row in rows]
     cells = [[(escape(text), style) for text, style in row] for row in cells]
     widths = [max(cell_len(text) for text, _ in column) for column in zip(*cells, strict=True)]
@@ -108,17 +106,12 @@ RISKS = {"low": "green", "medium": "yellow", "high": "red", "critical": "bold re
 
 def phase(request: ApprovalRequest) -> Span:
     """The state of a request, colored."""
-    from countersign.view.summary import summary_of
-
     summary = summary_of(request)
     return summary.short_state, TONES[summary.tone] or "magenta"
 
 
 def outcome_cells(request: ApprovalRequest) -> Row:
     """The cells of the columns HEALTH and CHANGE."""
-    from countersign.evidence.results.outcome import outcome_of
-    from countersign.view.outcome import tone_of
-
     outcome = outcome_of(request)
     health = (outcome.health or "-", TONES[tone_of(outcome.health)])
     return {"HEALTH": health, "CHANGE": outcome.change}

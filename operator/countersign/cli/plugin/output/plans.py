@@ -1,7 +1,5 @@
 """Lays out the plan of a request: what exactly would change, and what that affects."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from countersign.cli.plugin.output.lines import TONES, Line, field, indented, line

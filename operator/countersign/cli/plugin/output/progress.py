@@ -1,7 +1,5 @@
 """Reports the progress of a request while you wait for it."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 from countersign.api.approval_request import ApprovalRequest
@@ -15,6 +13,7 @@ from countersign.view.result.build import result_of
 from countersign.view.result.model import ResultView
 from countersign.view.sections import sections_of
 from countersign.view.steps import OldValues, step_line, step_views
+lazy from countersign.cli.plugin.output.details import brief, needed_approvals
 
 _MAY_LEAVE = "The operator continues to observe it if you leave."
 
@@ -69,8 +68,6 @@ class ProgressLog:
         plan = request.current_plan
         if plan is None or not (self._shows_plan and request.status.missing_signatures):
             return
-        from countersign.cli.plugin.output.details import brief, needed_approvals
-
         needed = needed_approvals(request)
         if self.has_plan_to_show(request):
             self._screen.info_lines(brief(request, datetime.now(UTC), old_values))

@@ -1,7 +1,5 @@
 """Lays out the result of a request for the terminal."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 

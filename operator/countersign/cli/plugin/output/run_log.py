@@ -1,7 +1,5 @@
 """What a run of ``propose --if-changed`` writes to the log of its job."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 

@@ -1,7 +1,5 @@
 """Writes to the terminal. All output of the plugin goes through ``Screen``."""
 
-from __future__ import annotations
-
 import asyncio
 import codecs
 import csv
@@ -12,15 +10,17 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from functools import cached_property
-from typing import TYPE_CHECKING, TextIO
+from typing import TextIO
+
+lazy from rich.cells import cell_len
+lazy from rich.console import Console
+lazy from rich.markdown import Markdown
+lazy from rich.segment import Segment, Segments
+lazy from rich.text import Text
 
 from countersign.cli.plugin.output.lines import Line, Span, escape_document, line, sentences
 from countersign.text.suggestions import cluster_name
 from countersign.text.untrusted import escape
-
-if TYPE_CHECKING:
-    from rich.console import Console
-    from rich.text import Text
 
 _SHOWN_AFTER = 2.0
 """Seconds before the progress of a wait is shown."""
@@ -102,9 +102,6 @@ class Screen:
         if not self._console.is_terminal:
             self.document(text)
             return
-        from rich.markdown import Markdown
-        from rich.segment import Segment, Segments
-
         # Links could show one address and open another.
         rendered = Markdown(escape_document(text), hyperlinks=False)
         # Escape again, because Markdown renders `&#27;` as an escape character.
@@ -189,8 +186,6 @@ async def _input() -> None:
 
 
 def _console_on(stream: TextIO) -> Console:
-    from rich.console import Console
-
     return Console(
         file=stream,
         # Ignore FORCE_COLOR: programs read what is written to a pipe.
@@ -202,8 +197,6 @@ def _console_on(stream: TextIO) -> Console:
 
 
 def _text(line_: Line) -> Text:
-    from rich.text import Text
-
     text = Text()
     for part, style in line_.spans:
         text.append(escape(part), style)
@@ -225,8 +218,6 @@ def _write(console: Console, lines: Iterable[Line]) -> None:
 
 
 def _write_wrapped(console: Console, text: Text, hang: int) -> None:
-    from rich.text import Text
-
     head, rest = text.divide([hang])
     for number, part in enumerate(_wrapped(console, rest, console.width - hang)):
         part.rstrip()
@@ -245,7 +236,7 @@ def _wrapped(console: Console, text: Text, width: int) -> Iterator[Text]:
 
 def _write_sentences(console: Console, text: Text) -> None:
     """Wrap text between words, and write each command whole on a line of its own."""
-    ends = [end for span in command_spans(text.plain) for end in span]
+    ends = [*span for span in command_spans(text.plain)]
     for number, part in enumerate(text.divide(ends)):
         if number % 2:
             console.print(part, soft_wrap=True)
@@ -260,8 +251,6 @@ def _between_words(text: Text, width: int) -> Iterator[Text]:
 
     Unlike rich, this leaves a word whole that exceeds the width, so that paths can be copied.
     """
-    from rich.cells import cell_len
-
     start = 0
     for word in re.finditer(r"\S+", text.plain):
         if word.start() > start and cell_len(text.plain[start : word.end()]) > width:

@@ -3,11 +3,10 @@
 That of ``list`` is made of JSON, because the models are slow to import.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
-from typing import TYPE_CHECKING
+
+lazy from rich.cells import cell_len
 
 from countersign.cli.plugin.output.lines import (
     PHASES,
@@ -27,10 +26,15 @@ from countersign.client.transport.listing import has_open_review
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.schema.resources import SIGNATURES_MISSING
-
-if TYPE_CHECKING:
-    from countersign.api.approval_request import ApprovalRequest
-
+lazy from countersign.api.approval_request import ApprovalRequest
+lazy from countersign.cli.plugin.output.plans import setback_lines, warning_count
+lazy from countersign.client.transport.decoding import read_or_none
+lazy from countersign.client.waiting import message_of
+lazy from countersign.view.blocks import block_sentences
+lazy from countersign.view.request import view_of
+lazy from countersign.view.result.build import result_of
+lazy from countersign.view.review import decision_sentence, review_sentence
+lazy from countersign.view.title import title
 
 COLUMNS = ("NAME", "PHASE", "RISK", "SIGNED", "APPROVERS", "REQUESTED-BY", "AGE")
 WIDE_COLUMNS = ("EXPIRES",)
@@ -57,8 +61,6 @@ def chosen_phases(words: Iterable[str] | None, default: Iterable[str]) -> set[st
 
 
 def described(request: ApprovalRequest) -> str:
-    from countersign.view.title import title
-
     return title(request)
 
 
@@ -101,8 +103,6 @@ def fitted(
 
 
 def _width(lines: Iterable[Line]) -> int:
-    from rich.cells import cell_len
-
     return max(cell_len(each.plain) for each in lines)
 
 
@@ -162,9 +162,6 @@ def _about(item: JsonObject, now: datetime, *, is_inbox: bool) -> Iterator[Line]
     operations = (part(step, "operation") for step in part(status, "plan").get("steps") or ())
     is_free_form = any(operation.keys() & {"apply", "patch"} for operation in operations)
     if is_free_form or not (text and message and is_known):
-        from countersign.client.transport.decoding import read_or_none
-        from countersign.client.waiting import message_of
-
         request = read_or_none(item)
         if request is None:
             yield indented("  ", ("(written by another version; see kubectl get -o yaml)", "dim"))
@@ -182,19 +179,12 @@ def _about(item: JsonObject, now: datetime, *, is_inbox: bool) -> Iterator[Line]
 
 
 def _block_lines(item: JsonObject) -> list[Line]:
-    from countersign.client.transport.decoding import read_or_none
-    from countersign.view.blocks import block_sentences
-
     request = read_or_none(item)
     return [indented("  ", text) for text in block_sentences(request)] if request else []
 
 
 def _review_lines(item: JsonObject) -> list[Line]:
     """Return the present result, because an undo can have outdated the message, and the review."""
-    from countersign.client.transport.decoding import read_or_none
-    from countersign.view.result.build import result_of
-    from countersign.view.review import decision_sentence, review_sentence
-
     if (request := read_or_none(item)) is None:
         return []
     result = result_of(request)
@@ -205,10 +195,6 @@ def _review_lines(item: JsonObject) -> list[Line]:
 
 def _inbox_lines(item: JsonObject, now: datetime) -> list[Line]:
     """Return lines with a request's title, dangers and warnings; none if it is unreadable."""
-    from countersign.cli.plugin.output.plans import setback_lines, warning_count
-    from countersign.client.transport.decoding import read_or_none
-    from countersign.view.request import view_of
-
     if (request := read_or_none(item)) is None:
         return []
     view = view_of(request, now=now)
@@ -226,8 +212,6 @@ def _state_cells(item: JsonObject) -> Row:
     name = phase_of(item)
     if name == "Pending" and "notBefore" not in item["spec"]:
         return {"PHASE": (name, PHASES[name]), "HEALTH": "-", "CHANGE": "None"}
-    from countersign.client.transport.decoding import read_or_none
-
     if (request := read_or_none(item)) is None:
         return {"PHASE": (name, PHASES.get(name, "")), "HEALTH": "Unknown", "CHANGE": "Unknown"}
     return {"PHASE": phase(request), **outcome_cells(request)}

@@ -4,8 +4,6 @@ It reads them as the executor service account, and leaves out what cannot be rea
 the outcome of a request.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Sequence
 from datetime import datetime

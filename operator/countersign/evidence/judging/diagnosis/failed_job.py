@@ -1,7 +1,5 @@
 """Finds out how a Job has ended, and where its log is."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from countersign.api.causes import Problem, Symptom

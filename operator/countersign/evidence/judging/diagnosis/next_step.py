@@ -1,7 +1,5 @@
 """What users can do about a step that has not succeeded."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from countersign.operations.model.operation import Operation, Polled

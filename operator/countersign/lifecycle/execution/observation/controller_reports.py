@@ -3,8 +3,6 @@
 The reports only go into the health. They never fail a request, or start its rollback.
 """
 
-from __future__ import annotations
-
 import asyncio
 from datetime import datetime, timedelta
 

@@ -1,7 +1,5 @@
 """Ends the observation of a healthy change as a success, because an approver has set ``--keep``."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import timedelta
 

@@ -4,8 +4,6 @@
 docs/reference/verdicts.md has the same conditions.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterator
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Polls the changed workloads while a step is verified or waits, to notice harm early."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

@@ -4,8 +4,6 @@ The rounds always go into the health. A URL decides nothing only if it can roll 
 request instead. Otherwise, no request would end an outage that this one has caused.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from datetime import datetime
 
@@ -44,7 +42,7 @@ class LaterRequestUrls:
     def note_later_requests(self, running: Iterable[ApprovalRequest | None]) -> None:
         """Find the URLs that can roll back a later request. None stands for an unreadable one."""
         later = list(running)
-        pages = {page for each in later if each for page in _pages_that_roll_back(each)}
+        pages = {*_pages_that_roll_back(each) for each in later if each}
         # While a request cannot be read, it is assumed to check what it did before.
         self._left_to_later = pages | self._left_to_later if None in later else pages
 

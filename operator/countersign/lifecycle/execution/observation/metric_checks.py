@@ -1,7 +1,5 @@
 """Takes the measurements of a plan's metric checks from Prometheus, and records them."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Observes the targets after the last step: reverts, serving pods, metrics and URLs."""
 
-from __future__ import annotations
-
 import asyncio
 from datetime import datetime, timedelta
 from typing import Any
@@ -117,7 +115,7 @@ class Observation:
             self._quiet.clear()
             objection = await finish_early(self._execution, await self._read(), self._action.period)
             return Problem(Cause.STOPPED, f"{why}. {objection}") if objection else None
-        for index in (index for change in self._workloads for index in change.indexes):
+        for index in (*change.indexes for change in self._workloads):
             self._journal.note(StepRef(index), verified=None, message=None)
         self._journal.update(observation=f"The observation ended early: {why}.")
         return None

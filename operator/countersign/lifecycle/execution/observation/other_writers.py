@@ -1,7 +1,5 @@
 """Records in the journal what other writers have done to the steps of a running request."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """Reads the applied steps of a running request once, and records the result in the journal."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterator, Sequence
 from contextlib import suppress

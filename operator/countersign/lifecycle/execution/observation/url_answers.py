@@ -1,7 +1,5 @@
 """Turns the answers of a round into what the status stores about a URL."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from countersign.api.url_progress import Round, UrlProgress

@@ -6,8 +6,6 @@ of its own would go unnoticed. It therefore waits for the other request first, b
 because it may itself be the repair.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Sequence
 from datetime import datetime, timedelta

@@ -1,7 +1,5 @@
 """Requests the URLs of a plan during the waits after its last change, and when the request ends."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterator
 from datetime import datetime, timedelta

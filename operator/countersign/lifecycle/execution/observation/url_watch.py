@@ -1,7 +1,5 @@
 """Sends the rounds of requests of one URL check, and notes them in the journal."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, Collection
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ Helm 4 applies server-side, and rejects an upgrade that changes a field with ano
 judge reads the owners, so this runs after the verdict. It changes nothing but ``managedFields``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from copy import deepcopy
 

@@ -4,8 +4,6 @@ This file gathers the evidence, and ``evidence/judging/spared_steps.py`` has the
 pods. Only plans with ``may_spare_steps`` get here. Decision 26 lists what a requester gains by it.
 """
 
-from __future__ import annotations
-
 import asyncio
 from dataclasses import dataclass
 from typing import Any

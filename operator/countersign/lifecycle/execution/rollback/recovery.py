@@ -1,7 +1,5 @@
 """Waits for the workloads after a rollback, and records whether they have recovered."""
 
-from __future__ import annotations
-
 import asyncio
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
@@ -166,12 +164,11 @@ class _Wait:
         """Count the pods that still have the change. They may be why others are not ready."""
         journal = self.execution.journal
         remaining = [
-            pod
-            for change in changed_workloads(journal.plan, journal.progress.rolled_back)
-            if change.workload == self.workload
-            for pod in pods_of_reversed_template(
+            *pods_of_reversed_template(
                 change, snapshot, journal.approved_at, journal.rollback_began
             )
+            for change in changed_workloads(journal.plan, journal.progress.rolled_back)
+            if change.workload == self.workload
         ]
         self.changed_pods = len(remaining)
         # Those that serve can be all that keeps the workload up.

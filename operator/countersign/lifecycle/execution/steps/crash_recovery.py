@@ -1,7 +1,5 @@
 """Finds out from the targets what an earlier attempt has done without recording it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Saves the hidden values that a step replaces, and deletes removed passwords at the end."""
 
-from __future__ import annotations
-
 import structlog
 
 from countersign.cluster.interface import JsonObject

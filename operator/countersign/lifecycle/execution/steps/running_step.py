@@ -1,7 +1,5 @@
 """A step of a running request, or its rollback, together with its entry in the journal."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Decides whether the error of a step is retried, and otherwise records the step's failure."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Applies, verifies or aborts one step or its rollback, and records the result in the journal."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Coroutine
 from contextlib import suppress

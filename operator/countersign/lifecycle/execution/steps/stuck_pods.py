@@ -3,8 +3,6 @@
 See decision 27 for what a requester can gain by it.
 """
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import suppress
 from dataclasses import replace

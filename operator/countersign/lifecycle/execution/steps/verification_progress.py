@@ -1,7 +1,5 @@
 """Runs the verification of a step under the watch, and reports its progress if it takes a while."""
 
-from __future__ import annotations
-
 import asyncio
 from datetime import timedelta
 

@@ -3,8 +3,6 @@
 Once a step has run, harm ends a wait early, so that the wait does not postpone the rollback.
 """
 
-from __future__ import annotations
-
 import asyncio
 from datetime import datetime, timedelta
 from functools import partial

@@ -1,7 +1,5 @@
 """``decide``: whether a stage goes on, fails, waits for a later request, or ends. It is pure."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import Enum, auto

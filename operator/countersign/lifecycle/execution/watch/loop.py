@@ -1,7 +1,5 @@
 """``watch``: runs the work of a stage and its sources of evidence, until ``decide`` ends it."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Coroutine, Iterable, Iterator
 from dataclasses import dataclass, fields

@@ -3,8 +3,6 @@
 ``make generate`` writes this table into docs/reference/verdicts.md.
 """
 
-from __future__ import annotations
-
 from enum import Enum
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Compares what the pods of a workload can do before and after a change."""
 
-from __future__ import annotations
-
 from collections import defaultdict, deque
 from collections.abc import Callable, Collection, Iterable, Iterator
 from copy import deepcopy
@@ -43,7 +41,7 @@ class _Pod:
     @cached_property
     def shared(self) -> list[Power]:
         """The powers that belong to the pod as a whole."""
-        of_volumes = (power for volume in self.volumes.values() for power in volume.powers)
+        of_volumes = (*volume.powers for volume in self.volumes.values())
         of_settings = settings.settings_of_pod(self.template)
         of_data = (*data.pull_secrets(self.template), *of_volumes, *self.devices.values())
         return [*of_settings, *of_data]
@@ -65,7 +63,7 @@ def powers_of_new_object(template: JsonObject) -> list[Power]:
     """
     plain = _Pod(_PLAIN_POD)
     had = _keys((*plain.shared, *_without_files(next(containers_of(_PLAIN_POD)))))
-    own = (power for container in containers_of(template) for power in _without_files(container))
+    own = (*_without_files(container) for container in containers_of(template))
     powers = (*own, *_Pod(template).shared)
     return [power for power in powers if power.danger != OTHER_IMAGE and not power.is_among(had)]
 
@@ -99,7 +97,7 @@ def changed_powers(
                 # It can have a power because it lacks a field. Its image then stands for it.
                 yield replace(power, fields=(*power.fields, container.path("image")))
 
-    gained = [power for container in containers_of(after) for power in gained_by(container)]
+    gained = [*gained_by(container) for container in containers_of(after)]
     gained += (power for power in new.shared if not power.is_among(anywhere))
     return [*gained, *_lost_claims(old, new)]
 

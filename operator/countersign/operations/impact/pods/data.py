@@ -1,7 +1,5 @@
 """The powers that come from what a pod can use: Secrets, volumes, devices and the node's files."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass

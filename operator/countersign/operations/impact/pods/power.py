@@ -1,7 +1,5 @@
 """``Power``: one thing that a pod or a container can do."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from typing import NamedTuple

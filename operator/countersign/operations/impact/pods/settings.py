@@ -4,8 +4,6 @@ A container has the settings of its pod unless it overrides them, so a setting t
 between the two gives nothing new.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property

@@ -1,7 +1,5 @@
 """Finds the pod template of a built-in workload, and the changed fields that give it a power."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence

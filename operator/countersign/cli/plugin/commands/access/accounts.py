@@ -1,7 +1,5 @@
 """The service accounts and role bindings that ``setup`` creates, and an agent's configuration."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os
@@ -9,10 +7,8 @@ import re
 import shlex
 from collections.abc import Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from countersign.cli.plugin import formats
-from countersign.cli.plugin.commands.access.grant_options import meaning_of, meanings
 from countersign.cli.plugin.options import ClusterOptions
 from countersign.client.errors import ClientError
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
@@ -20,11 +16,14 @@ from countersign.cluster.objects import ALLOWED_OPERATIONS, allowed_operations, 
 from countersign.errors import ApiError
 from countersign.schema.resources import DEFAULT_NAMESPACE, GIT_APPROVALS_LABEL, GROUP, INDEX_READER
 from countersign.text.suggestions import suggested
-
-if TYPE_CHECKING:
-    from countersign.cli.plugin.output.screen import Screen
-    from countersign.client.api import Client
-    from countersign.operations.grants.grants import Grants, ResourceGrant
+lazy from countersign.cli.plugin.commands.access.grant_options import meaning_of, meanings
+lazy from countersign.cli.plugin.output.screen import Screen
+lazy from countersign.client.api import MANAGER, Client
+lazy from countersign.cluster.connection import Call
+lazy from countersign.cluster.transport.connecting import connect_as_user
+lazy from countersign.cluster.transport.kubeconfig import KubeconfigError, read_context, with_token
+lazy from countersign.operations.grants.grants import Grants, ResourceGrant
+lazy from countersign.operations.model.roles import EXECUTOR, OBJECTS
 
 _RBAC = "rbac.authorization.k8s.io"
 PROPOSER = "countersign-proposer"
@@ -40,8 +39,6 @@ def executor(namespace: str, grants: Grants, live: JsonObject | None = None) -> 
     ``live`` is the current service account. The operations that it lists stay allowed. One without
     a list allows all, until ``grants`` names operations.
     """
-    from countersign.operations.model.roles import EXECUTOR
-
     meaning, subject = meaning_of(grants), _subject(namespace, EXECUTOR)
     before = allowed_operations(live)
     labels = labels_of("executor")
@@ -77,8 +74,6 @@ async def record_operations(
     client: Client, wanted: Sequence[JsonObject], grants: Grants, account: JsonObject | None
 ) -> None:
     """Add ``GRANTED_OPERATIONS`` to the binding of the role ``objects``, unless it is for all."""
-    from countersign.operations.model.roles import OBJECTS
-
     parts = [meanings()[name.lower()] for name in grants.allow]
     names = {of.__name__ for part in parts if OBJECTS in part.roles for of in part.operations}
     of_role = [of.__name__ for of in meanings()[OBJECTS.name].operations]
@@ -92,8 +87,6 @@ async def record_operations(
 
 async def allow_git_approvals(client: Client) -> None:
     """Give the namespace the label with which an account that has all verbs records approvals."""
-    from countersign.cluster.connection import Call
-
     path = ObjectPath("v1", "namespaces", None, client.namespace)
     patch = {"metadata": {"labels": {GIT_APPROVALS_LABEL: "true"}}}
     await client.connection.request(Call("PATCH", path.url, patch, PatchType.MERGE))
@@ -169,15 +162,11 @@ def path_of(wanted: JsonObject) -> ObjectPath:
 
 
 def executor_path(namespace: str) -> ObjectPath:
-    from countersign.operations.model.roles import EXECUTOR
-
     return ObjectPath("v1", "serviceaccounts", namespace, EXECUTOR)
 
 
 async def existing(client: Client, path: ObjectPath) -> JsonObject | None:
     """Read an object; None if it does not exist."""
-    from countersign.cluster.connection import Call
-
     try:
         return await client.connection.request(Call("GET", path.url))
     except ApiError as error:
@@ -192,9 +181,6 @@ class ManagedAccountError(ClientError):
 
 async def apply(client: Client, wanted: JsonObject) -> str:
     """Apply an object without overwriting fields of other managers. Returns what was done."""
-    from countersign.client.api import MANAGER
-    from countersign.cluster.connection import Call
-
     path = path_of(wanted)
     query = (("fieldManager", MANAGER),)
     try:
@@ -254,9 +240,6 @@ def server_command(where: ClusterOptions, namespace: str, agent: str, file: Path
 
 async def credentials(client: Client, agent: str, where: ClusterOptions) -> JsonObject:
     """A kubeconfig with a new token of the agent."""
-    from countersign.cluster.connection import Call
-    from countersign.cluster.transport.kubeconfig import read_context, with_token
-
     path = ObjectPath("v1", "serviceaccounts", client.namespace, agent)
     review = {
         "apiVersion": "authentication.k8s.io/v1",
@@ -282,10 +265,6 @@ def save(file: Path, kubeconfig: JsonObject) -> None:
 
 async def warn_if_unusable(screen: Screen, file: Path) -> None:
     """Try an agent's kubeconfig, because a gateway may accept only its own credentials."""
-    from countersign.cluster.connection import Call
-    from countersign.cluster.transport.connecting import connect_as_user
-    from countersign.cluster.transport.kubeconfig import KubeconfigError
-
     try:
         # Without patience, a 401 would be reported as an unavailable server.
         async with connect_as_user(str(file), timeout=10, patience=1) as (connection, _):

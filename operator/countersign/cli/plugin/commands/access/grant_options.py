@@ -1,21 +1,20 @@
 """Reads what ``setup`` is asked to allow: operations, built-in roles, kinds and objects."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
+from countersign.client.api import Client
 from countersign.client.errors import ClientError
+from countersign.client.targets.live_objects import resource_of
 from countersign.cluster.kinds import Resource
 from countersign.errors import RejectedError
-
-if TYPE_CHECKING:
-    from countersign.client.api import Client
-    from countersign.operations.grants.grants import Grants, ResourceGrant
-    from countersign.operations.model.operation import Operation
-    from countersign.operations.model.roles import Role
+from countersign.operations.grants.grants import Grants, ResourceGrant
+from countersign.operations.grants.limits import why_never, why_not_in
+from countersign.operations.model.operation import OPERATIONS, Operation
+from countersign.operations.model.permissions import all_roles, operations_on_any_kind
+from countersign.operations.model.roles import Role
+from countersign.parsing.kinds import find_kind
 
 _OBJECT_NAME = re.compile(r"[a-z0-9]([-a-z0-9.]*[a-z0-9])?")
 
@@ -30,9 +29,6 @@ class Meaning:
 
 def meanings() -> dict[str, Meaning]:
     """The names that ``--allow`` accepts."""
-    from countersign.operations.model.operation import OPERATIONS
-    from countersign.operations.model.permissions import all_roles, operations_on_any_kind
-
     named: dict[str, list[type[Operation]]] = {}
     for of in OPERATIONS.values():
         names = {of.__name__.lower(), of.role.name}
@@ -53,13 +49,11 @@ def meanings() -> dict[str, Meaning]:
 
 def meaning_of(grants: Grants) -> Meaning:
     """All operations and built-in roles of some grants."""
-    from countersign.operations.model.permissions import operations_on_any_kind
-
     known = meanings()
     parts = [known[name.lower()] for name in grants.allow]
-    operations = [of for part in parts for of in part.operations]
+    operations = [*part.operations for part in parts]
     operations += operations_on_any_kind() if grants.resources else ()
-    roles = (role for part in parts for role in part.roles)
+    roles = (*part.roles for part in parts)
     return Meaning(tuple(dict.fromkeys(operations)), tuple(dict.fromkeys(roles)))
 
 
@@ -78,8 +72,6 @@ def read_allow(values: Sequence[str]) -> tuple[str, ...]:
 
 def check_roles(grants: Grants, namespace: str) -> None:
     """Raise ``ClientError`` if a built-in role cannot be bound in this namespace."""
-    from countersign.operations.grants.limits import why_not_in
-
     is_namespaced = any(not role.cluster_wide for role in meaning_of(grants).roles)
     if is_namespaced and (why := why_not_in(namespace)):
         raise ClientError(f"--allow in namespace {namespace}: {why}")
@@ -101,9 +93,6 @@ async def read_resources(
 async def _grant(
     client: Client, option: str, word: str, kind: str, name: str | None
 ) -> ResourceGrant:
-    from countersign.operations.grants.grants import ResourceGrant
-    from countersign.operations.grants.limits import why_never
-
     try:
         resource = await find_resource(client, kind)
     except RejectedError as error:
@@ -126,9 +115,6 @@ def _why_unfit(resource: Resource, name: str | None) -> str | None:
 
 async def find_resource(client: Client, word: str) -> Resource:
     """The resource with any name that kubectl accepts. Raises ``RejectedError``."""
-    from countersign.client.targets.live_objects import resource_of
-    from countersign.parsing.kinds import find_kind
-
     kind = find_kind(word)
     if kind is None:
         raise RejectedError("Invalid", "name one kind, without wildcards or a subresource.")

@@ -4,8 +4,6 @@ The account and its bindings are the only record, so this also finds the grants 
 of the chart, and of a namespace that was deleted.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass
 from http import HTTPStatus
@@ -64,7 +62,7 @@ class Granted:
         allowed = allowed_operations(self.account)
         names = [name for name, operation in OPERATIONS.items() if operation.role == role]
         if role == OBJECTS and self.adds_kinds(self.bound_roles):
-            named = {name for binding in bindings for name in accounts.granted_by(binding, names)}
+            named = {*accounts.granted_by(binding, names) for binding in bindings}
             names = [name for name in names if name in named]
         return [name for name in names if bindings and (allowed is None or name in allowed)]
 

@@ -1,19 +1,22 @@
 """The command ``grants``, which lists what approved requests can do in a namespace."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from countersign.cli.plugin.options import ClusterOptions, command
 from countersign.cli.plugin.output.lines import Line, field, sentences
 from countersign.cli.plugin.output.screen import Screen
 from countersign.cluster.objects import allowed_operations
 from countersign.schema.resources import SHELL_RISKS
-
-if TYPE_CHECKING:
-    from countersign.cli.plugin.commands.access.granted import Granted
-    from countersign.client.api import Client
+lazy from countersign.cli.plugin.commands.access.granted import (
+    INCOMPLETE,
+    Granted,
+    read_granted,
+    role_of,
+)
+lazy from countersign.client.api import Client
+lazy from countersign.client.granted import Grants
+lazy from countersign.client.permitted import PermittedReader
+lazy from countersign.operations.model.permissions import all_roles
 
 
 @command
@@ -31,8 +34,6 @@ async def grants(where: ClusterOptions) -> None:
     Other. Bindings of its groups, and those in other namespaces, are not listed. You need
     permission to list RoleBindings.
     """
-    from countersign.cli.plugin.commands.access.granted import read_granted
-
     async with where.connect() as client:
         lines = [*grant_lines(await read_granted(client)), *await _shell_lines(client)]
     Screen().print_lines(lines)
@@ -40,12 +41,9 @@ async def grants(where: ClusterOptions) -> None:
 
 async def _shell_lines(client: Client) -> list[Line]:
     """Return a line for each user and group that can open shells despite protection."""
-    from countersign.client.granted import Grants
-    from countersign.client.permitted import PermittedReader
-
     reader = PermittedReader(client)
     holders = await Grants(reader).shell_holders(client.namespace)
-    lines = [line for holder in holders for line in field("Shells", str(holder))]
+    lines = [*field("Shells", str(holder)) for holder in holders]
     if reader.unseen:
         lines.append(sentences("You may not read all roles, so others may be able to open shells."))
     return [*lines, sentences(SHELL_RISKS)] if holders else lines
@@ -53,9 +51,6 @@ async def _shell_lines(client: Client) -> list[Line]:
 
 def grant_lines(granted: Granted) -> Iterator[Line]:
     """Yield the allowed operations, and then one line for each grant."""
-    from countersign.cli.plugin.commands.access.granted import INCOMPLETE, role_of
-    from countersign.operations.model.permissions import all_roles
-
     allowed, bound = allowed_operations(granted.account), granted.bound_roles
     operations = "all that its roles permit" if allowed is None else ", ".join(allowed) or "none"
     if granted.account is None:

@@ -1,7 +1,5 @@
 """Decides which objects a revocation changes, so that only the other grants remain."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 
@@ -40,7 +38,7 @@ def revocation(granted: Granted, names: Collection[str], resources: Collection[s
         if operation.role in part.roles  # Not those that come with storage and quotas.
     }
     unbound = {granted.resources[resource] for resource in resources}
-    for role in (role for part in parts for role in part.roles):
+    for role in (*part.roles for part in parts):
         if operations.issuperset(granted.operations_of(role)):
             unbound.add(role.cluster_role)
         elif allowed_operations(granted.account) is None:

@@ -1,15 +1,12 @@
 """The command ``revoke``, which takes back what ``setup`` has allowed."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
 
 from countersign.cli.plugin import formats
 from countersign.cli.plugin.commands.access import accounts
-from countersign.cli.plugin.commands.access.grant_options import find_resource, meanings, words_of
 from countersign.cli.plugin.commands.access.grants import grant_lines
 from countersign.cli.plugin.options import ClusterOptions, command
 from countersign.cli.plugin.output.lines import line
@@ -19,11 +16,20 @@ from countersign.cluster.interface import JsonObject, PatchType
 from countersign.cluster.objects import allowed_operations
 from countersign.errors import RejectedError
 from countersign.text.suggestions import suggested
-
-if TYPE_CHECKING:
-    from countersign.cli.plugin.commands.access.granted import Granted
-    from countersign.cli.plugin.commands.access.revocation import Revocation
-    from countersign.client.api import Client
+lazy from countersign.cli.plugin.commands.access.grant_options import (
+    find_resource,
+    meanings,
+    words_of,
+)
+lazy from countersign.cli.plugin.commands.access.granted import (
+    INCOMPLETE,
+    Granted,
+    orphaned_readers,
+    read_granted,
+)
+lazy from countersign.cli.plugin.commands.access.revocation import Revocation, revocation
+lazy from countersign.client.api import MANAGER, Client
+lazy from countersign.cluster.connection import Call
 
 
 @dataclass(frozen=True)
@@ -64,9 +70,6 @@ async def revoke(what: RevokeOptions, where: ClusterOptions) -> None:
 
     It does not change objects that Helm, Argo CD or Flux manages, or bindings of your own roles.
     """
-    from countersign.cli.plugin.commands.access.granted import orphaned_readers, read_granted
-    from countersign.cli.plugin.commands.access.revocation import revocation
-
     names = [word.lower() for word in words_of(what.operations or ())]
     words = words_of((*(what.kinds or ()), *(what.objects or ())))
     if what.everything == bool(names or words):
@@ -128,8 +131,6 @@ async def _resource(client: Client, granted: Granted, word: str) -> str:
 
 
 def _not_granted(granted: Granted, why: str) -> ClientError:
-    from countersign.cli.plugin.commands.access.granted import INCOMPLETE
-
     why = why if granted.is_complete else f"{why} {INCOMPLETE}"
     listing = suggested(f"grants -n {granted.namespace}")
     return ClientError(f"{why} Nothing was revoked. To list the grants: {listing}")
@@ -140,9 +141,6 @@ async def _carry_out(screen: Screen, client: Client, changes: Revocation) -> Non
 
     The operations go first, so that you can repeat the command after an interruption.
     """
-    from countersign.client.api import MANAGER
-    from countersign.cluster.connection import Call
-
     for live, values in changes.annotated:
         # Only an apply lets a later setup change the annotation without a conflict.
         query = (("fieldManager", MANAGER), ("force", "true"))

@@ -1,22 +1,15 @@
 """The command ``setup``, which creates the service accounts and role bindings of a namespace."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from http import HTTPStatus
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Literal, get_args
+from typing import Annotated, Literal, get_args
 
 import typer
 
 from countersign.cli.plugin import formats
 from countersign.cli.plugin.commands.access import accounts
-from countersign.cli.plugin.commands.access.grant_options import (
-    check_roles,
-    read_allow,
-    read_resources,
-)
 from countersign.cli.plugin.options import ClusterOptions, command
 from countersign.cli.plugin.output.lines import line
 from countersign.cli.plugin.output.screen import Screen
@@ -32,10 +25,17 @@ from countersign.schema.resources import (
     SHELL_RISKS,
     SHELL_ROLE,
 )
-
-if TYPE_CHECKING:
-    from countersign.client.api import Client
-    from countersign.operations.grants.grants import Grants
+lazy from countersign.cli.plugin.commands.access.grant_options import (
+    check_roles,
+    read_allow,
+    read_resources,
+)
+lazy from countersign.client.api import Client
+lazy from countersign.client.approvers import APPROVER_ROLE
+lazy from countersign.client.installation.bindings import index_readers
+lazy from countersign.client.installation.ungranted import ungranted_kinds, ungranted_notice
+lazy from countersign.operations.grants.grants import Grants, is_managed_by_helm
+lazy from countersign.text.suggestions import connection_options
 
 RiskName = Literal["low", "medium", "high", "critical"]
 """The values of ``Risk``, whose module is too slow to import for ``--help``."""
@@ -205,8 +205,6 @@ async def setup(
     As with kubectl, you can grant only permissions that you have. In a protected namespace, setup
     also requires the protect verb.
     """
-    from countersign.operations.grants.grants import Grants
-
     screen, agent = Screen(), identity.agent
     if agent and (options.given or groups.given):
         other, *_ = (*options.given, *groups.given)
@@ -298,25 +296,18 @@ async def _prepare(
 
 async def _name_ungranted_kinds(screen: Screen, client: Client) -> None:
     """Otherwise, a team learns of a missing permission during an incident."""
-    from countersign.client.installation.ungranted import ungranted_kinds, ungranted_notice
-
     if kinds := await ungranted_kinds(client, client.namespace):
         screen.info(ungranted_notice(client.namespace, kinds))
 
 
 def _notes(namespace: str, grants: Grants, account: JsonObject | None) -> list[str]:
     """Return notes on what the grants allow, and on the chart's values if Helm has the account."""
-    from countersign.operations.grants.grants import is_managed_by_helm
-
     chart = [grants.chart_advice(namespace)] if is_managed_by_helm(account) else []
     return [*grants.consequences(account), *chart]
 
 
 def _instead(namespace: str, grants: Grants, account: JsonObject | None) -> str:
     """How to grant something to an account that another program manages."""
-    from countersign.operations.grants.grants import is_managed_by_helm
-    from countersign.text.suggestions import connection_options
-
     if is_managed_by_helm(account):
         return " ".join(_notes(namespace, grants, account))
     command_ = f"{grants.command(namespace)} --print{connection_options.get()}"
@@ -324,15 +315,11 @@ def _instead(namespace: str, grants: Grants, account: JsonObject | None) -> str:
 
 
 def _approver(namespace: str, group: str, risk: str) -> JsonObject:
-    from countersign.client.approvers import APPROVER_ROLE
-
     return accounts.group_binding(namespace, f"{APPROVER_ROLE}{risk}", group)
 
 
 async def _higher_risks(client: Client, group: str, risks: Sequence[str]) -> list[str]:
     """A sentence for each binding of an earlier run that a lower ``--up-to`` leaves in place."""
-    from countersign.text.suggestions import connection_options
-
     found = []
     for risk in get_args(RiskName)[len(risks) :]:
         path = accounts.path_of(_approver(client.namespace, group, risk))
@@ -388,8 +375,6 @@ def _index_bindings(namespace: str, wanted: Sequence[JsonObject]) -> list[JsonOb
 
 
 async def _is_index_restricted(client: Client) -> bool:
-    from countersign.client.installation.bindings import index_readers
-
     subjects = await index_readers(client)
     return subjects is not None and all(s["name"] != "system:authenticated" for s in subjects)
 

@@ -1,11 +1,8 @@
 """``list --all-clusters``, which merges the requests of several clusters."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
 
 from countersign.cli.plugin.commands.listing.selection import (
     ListFilters,
@@ -22,13 +19,16 @@ from countersign.cli.plugin.output.screen import Screen
 from countersign.cli.plugin.output.tables import (
     place,
 )
+from countersign.client import clusters
+from countersign.client.api import Client
+from countersign.client.clusters import CONTEXTS, Cluster, Unread, listed_contexts
 from countersign.client.errors import ClientError
+from countersign.client.transport.listing import oldest_first
 from countersign.cluster.interface import JsonObject
+lazy from countersign.client.inbox import Urgency
 
-if TYPE_CHECKING:
-    from countersign.client.api import Client
-    from countersign.client.clusters import Cluster, Unread
-    from countersign.client.inbox import Urgency
+type _Ranked = list[tuple[Urgency | None, JsonObject]]
+"""An alias, because a dataclass would load the lazy import in its annotation."""
 
 
 @dataclass(frozen=True)
@@ -36,15 +36,13 @@ class _InCluster:
     """The selected requests of a cluster. ``gaps`` are the reasons why more may be waiting."""
 
     cluster: Cluster
-    ranked: list[tuple[Urgency | None, JsonObject]]
+    ranked: _Ranked
     gaps: list[str]
     obstacles: Mapping[str, str] = field(default_factory=dict)
 
 
 def check_all_clusters(where: ClusterOptions, output: OutputOptions, *, watch: bool) -> None:
     """Raise ``ClientError`` if --all-clusters could not do what it says."""
-    from countersign.client.clusters import CONTEXTS, listed_contexts
-
     conflicts = {
         "--cluster-name": where.cluster_name,  # It has set the context too.
         "--context": where.context,
@@ -65,14 +63,13 @@ async def list_clusters(
     choice: ListFilters, phases: Collection[str], where: ClusterOptions, output: OutputOptions
 ) -> None:
     """Show the requests of all clusters. Then raise ``ClientError`` if some may be missing."""
-    from countersign.client import clusters
 
     async def read(client: Client) -> _InCluster:
         gaps: list[str] = []
         cluster = await clusters.identify(client)
         selection = await ListSelection.of(client, choice, phases)
         lists = await selection.read(where.namespace, watch=False, warn=gaps.append)
-        items = [item for each in lists.values() for item in each.items]
+        items = [*each.items for each in lists.values()]
         return _InCluster(cluster, await selection.ranked(items), gaps, selection.obstacles)
 
     contexts = clusters.own_contexts(where.kubeconfig)
@@ -84,7 +81,7 @@ async def list_clusters(
         why, advice = clusters.why_ambiguous(name, [named[each].cluster for each in sharing])
         Screen().info(f"With the contexts {', '.join(sharing)}, {why}. {advice}")
     if items or error is None:  # A program would take an empty list for an answer.
-        obstacles = (pair for each in named.values() for pair in each.obstacles.items())
+        obstacles = (*each.obstacles.items() for each in named.values())
         view.show(items, dict(obstacles))
     if error is not None:
         raise error
@@ -106,8 +103,6 @@ def _shared_names(found: Mapping[str, _InCluster]) -> dict[str, list[str]]:
 
 def _merged(found: Mapping[str, _InCluster], *, by_urgency: bool) -> list[JsonObject]:
     """Return each request once, with the fields ``cluster`` and ``context``, in one order."""
-    from countersign.client.transport.listing import oldest_first
-
     unique: dict[str, tuple[Urgency | None, JsonObject]] = {}
     for context, each in found.items():
         for urgency, item in each.ranked:

@@ -1,15 +1,13 @@
 """The command ``list``."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from http import HTTPStatus
 from typing import Annotated
+lazy import asyncio
 
 import typer
 
 from countersign.api.phase import OPEN
-from countersign.cli.plugin.commands.listing.all_clusters import check_all_clusters, list_clusters
 from countersign.cli.plugin.commands.listing.selection import (
     Listed,
     ListFilters,
@@ -29,10 +27,15 @@ from countersign.cli.plugin.output.tables import (
     place,
 )
 from countersign.client.errors import ClientError
-from countersign.client.transport.listing import has_open_review
+from countersign.client.transport.listing import has_open_review, oldest_first
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
 from countersign.text.suggestions import suggested
+lazy from countersign.cli.plugin.commands.listing.all_clusters import (
+    check_all_clusters,
+    list_clusters,
+)
+lazy from countersign.client.waiting import changes
 
 
 @command
@@ -109,8 +112,6 @@ async def _show(
     lists: Mapping[str | None, Listed],
 ) -> list[JsonObject]:
     """Show the selected requests, and return them."""
-    from countersign.client.transport.listing import oldest_first
-
     matching = oldest_first(each.items for each in lists.values())
     selected = await selection.to_show(matching)
     view.show(selected if view.is_inbox else oldest_first([selected])[::-1], selection.obstacles)
@@ -126,8 +127,6 @@ async def _watch(
     selected: Sequence[JsonObject],
 ) -> None:
     """Show what changes in each of the lists, until the version of one is too old."""
-    import asyncio
-
     watches = [
         asyncio.create_task(_show_changes(view, selection, name, each.version, selected))
         for name, each in lists.items()
@@ -149,8 +148,6 @@ async def _show_changes(
     selected: Sequence[JsonObject],
 ) -> None:
     """Show what changes after a version of the list, until that is too old."""
-    from countersign.client.waiting import changes
-
     shown = {each["metadata"]["uid"] for each in selected}
     async for item in changes(selection.client, namespace, version):
         # What is no longer selected, for example because it has ended, is shown once more.

@@ -1,11 +1,9 @@
 """Selects the requests of ``list`` in one cluster, and prints them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
 
@@ -25,11 +23,11 @@ from countersign.cli.plugin.output.tables import (
 )
 from countersign.client.transport.listing import has_open_review
 from countersign.cluster.interface import JsonObject
-
-if TYPE_CHECKING:
-    from countersign.client.api import Client
-    from countersign.client.inbox import Urgency
-    from countersign.client.person import Person
+lazy from countersign.client.api import Client
+lazy from countersign.client.inbox import Urgency, inbox_of, with_obstacles
+lazy from countersign.client.namespaces import read_scope
+lazy from countersign.client.person import Person
+lazy from countersign.client.transport.decoding import read_or_none
 
 
 @dataclass(frozen=True)
@@ -91,7 +89,6 @@ class ListSelection:
 
         ``warn`` gets the reason if readable namespaces may be missing. By default, it is printed.
         """
-        from countersign.client.namespaces import read_scope
 
         async def read_in(name: str | None) -> Listed:
             version = await self.client.version(name) if watch else ""
@@ -111,9 +108,6 @@ class ListSelection:
         """The requests of ``to_show``, each with its urgency if they are an inbox."""
         if self.me is None or not self.choice.to_sign:
             return [(None, item) for item in items]
-        from countersign.client.inbox import inbox_of, with_obstacles
-        from countersign.client.transport.decoding import read_or_none
-
         parsed = [(request, item) for item in items if (request := read_or_none(item))]
         by_key = {request.key: item for request, item in parsed}
         requests = (request for request, _ in parsed)

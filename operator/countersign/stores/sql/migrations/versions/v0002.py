@@ -1,7 +1,5 @@
 """The archive of requests that were deleted from the cluster."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 
