@@ -1,4 +1,4 @@
-# The operator's image: docker build -t countersign:0.12.0 .
+# The operator's image: docker build -t countersign:0.13.0 .
 # Pin the base by digest where builds have to be repeatable: --build-arg PYTHON=python:3.15-slim@sha256:…
 ARG PYTHON=python:3.15-slim
 
@@ -28,7 +28,7 @@ FROM ${PYTHON}
 LABEL org.opencontainers.image.title="countersign" \
       org.opencontainers.image.description="A Kubernetes operator for actions that require human approval" \
       org.opencontainers.image.licenses="Apache-2.0" \
-      org.opencontainers.image.version="0.12.0"
+      org.opencontainers.image.version="0.13.0"
 COPY --from=builder /opt/countersign /opt/countersign
 # The root file system is read-only in the cluster; bytecode was compiled when the packages were
 # installed. Temporary files (a kubeconfig's certificates, SQLite's sort files) go to /dev/shm,

@@ -9,6 +9,8 @@ KREW_VERSION := 0.4.3
 PIP_AUDIT_VERSION := 2.10.1
 MERMAID_VERSION := 12.4.0
 SPHINX := --from=sphinx==9.2.0 --with=myst-parser==5.3.0 --with=furo==2025.12.19
+# `make release-files` checks that the locked libraries of a plain installation have wheels for these.
+WITHOUT_COMPILER := $(foreach cpu,x86_64 aarch64,$(cpu)-unknown-linux-musl $(cpu)-apple-darwin)
 # Where a release is published.
 REPOSITORY ?= https://github.com/OWNER/countersign
 REGISTRY ?= ghcr.io/OWNER
@@ -135,6 +137,9 @@ site: $(UV) ## Build the documentation site in dist/site; fails on broken links 
 release-files: $(SYNCED) ## Build the wheel, chart, krew plugin and release notes in dist/
 	@rm -rf dist
 	@$(RUN)/hatchling build --directory dist
+	@for platform in $(WITHOUT_COMPILER); do \
+	  $(UV) pip compile -q --only-binary=:all: --python-platform=$$platform -c requirements.lock pyproject.toml > /dev/null || exit; \
+	done
 	@$(RUN)/python -m hack.release $(REPOSITORY) $(REGISTRY) $(if $(TAG),--tag=$(TAG))
 	@$(RUN)/go run sigs.k8s.io/krew/cmd/validate-krew-manifest@v$(KREW_VERSION) -skip-install -manifest=dist/countersign.yaml
 	@$$($(RUN)/python -m devcluster build helm)/helm package dist/chart --destination dist

@@ -2,8 +2,8 @@ apiVersion: v2
 name: countersign
 description: Human approval for changes that AI agents, pipelines and users make to a Kubernetes cluster
 type: application
-version: 0.12.0
-appVersion: 0.12.0
+version: 0.13.0
+appVersion: 0.13.0
 kubeVersion: ">=1.31.0-0"
 keywords: [approval, change management, ai agents, mcp, operator]
 # For Artifact Hub. hack/release.py adds the fields that name the repository or the registry.

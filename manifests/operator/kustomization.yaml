@@ -7,7 +7,7 @@ labels:
 # To use your registry, add newName: REGISTRY/countersign.
 images:
 - name: countersign
-  newTag: 0.12.0
+  newTag: 0.13.0
 resources:
 - deployment.yaml
 - service.yaml

@@ -146,7 +146,7 @@ spec:
               type: RuntimeDefault
           containers:
           - name: archive
-            image: countersign:0.12.0   # The operator's image.
+            image: countersign:0.13.0   # The operator's image.
             args: [archive, --commands-older-than=7d, --older-than=90d]
             env:
             - name: COUNTERSIGN_STORE

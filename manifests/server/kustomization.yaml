@@ -8,7 +8,7 @@ labels:
 # The same image as in ../operator.
 images:
 - name: countersign
-  newTag: 0.12.0
+  newTag: 0.13.0
 resources:
 - deployment.yaml
 - service.yaml

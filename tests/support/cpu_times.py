@@ -2,8 +2,8 @@
 
 Each line has the test's CPU seconds, its elapsed seconds, and its name, with tabs in between. They
 include its fixtures, and all processes that pytest has started, such as the control plane and the
-operator. So the first test that needs a shared fixture is charged for it. ``sort -rn FILE`` lists
-the costliest tests first.
+operator. So the first test of a process is charged for the collection, and the first one that needs
+a shared fixture for that. ``sort -rn FILE`` lists the costliest tests first.
 """
 
 import os
@@ -15,6 +15,8 @@ from pathlib import Path
 import psutil
 import pytest
 
+_UNTIL_NOW = pytest.StashKey[float]()
+
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--cpu-times", type=Path, help="Append each test's CPU time to this file.")
@@ -25,11 +27,12 @@ def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object
     file = item.config.option.cpu_times
     if file is None:
         return (yield)
-    cpu_before, started = cpu_seconds(), time.monotonic()
+    cpu_before, started = item.config.stash.get(_UNTIL_NOW, 0.0), time.monotonic()
     try:
         return (yield)
     finally:
-        line = f"{cpu_seconds() - cpu_before:.2f}\t{time.monotonic() - started:.2f}\t{item.nodeid}"
+        cpu_after = item.config.stash[_UNTIL_NOW] = cpu_seconds()
+        line = f"{cpu_after - cpu_before:.2f}\t{time.monotonic() - started:.2f}\t{item.nodeid}"
         with (item.config.invocation_params.dir / file).open("a") as lines:
             lines.write(f"{line}\n")  # Workers share the file, so each line is one write.
 

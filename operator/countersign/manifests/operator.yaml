@@ -57,7 +57,7 @@ spec:
         - name: COUNTERSIGN_PROBE_HOST
         - name: COUNTERSIGN_PROBE_PORT
           value: "8080"
-        image: countersign:0.12.0
+        image: countersign:0.13.0
         livenessProbe:
           failureThreshold: 6
           httpGet:

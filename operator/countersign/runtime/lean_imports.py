@@ -25,7 +25,8 @@ def lean_imports() -> Iterator[None]:
         sys.set_lazy_imports("normal")
         sys.set_lazy_imports_filter(None)
     hidden = [name for name in _OPTIONAL if name not in sys.modules]
-    sys.modules.update(dict.fromkeys(hidden))  # Importing a module that is None fails.
+    for name in hidden:
+        sys.modules[name] = None  # type: ignore[assignment]  # Its import then fails.
     try:
         yield
     finally:
