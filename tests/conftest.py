@@ -9,8 +9,10 @@ from collections.abc import Generator, Iterator
 
 import pytest
 from hypothesis import HealthCheck, settings
+from hypothesis.configuration import set_hypothesis_home_dir
 
 from devcluster import Cluster, OperatorProcess, Options, start
+from devcluster.programs.binaries import cache_root
 from devcluster.system.tools import find_tool
 from tests.support.cluster.audit_trail import AuditTrail
 from tests.support.cluster.roles import set_cluster_wide_roles
@@ -35,6 +37,8 @@ def pytest_configure() -> None:
     if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
         # A shell does that to its background jobs. Their children would ignore Ctrl-C as well.
         signal.signal(signal.SIGINT, signal.default_int_handler)
+    # Hypothesis takes seconds to find the constants in our source, unless it has stored them.
+    set_hypothesis_home_dir(cache_root() / "hypothesis")
     os.environ["COUNTERSIGN_DOWNLOAD"] = "0"
     # The plugin uses the first kubectl that it finds. Let it be the one of the other tests.
     os.environ["PATH"] = os.pathsep.join((str(find_tool("kubectl").parent), os.environ["PATH"]))

@@ -5,7 +5,7 @@ from collections.abc import Callable
 
 from devcluster.errors import StartError
 
-INTERVAL = 0.05  # seconds
+INTERVAL = 0.1  # seconds
 KUBECTL_INTERVAL = 0.25  # for conditions that start kubectl, which takes CPU time
 
 

@@ -150,6 +150,7 @@ async def test_an_agent_sends_a_runbook_with_a_here_document_but_no_generator(
     assert len(people.team.requests()) == 1
 
 
+@pytest.mark.extended
 async def test_an_agent_with_the_roles_of_a_team_adds_the_link_that_a_denial_names(
     people: People, server: StdioServerParameters
 ) -> None:

@@ -83,6 +83,7 @@ async def test_concurrent_saves_lose_nothing_while_old_records_are_compressed(
     assert len(shard["data"]) < 30 * 3
 
 
+@pytest.mark.extended
 def test_an_operator_that_starts_with_a_database_copies_the_records(team, tmp_path, monkeypatch):
     team.deploy()
     team.executed("before", action="kubectl rollout restart deployment/web")

@@ -47,6 +47,7 @@ def having(item, container=None, **spec):
     return result
 
 
+@pytest.mark.extended
 def test_each_repair_is_covered_as_a_command_and_as_a_file(night):
     team, scaled = night.team, autoscaler("workers", 1, 3)
     api = having(workload("Deployment", "api"), {"envFrom": [{"configMapRef": {"name": "conf"}}]})
@@ -126,6 +127,7 @@ def undo_alone(night, name):
     assert night.team.planned(f"undo-{name}")["ownApproval"] == ALONE
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("tool", ["helm", "kustomize"])
 def test_a_return_to_the_previous_release_is_covered_and_so_is_its_undo(night, tool, tmp_path):
     team = night.team

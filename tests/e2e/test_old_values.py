@@ -55,6 +55,11 @@ SEED = os.environ.get("SEED", "1")
 RESTORED = ("Deployment", "StatefulSet", "DaemonSet")
 ROLES = {"rollouts": WITH_ROLLOUTS, "objects": WITH_OBJECTS}
 HELD = {"rollouts": "env-replace", "objects": "strategic-env"}
+ONE_OF_A_FORM = {
+    *("env-harmless", "env-twice", "rollout-undo", "strategic-args", "merge-containers"),
+    *("json-rename", "file-replace", "hold", "hotfix"),
+}
+"""A change in each form of proposal, and each plot. The extended tests have the other changes."""
 SYSTEM = "countersign-system"
 
 
@@ -534,7 +539,9 @@ def test_no_operation_reveals_an_old_value_or_a_log(cluster, tmp_path):
 def test_a_change_to_old_values_reveals_none_and_is_restored(cluster, tmp_path):
     with watched_world(cluster, tmp_path) as world:
         kinds = itertools.cycle(world.tokens.chance.sample(RESTORED, len(RESTORED)))
-        world.tell(stories_of_changes(world, lambda _: [next(kinds)]))
+        world.tell(
+            stories_of_changes(world, lambda name: [next(kinds)] if name in ONE_OF_A_FORM else [])
+        )
     assert_nothing_leaks_or_is_lost(world)
     chat = "\n".join(world.shown["chat"]).replace("`", "")
     assert "LOG_LEVEL info → debug" in chat

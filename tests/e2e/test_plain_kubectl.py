@@ -11,7 +11,7 @@ from tests.support.cluster.policies import apply_policy
 from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import eventually
 
-pytestmark = [pytest.mark.core, pytest.mark.oldest]
+pytestmark = pytest.mark.oldest
 
 
 def apply_request(team: Team, **labels: str) -> None:
@@ -40,6 +40,7 @@ def applied(team: Team) -> Team:
     return team
 
 
+@pytest.mark.core
 def test_two_users_approve_an_applied_request_at_the_same_time(applied: Team) -> None:
     with ThreadPoolExecutor() as pool:
         warnings = list(pool.map(lambda user: apply_approval(applied, user), ("alice", "bob")))
@@ -55,12 +56,14 @@ def test_two_users_approve_an_applied_request_at_the_same_time(applied: Team) ->
     assert is_managed(metadata)
 
 
+@pytest.mark.core
 def test_an_approval_of_an_applied_request_can_be_withdrawn(applied: Team) -> None:
     apply_approval(applied, "alice")
     assert apply_approval(applied, "alice", withdraw=True) == ""
     assert not applied.request("fix")["spec"].get("signatures")
 
 
+@pytest.mark.core
 def test_a_request_that_was_applied_again_is_approved_without_a_warning(applied: Team) -> None:
     def is_released() -> bool:
         entries: list[JsonObject] = applied.request("fix")["metadata"]["managedFields"]

@@ -95,6 +95,7 @@ def as_file():
     return {"type": "Apply", "apply": {"manifest": json.dumps(body)}}
 
 
+@pytest.mark.extended
 def test_an_undone_change_is_recognized_in_another_form_until_it_succeeds_again(team):
     team.executed("monday", action="kubectl set env deployment/web POOL=5")
     undo(team, "monday", "repair")
@@ -141,6 +142,7 @@ def test_undo_alone_still_applies_and_shows_the_warning(team):
     assert team.ended("u")["approval"]["mode"] == "Automatic"
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(("first", "is_outdated"), [("third", True), ("second", False)])
 def test_a_request_is_outdated_only_by_a_later_one(team, first, is_outdated):
     after_the_second_of(team.propose("second", action=image(2)))

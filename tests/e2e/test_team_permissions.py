@@ -208,6 +208,7 @@ async def test_a_new_index_has_earlier_requests_and_drops_deleted_namespaces(tea
     assert indexed(cluster, home.namespace) == {*first, home.namespace}
 
 
+@pytest.mark.extended
 def test_history_and_holds_cover_the_namespaces_that_the_user_can_read(
     team: Team, teams: Teams
 ) -> None:

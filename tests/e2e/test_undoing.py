@@ -101,6 +101,7 @@ def is_assessed(status: JsonObject) -> bool:
     return condition(status, "Approved").get("reason") not in (None, "Deciding")
 
 
+@pytest.mark.extended
 def test_an_undo_of_two_operations_is_one_request(web: Team) -> None:
     apply_policy(web, signatures=1, undoAlone={"within": "1h"})
     web.deploy("db", replicas=2)

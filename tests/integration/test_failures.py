@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from tests.support.harnesses.pytest_runs import output_of_pytest
 
 DYING_SERVER = """
@@ -22,6 +24,7 @@ def test_dying_server(cluster):
 """
 
 
+@pytest.mark.extended
 def test_a_failure_shows_the_log_of_an_api_server_that_has_died(tmp_path):
     (tmp_path / "test_a.py").write_text(DYING_SERVER)
     output = output_of_pytest(tmp_path)

@@ -23,7 +23,7 @@ def eventually[T](look: Callable[[], T | None], *, what: str) -> T:
         waited = time.monotonic() - started
         assert waited < PATIENCE, f"waited {PATIENCE:g} s for {what}"
         # Each poll takes CPU time from what is awaited, so a long wait polls less often.
-        time.sleep(min(max(0.05, waited / 8), 0.4))
+        time.sleep(min(max(0.05, waited / 5), 0.4))
 
 
 def answers(url: str) -> bool:

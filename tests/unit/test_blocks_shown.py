@@ -17,6 +17,7 @@ from tests.support.objects.bot_config import CONFIG
 from tests.support.objects.builders import START, absolute, policy, under
 
 
+@pytest.mark.slow
 @for_each(
     ("blocking", "fact"),
     [

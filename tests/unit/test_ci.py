@@ -54,6 +54,7 @@ def ci(tmp_path, monkeypatch):
     return Ci(tmp_path)
 
 
+@pytest.mark.slow
 def test_it_runs_the_same_suites_without_their_extended_tests_unless_it_gets_arguments(ci):
     ci.program("make", 'echo "$PYTEST_ADDOPTS" > options')
     run = ci.run()
@@ -64,6 +65,7 @@ def test_it_runs_the_same_suites_without_their_extended_tests_unless_it_gets_arg
         assert "--without-extended" not in ci.last_options()
 
 
+@pytest.mark.slow
 def test_all_runs_every_suite_once_and_github_has_a_job_for_each(ci):
     started = re.findall(r"(?m)^(\S+): started$", ci.run("--all").stdout)
     targets = itertools.chain(*WITH_A_TARGET.values())
@@ -84,6 +86,7 @@ def test_it_runs_the_suites_that_are_named_or_none_if_one_is_unknown(ci):
     assert ".ci/run --all" in ci.run("--help").stdout
 
 
+@pytest.mark.slow
 def test_it_continues_after_failures_and_ends_with_their_list(ci):
     failing = ("lint", "test", "test-chaos")
     tests = 'echo "Failed test: $1.py::test_a[x y]"'

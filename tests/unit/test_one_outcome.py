@@ -208,8 +208,11 @@ async def check_records(harness):
     return is_success
 
 
+_shown_before = set()
+"""The states of `check_moments` that all interfaces have shown, in any timeline."""
+
+
 async def check_moments(timeline, harness, moments):
-    earlier = None
     for moment in moments:
         request = moment.request
         try:
@@ -217,12 +220,14 @@ async def check_moments(timeline, harness, moments):
             # Another writer's change is noticed at the next poll.
             if request.phase.terminal or not any(of.writer for of in timeline.workloads):
                 check_change(moment)
-            if (request.phase, moment.outcome) != earlier:
+            summary = summary_of(request)
+            state = (request.phase, moment.outcome, summary.state, summary.short_state)
+            if state not in _shown_before:  # Rendering them all takes longer than the simulation.
                 await check_interfaces(harness, request)
+                _shown_before.add(state)
         except AssertionError as error:
             error.add_note(f"{moment.outcome} at second {moment.seconds}: {request.status.message}")
             raise
-        earlier = request.phase, moment.outcome
 
 
 @dataclass(frozen=True)

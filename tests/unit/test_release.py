@@ -60,6 +60,7 @@ def test_only_the_released_chart_names_the_repository_and_the_registry(tmp_path:
     assert chart == CHART
 
 
+@pytest.mark.slow
 def test_artifact_hub_gets_the_license_and_every_crd() -> None:
     annotations = CHART["annotations"]
     assert annotations["artifacthub.io/license"] == PROJECT["license"]

@@ -20,7 +20,7 @@ from tests.support.cluster.admission import (
     plan_of,
 )
 
-pytestmark = [pytest.mark.core, pytest.mark.oldest]
+pytestmark = pytest.mark.oldest
 
 THEN, LATER = "2026-01-01T00:00:00.000000Z", "2026-01-02T00:00:00.000000Z"
 FINAL: dict[str, tuple[Any, Any]] = {
@@ -112,11 +112,13 @@ def finished(proposed: Request) -> Request:
     return proposed
 
 
+@pytest.mark.core
 def test_every_status_field_is_known_to_be_final_or_not() -> None:
     fields = {each.alias for each in ApprovalRequestStatus.model_fields.values()}
     assert fields == {*FINAL, *LEARNED_LATER, *ONLY_WHILE_OPEN, *WITH_OWN_RULES}
 
 
+@pytest.mark.core
 def test_an_administrator_cannot_change_or_remove_a_final_field(finished: Request) -> None:
     for field, (_, other) in FINAL.items():
         for value in (other, None):
@@ -124,12 +126,14 @@ def test_an_administrator_cannot_change_or_remove_a_final_field(finished: Reques
             assert f"This request has finished, so status.{field} cannot be changed." in said
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("phase", ["Succeeded", "Failed", "Denied", "Expired", "Cancelled"])
 def test_an_approval_cannot_be_added_afterwards(proposed: Request, phase: str) -> None:
     accepted(proposed.set_status(phase=phase))
     assert "status.approval cannot" in invalid(proposed.set_status(approval={"mode": "Automatic"}))
 
 
+@pytest.mark.core
 def test_the_conditions_of_the_outcome_are_final(finished: Request) -> None:
     *others, _ = CONDITIONS
     for conditions in (
@@ -152,11 +156,13 @@ READY = [*CONDITIONS, condition("Ready")]
 STALLED = [*CONDITIONS, condition("Ready", status="False"), condition("Stalled")]
 
 
+@pytest.mark.core
 def test_the_readiness_of_a_success_can_follow_its_health(finished: Request) -> None:
     for conditions in (READY, STALLED, READY):
         accepted(finished.set_status(conditions=conditions))
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("phase", ["Failed", "Denied", "Expired", "Cancelled"])
 def test_no_other_end_can_be_made_to_pass(proposed: Request, phase: str) -> None:
     accepted(proposed.set_status(phase=phase, conditions=CONDITIONS))
@@ -166,12 +172,14 @@ def test_no_other_end_can_be_made_to_pass(proposed: Request, phase: str) -> None
         assert "stays Stalled" in invalid(proposed.set_status(conditions=conditions))
 
 
+@pytest.mark.core
 def test_what_is_learned_later_can_be_written(finished: Request) -> None:
     conditions = [*CONDITIONS[:3], condition("Reverted"), CONDITIONS[3], condition("Recorded")]
     accepted(finished.set_status(conditions=conditions, **LEARNED_LATER))
     finished.labelled("agent")
 
 
+@pytest.mark.core
 def test_the_same_outcome_can_be_written_again_after_a_lost_response(finished: Request) -> None:
     accepted(finished.set_status(**OUTCOME))
 

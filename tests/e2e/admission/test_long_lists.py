@@ -62,6 +62,7 @@ async def test_the_page_finds_the_oldest_request(alice: Client, namespace: str) 
     assert "?page=2" in newest
 
 
+@pytest.mark.extended
 async def test_agents_find_the_oldest_request(alice: Client) -> None:
     async def client_of(_: Context) -> Client:
         return alice

@@ -23,7 +23,6 @@ pytestmark = pytest.mark.oldest
 # --- Abuse ----------------------------------------------------------------------------------------
 
 
-@pytest.mark.core
 def test_users_can_link_only_themselves(chat: Chat) -> None:
     def create(caller: Caller, user: str, *groups: str) -> Answer:
         spec = {"user": user, "groups": groups, "service": "slack", "codeHash": "0" * 64}
@@ -42,7 +41,6 @@ def test_users_can_link_only_themselves(chat: Chat) -> None:
     moved.refused("cannot be changed", 422)
 
 
-@pytest.mark.core
 def test_a_link_can_be_deleted_by_its_user_and_with_the_revoke_verb(chat: Chat) -> None:
     for user in ("alice", "admin"):
         chat.team.by(user).ask(
@@ -50,7 +48,6 @@ def test_a_link_can_be_deleted_by_its_user_and_with_the_revoke_verb(chat: Chat) 
         ).accepted()
 
 
-@pytest.mark.core
 def test_writing_the_status_of_a_link_requires_the_operate_verb(chat: Chat) -> None:
     name, admin = "patches-links", chat.team.by("admin")
     rule = {"apiGroups": ["countersign.dev"], "resources": ["chatlinks/status"], "verbs": ["patch"]}
@@ -69,7 +66,6 @@ def test_writing_the_status_of_a_link_requires_the_operate_verb(chat: Chat) -> N
             admin.delete(kind, "", name).accepted()
 
 
-@pytest.mark.core
 def test_the_api_server_bounds_a_compromised_relay(chat: Chat) -> None:
     team = chat.team
     chat.ask("bounded", user="bob")

@@ -13,7 +13,10 @@ from tests.support.cluster.plugin import People
 from tests.support.cluster.team import EXECUTOR, Team
 from tests.support.eventually import eventually
 
-SEEDS = range(int(os.environ.get("GRANT_SEEDS", "4")))
+SEEDS = [
+    pytest.param(seed, marks=pytest.mark.extended if seed else ())
+    for seed in range(int(os.environ.get("GRANT_SEEDS", "4")))
+]
 WHOLE_ROLES = {
     "objects": ("label", "annotate", "patch", "apply", "deleteresource", "setbounds"),
     "restart-and-scale": ("restart", "scale"),

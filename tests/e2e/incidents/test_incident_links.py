@@ -58,7 +58,6 @@ def effects(team: Team) -> dict[str, Any]:
     return dict(status["effects"])
 
 
-@pytest.mark.core
 @pytest.mark.oldest
 @pytest.mark.parametrize(("first", "second"), [("get", "update"), ("update", "get")])
 def test_a_link_requires_permission_to_read_and_update_the_incident(

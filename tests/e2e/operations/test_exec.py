@@ -19,7 +19,6 @@ def lone(team: Team) -> Team:
     return team
 
 
-@pytest.mark.core
 @needs_commands
 def test_a_command_runs_once_and_what_it_has_written_is_kept(lone: Team) -> None:
     command = ["sh", "-c", "echo ran >> trace-$1; cat trace-$1", "sh", lone.namespace]

@@ -7,7 +7,7 @@ from countersign.client.undo_preview import expected_plan
 from countersign.i18n.language import ENGLISH
 from countersign.operations.model.plan import Plan
 from countersign.view.changes.net import net_change
-from tests.support.cases import CASES, Case, state_of
+from tests.support.cases import CASES, ONE_OF_EACH, Case, state_of
 from tests.support.cluster.team import JsonObject, Team, condition
 
 REQUEST, UNDO = "do-it", "undo-it"
@@ -47,7 +47,13 @@ def net_lines(plan: Plan) -> list[str]:
     ]
 
 
-@pytest.mark.parametrize("case", CASES, ids=lambda case: case.name)
+def in_its_tier(case: Case):
+    """Further cases of an operation run the same code with another kind or other parameters."""
+    marks = () if case in ONE_OF_EACH.values() else pytest.mark.extended
+    return pytest.param(case, id=case.name, marks=marks)
+
+
+@pytest.mark.parametrize("case", [in_its_tier(case) for case in CASES])
 def test_an_operation_is_planned_signed_done_recorded_and_undone(team: Team, case: Case) -> None:
     case.prepare(team)
     before = state_of(case.seen(team))

@@ -21,7 +21,6 @@ def held(team: Team) -> None:
     team.becomes("PodDisruptionBudget", "lone", counted, "to count its pod")
 
 
-@pytest.mark.core
 def test_an_eviction_waits_for_the_budget_and_goes_through_once_it_is_free(team: Team) -> None:
     held(team)
     team.propose(REQUEST, action=EVICT, retry={"limit": 9, "delay": "2s"})

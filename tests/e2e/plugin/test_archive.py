@@ -68,7 +68,7 @@ def archive(account: Path, people: People) -> Callable[..., Said]:
     return run
 
 
-@pytest.mark.parametrize("kind", ["sqlite", "file"])
+@pytest.mark.parametrize("kind", ["sqlite", pytest.param("file", marks=pytest.mark.extended)])
 def test_old_requests_are_archived_and_still_found(
     kind: str,
     people: People,

@@ -120,6 +120,7 @@ def test_kubectl_warns_of_an_approval_that_the_request_does_not_need(people: Peo
     assert ["not one of those" in line for line in warnings] == [True] * (group == "another")
 
 
+@pytest.mark.extended
 def test_a_requester_on_call_undoes_their_own_file_alone(team, tmp_path):
     people, file = People(team), tmp_path / "web.json"
     team.kubectl("apply", "-f-", input=json.dumps(web := workload("Deployment", replicas=1)))

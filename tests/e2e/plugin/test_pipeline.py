@@ -75,6 +75,7 @@ def test_a_repeated_run_does_not_pass_after_a_failed_rollout(team, tmp_path):
     assert (again.status, "0 of 1 pods ready (Unschedulable)" in again.err) == (1, True), again
 
 
+@pytest.mark.extended
 def test_a_retry_has_the_result_of_the_request_that_still_runs(team, tmp_path):
     team.add(*release("10"))
     team.settled()
@@ -106,6 +107,7 @@ def test_an_unchanged_release_passes_only_while_its_page_works(team, tmp_path):
     assert (down.status, "cart" in down.err, approvable(team)) == (1, True, []), down
 
 
+@pytest.mark.extended
 def test_a_newer_run_cancels_the_request_that_a_retry_has_left_open(team, tmp_path):
     team.add(*release("10"))
     team.settled()
@@ -134,6 +136,7 @@ async def test_a_cancellation_never_hits_a_request_that_has_just_been_approved(t
     assert team.ended("earlier")["phase"] == "Succeeded"
 
 
+@pytest.mark.extended
 def test_a_hotfix_that_was_copied_into_the_files_can_be_removed_by_them(default_team, tmp_path):
     team, (settings, web) = default_team, release("10")
     kubectl_apply(team, settings, web)
@@ -163,6 +166,7 @@ def test_an_installation_does_not_lose_its_hook(can_view, default_team, tmp_path
     assert len(team.requests()) == (0 if can_view else 1)
 
 
+@pytest.mark.extended
 def test_an_autoscaler_may_take_the_replicas_that_the_files_leave_to_it(default_team, tmp_path):
     team, web = default_team, workload("Deployment", replicas=2)
     kubectl_apply(team, web)

@@ -21,11 +21,12 @@ from tests.support.cluster.team import EXECUTOR, Team
 from tests.support.cluster.users import RBAC
 from tests.support.objects.workloads import node, on_node, spare_node, workload
 
-pytestmark = [pytest.mark.core, pytest.mark.oldest]
+pytestmark = pytest.mark.oldest
 _CREDENTIALS = "or change its protection with these credentials"
 _RECORDS = "can record signatures or write the status of a request only with a token"
 
 
+@pytest.mark.core
 def test_a_borrowed_account_does_not_end_the_protection(
     shop: Team, inside: Account, outside: Account
 ) -> None:
@@ -47,6 +48,7 @@ def test_a_borrowed_account_does_not_end_the_protection(
     outside.impersonated.merge("Namespace", "", where, label).accepted()
 
 
+@pytest.mark.core
 def test_pods_pipelines_and_named_users_keep_the_protect_verb(
     shop: Team, inside: Account, outside: Account
 ) -> None:
@@ -59,6 +61,7 @@ def test_pods_pipelines_and_named_users_keep_the_protect_verb(
     protect(shop)
 
 
+@pytest.mark.core
 def test_a_borrowed_account_does_not_set_countersign_up(
     shop: Team, inside: Account, outside: Account
 ) -> None:
@@ -90,6 +93,7 @@ def evict(caller: Caller, team: Team) -> Answer:
     )
 
 
+@pytest.mark.core
 def test_only_programs_that_drain_nodes_evict_pods(
     shop: Team, inside: Account, outside: Account
 ) -> None:
@@ -101,6 +105,7 @@ def test_only_programs_that_drain_nodes_evict_pods(
             evict(caller, shop).accepted()
 
 
+@pytest.mark.core
 def test_an_executor_evicts_no_pod_without_a_request(shop: Team) -> None:
     other = Team.new(shop.cluster, None)
     usual, custom = Account.new(other, EXECUTOR), Account.new(other, "drainer")
@@ -138,6 +143,7 @@ def test_an_approved_drain_evicts_pods_of_a_protected_namespace(shop: Team) -> N
     team.clean_up()
 
 
+@pytest.mark.core
 def test_a_borrowed_account_forges_no_approval(
     shop: Team, inside: Account, outside: Account
 ) -> None:

@@ -11,7 +11,7 @@ from tests.support.cluster.team import Team
 from tests.support.for_each import for_each
 from tests.support.objects.workloads import autoscaler, config_map, cron_job, workload
 
-pytestmark = [pytest.mark.core, pytest.mark.oldest]
+pytestmark = pytest.mark.oldest
 _PROPOSE = "Propose it: kubectl countersign propose "
 _FILE = (
     "kubectl countersign propose 'YOUR COMMAND'. "
@@ -44,6 +44,7 @@ def rejection(team: Team, command: str, **options: str) -> str:
     return done.stderr.strip()
 
 
+@pytest.mark.core
 @for_each(
     "command",
     [
@@ -103,6 +104,7 @@ _IMAGE = {"containers": [{"name": "main", "image": "example/web:3"}]}
 _RESTARTED = "kubectl.kubernetes.io/restartedAt"
 
 
+@pytest.mark.core
 @for_each(
     "template",
     [
@@ -131,12 +133,14 @@ def restarted(full: Team) -> str:
     return place("Deployment", full.namespace, "restarted")
 
 
+@pytest.mark.core
 @for_each("options", [{"orphanDependents": True}, {"propagationPolicy": "Foreground"}, {}])
 def test_only_the_deletion_that_kubectl_makes_is_suggested(full: Team, options: JsonObject) -> None:
     path = place("Deployment", full.namespace, "web")
     full.by("admin").ask("DELETE", path, options).refused(_FILE)
 
 
+@pytest.mark.core
 def test_a_label_is_not_suggested_if_a_custom_resource_changes_too(
     full: Team, define: Define
 ) -> None:
@@ -150,6 +154,7 @@ def test_a_label_is_not_suggested_if_a_custom_resource_changes_too(
         admin.ask("PATCH", f"{path}/a", {**label, field: {"a": 1}}, FORMS["merge"]).refused(_FILE)
 
 
+@pytest.mark.core
 def test_a_rollout_that_is_paused_or_was_changed_can_be_reverted(full: Team) -> None:
     protect(full, "audit")
     full.kubectl("set", "image", "deployment/web", "main=example/web:2")
@@ -163,6 +168,7 @@ def test_a_rollout_that_is_paused_or_was_changed_can_be_reverted(full: Team) -> 
     assert f"'kubectl set image deployments/web {where} main=example/web:1'" in back
 
 
+@pytest.mark.core
 def test_a_command_in_a_container_is_proposed_and_a_session_is_not(full: Team) -> None:
     [pod, *_] = full.every("Pod", "app=web")
     name = pod["metadata"]["name"]
@@ -177,6 +183,7 @@ def test_a_command_in_a_container_is_proposed_and_a_session_is_not(full: Team) -
     assert rejection(full, f"delete pod {name}").endswith(f"pods/{name} -n {full.namespace}'")
 
 
+@pytest.mark.core
 def test_the_values_of_a_secret_never_appear(full: Team) -> None:
     for command in (
         "create secret generic other --from-literal=password=hunter2",
@@ -187,6 +194,7 @@ def test_the_values_of_a_secret_never_appear(full: Team) -> None:
         assert "hunter2" not in said
 
 
+@pytest.mark.core
 def test_a_namespace_can_warn_or_only_record(full: Team) -> None:
     protect(full, "warn")
     done = full.kubectl("label", "configmap", "settings", "warned=yes")

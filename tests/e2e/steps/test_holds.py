@@ -35,7 +35,6 @@ def ask(team: Team, user: str, kind: str, name: str, body: JsonObject, sub: str 
     return team.by(user).ask("PATCH", place(kind, team.namespace, name, sub), body, FORMS["merge"])
 
 
-@pytest.mark.core
 @pytest.mark.oldest
 @needs_holds
 def test_a_hold_is_planned_only_where_it_can_work(team: Team) -> None:
@@ -61,7 +60,6 @@ def test_a_hold_is_planned_only_where_it_can_work(team: Team) -> None:
         team.by("agent").create(request_object("bad", **spec), team.namespace).refused(why, 422)
 
 
-@pytest.mark.core
 @needs_holds
 def test_only_an_approved_request_starts_a_hold_and_only_its_users_end_it(team: Team) -> None:
     uid = sync(team)["metadata"]["uid"]

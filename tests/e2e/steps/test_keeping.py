@@ -29,7 +29,6 @@ def patch(team, caller, **spec):
     return caller.merge("ApprovalRequest", team.namespace, "fix", {"spec": spec})
 
 
-@pytest.mark.core
 @pytest.mark.oldest
 def test_an_approver_keeps_a_healthy_change_and_the_pipeline_continues(web):
     observe(web)

@@ -206,6 +206,7 @@ def test_a_created_object_is_deleted_only_when_nothing_needs_it(team, is_changed
     assert ("Step 2 is still in use." in detailed_result(team, "fix")) == is_changed_since
 
 
+@pytest.mark.extended
 def test_a_created_object_stays_for_another_workload_that_has_started_to_use_it(team):
     team.add(workload("Deployment"))
     observed(team, steps=[apply(config_map("new")), {"action": QUEUE}])

@@ -103,6 +103,7 @@ def test_a_failed_test_rolls_back_everything(shop):
     assert not pod_of_test(shop)
 
 
+@pytest.mark.extended
 def test_a_failed_test_rolls_back_even_replicas_that_serve(shop):
     scale = "kubectl scale deployment/web --replicas=3"
     status = shop.executed("fix", **steps(scale, FAILS, **ROLLBACK))
@@ -110,6 +111,7 @@ def test_a_failed_test_rolls_back_even_replicas_that_serve(shop):
     assert shop.get("Deployment", "web")["spec"]["replicas"] == 1
 
 
+@pytest.mark.extended
 def test_a_test_gives_services_time_to_notice_the_step_before_it(shop):
     running(shop)
     live = pod_of_test(shop)
@@ -175,6 +177,7 @@ def test_deleting_the_request_deletes_the_running_pod(shop):
     assert_pod_is_removed(shop)
 
 
+@pytest.mark.extended
 def test_a_repair_with_a_test_becomes_a_playbook_that_can_be_proposed_again(shop):
     about = {
         "apiVersion": "countersign.dev/v1alpha1",

@@ -45,6 +45,7 @@ def scale_back(harness: OperatorHarness) -> None:
     harness.cluster.change(harness.path, change)
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_reverted_change_is_recorded_as_a_failure() -> None:
     harness = await scaled(AUTOSCALER)

@@ -375,6 +375,7 @@ async def test_a_failed_last_read_counts_as_a_timeout() -> None:
     assert harness.condition("Verified") == "False/Timeout"
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_verification_does_not_block_other_executions() -> None:
     harness = ReconcilerHarness(clock=LoopClock(), parallel=1, action=SCALE)

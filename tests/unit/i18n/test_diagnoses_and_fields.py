@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from countersign.cluster.pods import Pod
 from countersign.evidence.pods.symptoms import describe_pod
 from countersign.i18n.language import ENGLISH, Language, Locale
@@ -32,6 +34,7 @@ def probe(message):
     return [{"reason": "Unhealthy", "message": message}]
 
 
+@pytest.mark.slow
 @for_each(
     ("container", "metadata", "events"),
     [

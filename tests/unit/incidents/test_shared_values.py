@@ -2,6 +2,8 @@
 
 import json
 
+import pytest
+
 from countersign.api.phase import Phase
 from countersign.client.proposing.undo_operations import caveats
 from countersign.errors import ApiError
@@ -164,6 +166,7 @@ async def recorded(error=None, *, in_planning=False, **spec):
     return operator
 
 
+@pytest.mark.slow
 @for_each("error", [None, f'Invalid value: "{VALUE}"'])
 @in_virtual_time
 async def test_no_record_has_a_hidden_value_or_an_error_that_quotes_it(error):

@@ -1,5 +1,7 @@
 """The advice for permissions that the executor service account lacks."""
 
+import pytest
+
 from countersign.api.phase import Phase
 from countersign.i18n.language import Language, Locale
 from countersign.text.untrusted import MESSAGE_LIMIT
@@ -17,6 +19,7 @@ async def without_account(action: str) -> ReconcilerHarness:
     return harness
 
 
+@pytest.mark.slow
 @for_each(
     ("action", "options"),
     [

@@ -72,6 +72,7 @@ async def test_stalled_has_the_reason_of_a_failure():
     assert harness.request.status.condition(ConditionType.STALLED).message == harness.message
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("replicas", "readiness"), [(3, "badly"), (0, "well")])
 @in_virtual_time
 async def test_a_success_that_is_failing_ends_badly_unless_it_is_no_repair(replicas, readiness):

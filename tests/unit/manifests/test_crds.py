@@ -70,6 +70,7 @@ def test_the_command_prints_the_file_in_the_repository(capsys: pytest.CaptureFix
     assert capsys.readouterr().out == FILE.read_text(), "run: make generate"
 
 
+@pytest.mark.slow
 def test_the_schema_walk_reaches_nested_fields() -> None:
     nodes = nodes_of("ApprovalRequest")
     assert len(nodes) > 100

@@ -44,6 +44,7 @@ async def test_an_answer_is_read_up_to_a_limit_and_leaves_no_cookie() -> None:
         await client.close()
 
 
+@pytest.mark.slow
 async def test_a_proxy_of_the_environment_is_used(monkeypatch: pytest.MonkeyPatch) -> None:
     client = HttpClient()
     async with server() as proxy:

@@ -287,6 +287,7 @@ async def test_a_repeated_notification_is_sent_once(monkeypatch: pytest.MonkeyPa
     assert len(receiver.received) == 2
 
 
+@pytest.mark.slow
 async def test_a_channel_gets_its_messages_in_order(monkeypatch: pytest.MonkeyPatch) -> None:
     async with Receiver([status(500), status(200), status(500)]) as receiver:
         monkeypatch.setenv("SRE_URL", receiver.url)

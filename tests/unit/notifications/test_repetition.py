@@ -69,6 +69,7 @@ def test_a_request_for_approval_states_each_change_once(request_, words) -> None
         assert "Deployment shop/web" in text
 
 
+@pytest.mark.slow
 def test_a_danger_and_a_value_that_the_net_change_shortens_are_still_shown() -> None:
     assert all("⚠️ replicas 3 → 0" in text for text in asking(with_steps(scale(3, 0))))
     long = "x" * 120
@@ -83,6 +84,7 @@ def test_the_steps_are_listed_unless_the_title_has_their_order() -> None:
         assert "Step 3: Restart" in text
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_result_states_the_change_once() -> None:
     message = about(await scaled())
@@ -91,6 +93,7 @@ async def test_a_result_states_the_change_once() -> None:
     assert cloud_event(message)["data"]["message"].count("The change is in place.") == 1
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_later_revert_is_not_announced_as_a_change_that_did_not_help() -> None:
     success = await scaled()

@@ -4,6 +4,8 @@ import json
 from copy import deepcopy
 from pathlib import Path
 
+import pytest
+
 from countersign.api.approval_request_spec import Verify
 from countersign.cluster.kinds import Resource
 from countersign.policy.own_changes import COVERED
@@ -102,6 +104,7 @@ def applying(item):
     return {"type": "Apply", "apply": {"manifest": json.dumps(item)}}
 
 
+@pytest.mark.slow
 @for_each(
     "actions",
     [
@@ -130,6 +133,7 @@ LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 NOT_LISTED = "which is not on the list for own requests"
 
 
+@pytest.mark.slow
 @for_each(
     ("action", "reason"),
     [
@@ -205,6 +209,7 @@ async def test_a_request_that_asks_for_another_user_gets_one(spec, reason):
     assert reason in await why_not(QUEUE, **spec)
 
 
+@pytest.mark.slow
 @for_each(
     ("action", "reason"),
     [
@@ -251,6 +256,7 @@ HARDENED = template({"securityContext": {"readOnlyRootFilesystem": True}})
 PROBED = template({"readinessProbe": {"httpGet": {"port": 80}}}, nodeSelector={"pool": "new"})
 
 
+@pytest.mark.slow
 @for_each(
     ("templates", "options", "field"),
     [
@@ -299,6 +305,7 @@ def test_the_manual_has_the_same_list():
     assert listed == in_code
 
 
+@pytest.mark.slow
 @for_each("edit", ["POOL=20", "POOL-"])
 async def test_a_variable_can_be_replaced_or_removed_alone_if_it_is_from_a_config_map(edit):
     async def for_source(**source):
@@ -309,6 +316,7 @@ async def test_a_variable_can_be_replaced_or_removed_alone_if_it_is_from_a_confi
     assert NOT_LISTED in await for_source(secretKeyRef={"name": "configMapKeyRef", "key": "pool"})
 
 
+@pytest.mark.slow
 async def test_stopping_pods_that_have_access_to_their_node_needs_an_approver():
     """Canceling the stop would start them again, with a ConfigMap that was changed meanwhile."""
     objects = [web(template(**ON_THE_NODE), replicas=3)]
@@ -316,6 +324,7 @@ async def test_stopping_pods_that_have_access_to_their_node_needs_an_approver():
     assert await why_not("kubectl scale deployment/web --replicas=1", objects=objects) is None
 
 
+@pytest.mark.slow
 @for_each(("pause", "longest"), [("", "7m"), (" && sleep 1m", "6m")])
 async def test_the_timeout_that_a_refusal_names_is_short_enough(pause, longest):
     async def with_timeout(duration):
@@ -330,6 +339,7 @@ async def test_the_timeout_that_a_refusal_names_is_short_enough(pause, longest):
 LONG = "a long timeout could postpone it by 55m"
 
 
+@pytest.mark.slow
 @for_each(
     ("actions", "setting", "is_covered"),
     [

@@ -73,6 +73,7 @@ async def why_not(action, *policies):
     return await objection(harness)
 
 
+@pytest.mark.slow
 @for_each(
     "action",
     [
@@ -91,6 +92,7 @@ async def test_a_refusal_prints_the_entry_that_covers_the_change(action):
     assert "administrator" not in Language(Locale.ZH_TW).translate(refusal)
 
 
+@pytest.mark.slow
 @for_each(
     ("action", "field"),
     [
@@ -112,6 +114,7 @@ def of_pods(name="web", **spec):
     return patch(f"deployment/{name}", template={"spec": spec})
 
 
+@pytest.mark.slow
 @for_each(
     ("action", "kind", "field"),
     [
@@ -177,6 +180,7 @@ def test_a_field_without_its_start_is_warned_of():
     assert text.endswith("Did you mean spec.selector.app?")
 
 
+@pytest.mark.slow
 async def test_the_advice_for_a_patch_with_many_fields_does_not_compare_each_with_each(monkeypatch):
     comparisons, names = [], own_fields._names
     monkeypatch.setattr(own_fields, "_names", lambda *pair: comparisons.append(1) or names(*pair))

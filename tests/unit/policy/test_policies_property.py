@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from itertools import permutations
 from typing import Any
 
+import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
@@ -280,6 +281,7 @@ SIGN = ("sign", "alice", "Approve", -1, "Seen.", False)
 OPERATE = [("operate",), ("operate",)]
 
 
+@pytest.mark.slow
 def test_nothing_is_approved_or_begun_without_a_quorum_under_the_policies_in_force() -> None:
     seen: set[ApprovalMode] = set()
 

@@ -83,6 +83,7 @@ async def test_a_wait_before_anything_can_be_rolled_back_postpones_nothing():
     assert objections(await planned(Workload(2, change="none"), required, then=then)) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("users", "is_automatic"), [(31, True), (32, False)])
 @in_virtual_time
 async def test_more_workloads_than_can_be_observed_need_an_approver(users, is_automatic):

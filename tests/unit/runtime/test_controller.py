@@ -363,6 +363,7 @@ async def test_an_outcome_is_written_once_the_api_server_is_back() -> None:
     assert harness.cluster.count("patch") == 1
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_an_outcome_that_is_rejected_is_found_again_on_the_target() -> None:
     harness = OperatorHarness(**UNWATCHED)

@@ -66,6 +66,7 @@ AUTOMATIC = {"signed": "automatic", "approvedAt": "2026-11-27T12:00:00Z"}
 RUNNING = {**AUTOMATIC, "attempts": [{"startedAt": "2026-11-27T12:00:00Z"}]}
 
 
+@pytest.mark.slow
 @for_each(
     ("phase", "status", "state"),
     [
@@ -132,6 +133,7 @@ async def test_a_form_that_has_said_that_it_may_start_the_request_stays_valid() 
     assert (status, api.calls[-1].method) == (303, "PATCH")
 
 
+@pytest.mark.slow
 @for_each(
     ("form", "problem"),
     [

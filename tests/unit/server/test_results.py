@@ -131,6 +131,7 @@ async def test_the_time_of_a_result_is_shown_once_also_without_a_table(page_with
     assert card.count('At <time datetime="2026-03-01T12:00:00Z" data-clock>') == 1
 
 
+@pytest.mark.slow
 async def test_a_long_table_folds_its_best_rows(page_with):
     result = replace(DOWN, table=(WELL, PODS, replace(WELL, label="URL help"), CART))
     assert rows_of(result).shown == (PODS, CART)

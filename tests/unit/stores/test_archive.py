@@ -16,6 +16,7 @@ from tests.support.objects.builders import NOW
 from tests.support.services.databases import opened
 
 
+@pytest.mark.slow
 async def test_a_database_selects_by_namespace_and_time(tmp_path: Path) -> None:
     archive = open_archive(url := f"sqlite:///{tmp_path}/knowledge.db")
     async with opened(url) as store:  # This creates the tables at the same time.

@@ -30,6 +30,7 @@ async def test_a_database_answers_like_the_store_in_memory(tmp_path: Path) -> No
         assert await answers(reader) == await answers(memory)
 
 
+@pytest.mark.slow
 async def test_records_that_this_version_cannot_read_do_not_count_for_the_limit(
     tmp_path: Path,
 ) -> None:
@@ -42,6 +43,7 @@ async def test_records_that_this_version_cannot_read_do_not_count_for_the_limit(
         assert await store.latest(1) == [entry(1)]
 
 
+@pytest.mark.slow
 async def test_unreadable_records_are_counted_on_every_page(tmp_path: Path) -> None:
     file = tmp_path / "knowledge.db"
     async with opened(f"sqlite:///{file}") as store:

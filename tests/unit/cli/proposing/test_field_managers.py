@@ -47,6 +47,7 @@ def test_requests_for_completion_have_the_plugin_as_user_agent(api: StoringApi) 
     assert set(api.agents) == {NAME}
 
 
+@pytest.mark.slow
 @for_each("command", ["propose", "withdraw", "cancel"])
 def test_the_plugin_is_the_field_manager_of_all_but_signatures(
     command: str, api: StoringApi

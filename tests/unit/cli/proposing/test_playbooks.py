@@ -92,6 +92,7 @@ def test_a_playbook_step_becomes_a_request_with_playbook_and_incident(
     assert len(api.asked) == 4
 
 
+@pytest.mark.slow
 def test_other_options_apply_to_playbooks_as_well(api: StoringApi) -> None:
     given = ["--incident", "inc-42", "--name", "again", "--risk", "high"]
     given += ["--confidence", "0.9", "--link", "web graph=https://grafana.example/d?a=b"]
@@ -123,6 +124,7 @@ def test_a_dry_run_can_use_a_resolved_incident(
     assert said in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_the_description_reports_that_a_playbook_is_a_draft(api: StoringApi) -> None:
     api.put("playbooks", playbook(state="Draft"))
     assert invoke([*USED]) == Exit.DONE
@@ -277,6 +279,7 @@ FITTING: dict[str, tuple[dict[str, str], list[dict[str, str]]]] = {
 }
 
 
+@pytest.mark.slow
 @for_each("what", FITTING)
 def test_playbooks_match_by_the_labels_of_alerts(what: str, api: StoringApi) -> None:
     symptoms, alerts = FITTING[what]
@@ -400,6 +403,7 @@ def test_a_repair_that_has_become_a_draft_reports_how_to_approve_that(
         assert (command in shown(each, capsys)) is is_named
 
 
+@pytest.mark.slow
 def test_show_names_what_cannot_be_read(
     api: StoringApi, capsys: pytest.CaptureFixture[str]
 ) -> None:

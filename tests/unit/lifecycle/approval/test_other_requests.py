@@ -82,6 +82,7 @@ async def test_after_six_days_the_same_release_needs_an_approver_and_keeps_its_d
     assert harness.request.status.memory.state == "Active"  # Its success ends the warning.
 
 
+@pytest.mark.slow
 async def test_in_chat_the_warning_stands_once_above_the_changes():
     harness = Harness(bad())
     proposed = harness.request
@@ -91,6 +92,7 @@ async def test_in_chat_the_warning_stands_once_above_the_changes():
     assert text.index("Brings back") < text.index("Deployment shop/web")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("error", [NOT_SELECTABLE, ApiError("timeout", code=504)])
 async def test_automatic_approval_waits_while_the_list_fails(error):
     harness = Harness(policies=[AUTOMATIC])

@@ -119,6 +119,7 @@ def test_the_message_has_the_state_the_cause_and_the_next_step(found, expected) 
     assert_translated(request)
 
 
+@pytest.mark.slow
 def test_a_failed_rollback_accounts_for_every_step() -> None:
     request = ended(FAILED_ROLLBACK)
     result = result_of(request)

@@ -3,6 +3,8 @@
 import asyncio
 from typing import Any
 
+import pytest
+
 from countersign.api.phase import Phase
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
@@ -226,6 +228,7 @@ async def test_a_permanent_error_is_not_retried(what: str) -> None:
     assert harness.meter.counted[-1][:3] == ("finished", "Scale", "Failed")
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_repeated_conflicts_are_retried_with_their_reason() -> None:
     harness = await approved_harness(**UNWATCHED)

@@ -42,6 +42,7 @@ async def maintenance(middle, *, is_unreadable=False, is_verified=True):
     return harness
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_unreadable", [False, True], ids=["timeout", "unreadable"])
 @pytest.mark.parametrize("middle", [COMMAND, JOB], ids=["command", "Job"])
 @in_virtual_time

@@ -174,6 +174,7 @@ async def test_a_target_that_cannot_be_read_is_not_evidence(written, errors, ver
     assert (harness.condition("Verified"), harness.replicas) == (verified, 5)
 
 
+@pytest.mark.slow
 @every_form
 @in_virtual_time
 async def test_a_new_process_continues_the_watch_for_reverts(written):
@@ -253,6 +254,7 @@ async def test_a_target_that_cannot_be_read_during_the_observation_is_not_rolled
     assert (harness.condition("Verified"), harness.replicas) == ("False/OutcomeUnknown", 5)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("errors", "verified"),
     [

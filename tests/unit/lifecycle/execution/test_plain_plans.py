@@ -44,6 +44,7 @@ async def test_nothing_is_written_if_a_later_object_has_changed():
     assert "effect" not in harness.journal
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_the_check_costs_as_much_for_each_object_however_many_are_unchanged():
     async def calls(count):

@@ -28,6 +28,7 @@ def container_of(live):
     return live["spec"]["template"]["spec"]["containers"][0]
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_rollback_does_not_wait_for_a_state_that_still_has_the_harmful_step():
     harness, pods = proposed(IMAGE, ENV)
@@ -38,6 +39,7 @@ async def test_a_rollback_does_not_wait_for_a_state_that_still_has_the_harmful_s
     assert harness.clock.now() < after(70)
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_the_old_version_starts_only_after_the_new_one_has_stopped():
     harness, pods = proposed(SCALE(0), IMAGE, SCALE(2))
@@ -49,6 +51,7 @@ async def test_the_old_version_starts_only_after_the_new_one_has_stopped():
     assert harness.request.rollback_outcome == RollbackOutcome.COMPLETE
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("limit", "errors", "outcome"),
     [
@@ -69,6 +72,7 @@ async def test_a_rollback_is_retried_for_minutes_whatever_the_request_says(limit
     assert (pods.container["image"] == "web:1") == (outcome == RollbackOutcome.COMPLETE)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("fault", "seconds"), [("crashes", 120), ("unready", 450)])
 @in_virtual_time
 async def test_the_first_sentence_reports_that_a_workload_has_not_recovered(fault, seconds):
@@ -83,6 +87,7 @@ async def test_the_first_sentence_reports_that_a_workload_has_not_recovered(faul
     assert harness.clock.now() < after(seconds)
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_without_verification_the_recovery_is_unknown():
     harness, pods = proposed(IMAGE, verify={"enabled": False})
@@ -92,6 +97,7 @@ async def test_without_verification_the_recovery_is_unknown():
     assert [state.recovered for state in harness.request.progress.recovery] == [None]
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_pods_that_another_writer_started_with_the_new_values_are_reported():
     harness, pods = proposed("""patch configmap/settings -p '{"data": {"new": "1"}}'""")
@@ -112,6 +118,7 @@ async def test_pods_that_another_writer_started_with_the_new_values_are_reported
     assert "started with the new values of ConfigMap shop/settings still run" in harness.message
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seconds", [1, 5, 30])
 @pytest.mark.parametrize("roll_back", [True, None])
 @in_virtual_time
@@ -130,6 +137,7 @@ async def test_a_cancellation_runs_the_rollback_only_if_it_asks_for_it(seconds, 
     assert (harness.request.rollback_outcome == RollbackOutcome.COMPLETE) == bool(roll_back)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("restarts", "verified"), [(True, "True/Done"), (False, None)])
 @in_virtual_time
 async def test_a_config_map_change_is_verified_by_a_later_restart(restarts, verified):

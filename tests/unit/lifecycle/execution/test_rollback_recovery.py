@@ -69,6 +69,7 @@ async def test_a_stuck_pod_is_deleted_as_an_operation_of_its_own():
     assert (state.recovered, state.deleted_pods, state.message) == (True, ("db-0",), None)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("obstacle", ["not approved", "older", "forbidden", "not allowed"])
 @in_virtual_time
 async def test_a_stuck_pod_that_may_not_be_deleted_is_left_to_the_user(obstacle):
@@ -90,6 +91,7 @@ async def test_a_stuck_pod_that_may_not_be_deleted_is_left_to_the_user(obstacle)
     assert state.command in harness.message
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("error", "recovered"), [(unavailable(), True), (forbidden(), None)])
 @in_virtual_time
 async def test_a_workload_is_read_again_only_after_a_transient_error(error, recovered):
@@ -102,6 +104,7 @@ async def test_a_workload_is_read_again_only_after_a_transient_error(error, reco
     assert (await attempt).recovered is recovered
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_the_replacement_of_a_stuck_pod_gets_time_if_the_operator_was_down_for_the_timeout():
     harness = stateful_set()

@@ -58,6 +58,7 @@ def as_in_0_7_0(monkeypatch):
     return monkeypatch.undo
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("what", "is_owner"),
     [
@@ -101,6 +102,7 @@ async def test_an_external_secret_stays_if_it_has_got_the_policy_to_delete_its_s
     assert (harness.phase, "has deletionPolicy Delete" in harness.message) == ("Failed", True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("what", "is_deleted"), [(EXTERNAL, True), (SEALED, False)])
 @pytest.mark.parametrize("way", ["rollback", "undo"])
 @in_virtual_time
@@ -125,6 +127,7 @@ async def test_a_rollback_that_an_earlier_release_has_planned_leaves_the_secret(
     assert (harness.policies_sent, STAYS in harness.message) == (["Orphan"], True)
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_the_undo_of_a_request_of_an_earlier_release_leaves_the_secret(as_in_0_7_0):
     harness = await approved(SEALED)
@@ -136,6 +139,7 @@ async def test_the_undo_of_a_request_of_an_earlier_release_leaves_the_secret(as_
     assert (harness.policies_sent, STAYS in harness.message) == (["Orphan"], True)
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_an_undo_that_an_earlier_release_has_planned_needs_a_new_approval(as_in_0_7_0):
     harness = await approved(SEALED)

@@ -44,6 +44,7 @@ def timeouts(harness):
     return [*section.own_lines for section in sections if section.title == "Timeout"]
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_job_gets_its_own_deadline():
     harness = await migration({"activeDeadlineSeconds": 1800})
@@ -53,6 +54,7 @@ async def test_a_job_gets_its_own_deadline():
     assert harness.phase == "Succeeded", harness.message
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("job", "spec", "seconds"),
     [({}, {}, 300), ({"activeDeadlineSeconds": 1800}, {"verify": {"timeout": "1m"}}, 60)],
@@ -68,6 +70,7 @@ async def test_a_running_job_continues_after_the_timeout(job, spec, seconds):
     assert "The Job migrate may still be running." in harness.message
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_job_that_cannot_start_is_rolled_back():
     harness = await migration(state=CANNOT_PULL)

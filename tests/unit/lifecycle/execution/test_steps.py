@@ -53,6 +53,7 @@ async def test_steps_run_in_order_and_each_has_a_result() -> None:
     assert harness.journal.count("knowledge") == 1
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_failed_step_stops_the_others() -> None:
     harness = await approved_steps()
@@ -260,6 +261,7 @@ async def test_a_command_runs_on_one_object_per_request() -> None:
     assert harness.condition("Planned") == "False/Unsupported"
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_command_of_unknown_outcome_does_not_trigger_the_rollback() -> None:
     actions = (SCALE, "kubectl exec web-abc-1 -- migrate")

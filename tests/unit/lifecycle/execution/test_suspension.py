@@ -58,6 +58,7 @@ async def suspended_after_the_first_step(**spec):
     return harness
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("form")
 @pytest.mark.parametrize("is_restarted", [False, True])
 @without_safeguards
@@ -83,6 +84,7 @@ def test_the_message_is_translated():
     assert not any(word in translated for word in ("Applied", "step", "Waiting", "Suspended"))
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("form")
 @in_virtual_time
 async def test_the_message_names_the_policy_that_suspends_it_now():
@@ -92,6 +94,7 @@ async def test_the_message_names_the_policy_that_suspends_it_now():
     assert harness.both == (5, 3)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("form")
 @without_safeguards
 @in_virtual_time
@@ -105,6 +108,7 @@ async def test_a_request_that_is_canceled_while_it_waits_does_not_continue():
     assert harness.both == (5, 3)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("form")
 @pytest.mark.parametrize("end", ["set_policies", "cancel"])
 @in_virtual_time
@@ -121,6 +125,7 @@ async def test_a_step_that_a_user_has_reverted_during_the_stop_ends_the_request(
     assert UNDO not in offers(harness.request)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("form")
 @in_virtual_time
 async def test_without_verification_a_step_whose_stamp_is_gone_is_not_applied_again():
@@ -135,6 +140,7 @@ async def test_without_verification_a_step_whose_stamp_is_gone_is_not_applied_ag
     assert harness.replicas == 3
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("form")
 @pytest.mark.parametrize(
     ("fault", "phase", "replicas"),
@@ -154,6 +160,7 @@ async def test_a_retry_waits_unless_its_change_was_applied(fault, phase, replica
     assert (harness.phase, harness.journal.count("effect")) == (Phase.SUCCEEDED, 1)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("form")
 @in_virtual_time
 async def test_a_step_that_waits_for_a_slot_does_not_start():
@@ -166,6 +173,7 @@ async def test_a_step_that_waits_for_a_slot_does_not_start():
     assert (harness.both, harness.message) == ((5, 3), WAITING)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("form")
 @pytest.mark.parametrize(
     "body",
@@ -209,6 +217,7 @@ async def test_a_step_that_fails_during_the_stop_is_rolled_back():
     assert (harness.condition("Verified"), harness.both) == ("False/Timeout", (3, 3))
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("form")
 @in_virtual_time
 async def test_the_message_reports_if_it_is_unknown_whether_a_step_was_applied():
@@ -231,6 +240,7 @@ async def test_while_the_policies_are_not_known_a_rollback_goes_on():
     assert (harness.phase, harness.both) == (Phase.FAILED, (3, 3))
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("form")
 @in_virtual_time
 async def test_while_the_policies_are_not_known_no_further_step_starts():
@@ -244,6 +254,7 @@ async def test_while_the_policies_are_not_known_no_further_step_starts():
     assert harness.both == (5, 5)
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_later_step_cannot_take_a_namespace_out_of_a_new_policy() -> None:
     steps = [{"action": SCALE}, {"action": "kubectl label namespace shop tier-"}]

@@ -62,6 +62,7 @@ async def started(*lines, **spec):
 # --- Plans ----------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_waits_are_approved_but_change_neither_the_steps_nor_the_risk():
     plain, waiting = await planned(LABEL, SCALE), await planned(LABEL, "sleep 5", WAIT, SCALE)
@@ -86,6 +87,7 @@ async def test_waits_total_at_most_15_minutes():
     assert "15m1s in total, and the maximum is 15m" in rejected.message
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_rollout_that_is_verified_anyway_is_not_awaited_again():
     runbook = await planned(SCALE, f"{STATUS} --timeout=2m", "kubectl get pods")
@@ -161,6 +163,7 @@ async def test_a_get_that_the_account_cannot_make_is_rejected_only_before_and(mo
     assert (plan.has_waits, "does not check that" in plan.warnings[0]) == (False, True)
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_each_new_kind_of_check_is_part_of_what_is_approved():
     runbooks = [(WAIT, LABEL), (GET, LABEL), (LABEL, GET, SCALE), (LABEL, VALUE)]
@@ -173,6 +176,7 @@ async def test_each_new_kind_of_check_is_part_of_what_is_approved():
 # --- Execution ------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_restarted", [False, True])
 @without_safeguards
 @in_virtual_time
@@ -193,6 +197,7 @@ async def test_a_sleep_takes_its_time_once_and_holds_no_slot(is_restarted):
     assert runbook.phase is Phase.SUCCEEDED, runbook.message
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_the_next_step_starts_when_the_condition_is_about_the_present_spec():
     runbook = await started(LABEL, WAIT, SCALE)
@@ -205,6 +210,7 @@ async def test_the_next_step_starts_when_the_condition_is_about_the_present_spec
     assert runbook.replicas == 5
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_an_object_that_is_being_deleted_meets_no_condition():
     runbook = await started(LABEL, WAIT)
@@ -240,6 +246,7 @@ async def test_a_wait_whose_time_ran_out_during_a_restart_looks_once_more():
     assert runbook.phase is Phase.SUCCEEDED, runbook.message
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_wait_that_times_out_is_a_failed_step():
     runbook = await started(LABEL, WAIT, SCALE)
@@ -259,6 +266,7 @@ async def test_a_wait_that_times_out_triggers_the_rollback():
     assert (label_of(runbook.request), runbook.label) == ("Failed, rolled back", None)
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_objects_that_cannot_be_read_leave_the_outcome_unknown(monkeypatch):
     runbook = await started(LABEL, WAIT, SCALE, rollback_on_failure=True)
@@ -272,6 +280,7 @@ async def test_objects_that_cannot_be_read_leave_the_outcome_unknown(monkeypatch
     assert (runbook.phase, runbook.label, runbook.replicas) == (Phase.FAILED, "a", 3)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("lines", "states", "message"),
     [
@@ -330,6 +339,7 @@ async def test_an_outage_extends_a_wait_by_at_most_a_minute(monkeypatch):
     assert (runbook.phase, runbook.condition("Verified")) == (Phase.FAILED, "False/OutcomeUnknown")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_met", [True, False])
 @in_virtual_time
 async def test_nothing_changes_until_the_first_wait_has_passed(is_met):
@@ -379,6 +389,7 @@ async def test_checks_but_not_sleeps_are_repeated_after_a_suspension(check, is_g
     assert (runbook.phase is Phase.FAILED, runbook.replicas) == (is_gone, 3 if is_gone else 5)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("flag", "phase"), [("--timeout=12m", "Succeeded"), ("", "Failed")])
 @without_safeguards
 @in_virtual_time

@@ -156,6 +156,7 @@ async def test_a_shutdown_gives_up_events_that_take_too_long() -> None:
     assert reasons(harness) == []
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_few_events_are_posted_at_a_time_and_too_many_are_dropped() -> None:
     harness = ReconcilerHarness(clock=LoopClock())

@@ -101,6 +101,7 @@ class Repair(OperatorHarness):
         return playbook.status.successes, playbook.status.executions
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_trust_is_earned_only_after_the_check_even_with_a_new_operator() -> None:
     repair = Repair(incident="inc-2031")
@@ -116,6 +117,7 @@ async def test_trust_is_earned_only_after_the_check_even_with_a_new_operator() -
     assert (await repair.trust(), repair.counts) == (pytest.approx(0.21, abs=0.01), (1, 1))
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_only_completion_waits_for_the_check() -> None:
     harness = OperatorHarness(check_helped=True, **UNWATCHED)
@@ -182,6 +184,7 @@ def warnings(repair: Repair) -> list[tuple[str, str]]:
     return [(event.reason, event.note) for event in posted if event.type == "Warning"]
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_one_warning_event_is_posted_after_helped_is_written_as_no() -> None:
     repair = Repair(incident="inc-2031")
@@ -198,6 +201,7 @@ async def test_one_warning_event_is_posted_after_helped_is_written_as_no() -> No
     assert warnings(repair) == [("DidNotHelp", repair.request.why_it_did_not_help)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("replicas", "reasons"), [(3, ["Reverted"]), (4, []), (5, [])])
 @in_virtual_time
 async def test_a_revert_has_one_warning_event_and_other_answers_have_none(
@@ -210,6 +214,7 @@ async def test_a_revert_has_one_warning_event_and_other_answers_have_none(
     assert [reason for reason, _ in warnings(repair)] == reasons
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_later_release_that_crashes_counts_for_nothing() -> None:
     repair = Repair(incident="inc-2031")
@@ -222,6 +227,7 @@ async def test_a_later_release_that_crashes_counts_for_nothing() -> None:
     assert repair.incident_repository.incidents[INCIDENT].phase == "Resolved"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("manager", "subresource", "replicas", "answer"),
     [
@@ -242,6 +248,7 @@ async def test_only_the_old_value_is_a_revert_and_not_if_an_autoscaler_chose_it(
     assert repair.request.successful == answer.startswith("Unknown")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("pods", "answer"), [(0, "No/Unhealthy"), (4, "Unknown/PartlyAvailable")])
 @in_virtual_time
 async def test_missing_pods_are_evidence_only_if_none_is_left(pods: int, answer: str) -> None:
@@ -251,6 +258,7 @@ async def test_missing_pods_are_evidence_only_if_none_is_left(pods: int, answer:
     assert await repair.answer() == answer
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("seconds", "answer"),
     [(-60, "Unknown/AlertsNotEnded"), (10, "Unknown/AlertsNotEnded"), (290, "No/StillFiring")],
@@ -265,6 +273,7 @@ async def test_alerts_are_evidence_only_if_they_were_reported_well_after_the_rep
     assert await repair.answer() == answer
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_target_that_cannot_be_read_earns_no_trust() -> None:
     repair = Repair()
@@ -289,6 +298,7 @@ async def test_a_low_score_is_about_a_repair_only_if_it_was_given_afterwards() -
     assert (second.outcome.effectiveness_score, second.outcome.learning_notes) == (4, "second")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("restarted", "created", "answer"),
     [(-60, 0, "Yes/Healthy"), (30, 0, "No/Unhealthy"), (90, 60, "Unknown/ChangedLater")],

@@ -4,6 +4,7 @@ import asyncio
 from datetime import timedelta
 from typing import Any
 
+import pytest
 from structlog.testing import capture_logs
 
 from countersign.api.approval_request import ApprovalRequest
@@ -185,6 +186,7 @@ async def test_results_that_arrive_during_a_follow_up_task_are_written_with_its_
     assert operator.writes == before + 1
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_message_that_is_given_up_is_dead_and_names_the_channels() -> None:
     operator = NotifyingOperator()
@@ -310,6 +312,7 @@ async def test_a_new_process_skips_messages_that_are_out_of_date() -> None:
     assert operator.condition("Recorded") == "True/Recorded"
 
 
+@pytest.mark.slow
 @for_each("removed", ["the channel", "all notifications"])
 @in_virtual_time
 async def test_messages_to_a_channel_that_was_removed_are_skipped(removed: str) -> None:
@@ -340,6 +343,7 @@ async def test_results_are_written_before_the_process_ends() -> None:
 # --- When a result cannot be written --------------------------------------------------------------
 
 
+@pytest.mark.slow
 @for_each(
     ("fault", "said"),
     [
@@ -380,6 +384,7 @@ async def test_a_result_is_written_although_someone_else_changes_the_request() -
     assert operator.sent == [WANTED]
 
 
+@pytest.mark.slow
 @for_each("error", [unavailable(), forbidden(), ValueError("a defect")])
 @in_virtual_time
 async def test_a_result_that_cannot_be_written_is_written_later(error: ApiError) -> None:

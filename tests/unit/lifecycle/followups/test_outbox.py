@@ -113,6 +113,7 @@ async def assert_all_is_written_once(harness: ReconcilerHarness) -> None:
 # --- Without an incident --------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @for_each("fails", [False, True])
 @in_virtual_time
 async def test_without_an_incident_no_task_is_left_after_the_final_status(fails: bool) -> None:
@@ -248,6 +249,7 @@ async def test_the_same_repair_again_extends_its_playbook() -> None:
     assert the_playbook(again).spec.source_incidents == (NAME, "inc-7")
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_playbook_of_the_same_name_with_other_steps_is_not_changed() -> None:
     harness = await executed(incident())
@@ -561,6 +563,7 @@ async def test_the_timeline_is_in_the_language_of_the_team_and_the_status_in_eng
 # --- Requests that are deleted meanwhile ----------------------------------------------------------
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_tasks_of_a_deleted_request_finish_when_the_store_is_back() -> None:
     harness = await approved(incident())

@@ -7,6 +7,8 @@ import asyncio
 from datetime import timedelta
 from unittest.mock import AsyncMock
 
+import pytest
+
 from countersign.api.review import Review
 from countersign.client.records import audit
 from countersign.i18n.language import ENGLISH, Language, Locale
@@ -102,6 +104,7 @@ async def test_an_agent_is_told_who_decided_and_what_happened_afterward():
     assert "undone by undo-r" in answer.message
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_an_open_review_gets_one_reminder_and_is_closed_after_30_days():
     harness = await finished(team(), team("sooner", RULES | {"reviewWithin": "24h"}))
@@ -171,6 +174,7 @@ async def test_its_success_earns_no_trust():
     assert (record.success, record.inconclusive) == (True, True)
 
 
+@pytest.mark.slow
 @for_each(
     ("require", "entry", "reason"),
     [

@@ -45,6 +45,7 @@ def card(operator):
     return card_of(present(operator.request, CONFIG, "", START), BOT, ChatLimits())
 
 
+@pytest.mark.slow
 @for_each("action", ACTIONS)
 @in_virtual_time
 async def test_approvers_see_the_statement_and_the_value_but_not_in_chat(action):

@@ -87,6 +87,7 @@ async def test_a_finished_job_is_replaced_at_the_risk_of_a_new_one(condition):
     assert again.request.status.risk_level is new.request.status.risk_level is Risk.MEDIUM
 
 
+@pytest.mark.slow
 async def test_a_plan_stays_valid_if_the_finished_job_expires():
     hook = job("migrate", {HELM: "pre-upgrade"})
     harness = await planned(web(), hook, existing=[ended(hook)])
@@ -113,6 +114,7 @@ async def test_a_hook_that_reads_a_later_change_is_warned_of_and_still_runs_firs
     assert len(warnings(harness)) == count
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_run", [False, True])
 async def test_a_job_with_two_phases_runs_twice(has_run):
     hook = job("both", {HELM: "post-upgrade,pre-upgrade"})

@@ -77,6 +77,7 @@ def warnings(harness):
     return texts
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("required", "optional"), list(zip(references(), references(optional=True), strict=True)))  # fmt: skip
 @in_virtual_time
 async def test_only_a_required_reference_to_a_missing_config_map_is_warned_of(required, optional):
@@ -85,6 +86,7 @@ async def test_only_a_required_reference_to_a_missing_config_map_is_warned_of(re
     assert warnings(await planned(patch(required), objects=[with_keys("a")])) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("pod", [references()[1], references(items=[{"key": "a", "path": "a"}])[3]])
 @in_virtual_time
 async def test_a_missing_key_is_warned_of_unless_the_request_adds_it(pod):

@@ -2,6 +2,8 @@
 
 import json
 
+import pytest
+
 from countersign.i18n.language import Language, Locale
 from tests.support.for_each import for_each
 from tests.support.harnesses.reconciler import ReconcilerHarness
@@ -17,6 +19,7 @@ def peers(*selectors):
     return [{"podSelector": selector} for selector in selectors]
 
 
+@pytest.mark.slow
 @for_each(
     ("spec", "is_warned"),
     [

@@ -75,6 +75,7 @@ async def test_the_text_of_a_request_cannot_mention_link_or_format(
     assert not re.search(r"[@/#]|\.[^\s”]", units.decode("utf-16-le"))
 
 
+@pytest.mark.slow
 async def test_an_edit_removes_the_buttons_and_can_be_repeated(
     services: Services, both: list[Bot]
 ) -> None:
@@ -145,6 +146,7 @@ async def test_the_test_makes_the_calls_of_real_messages_and_clicks(
     assert "getChatMember" in telegram.calls
 
 
+@pytest.mark.slow
 async def test_the_test_reports_what_the_bots_work_around(
     services: Services, tmp_path: Path
 ) -> None:

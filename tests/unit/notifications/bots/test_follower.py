@@ -122,6 +122,7 @@ async def test_the_message_of_a_deleted_request_loses_its_buttons(slack: FakeSla
     assert buttons(slack.messages[0]) == {}
 
 
+@pytest.mark.slow
 async def test_a_hold_gets_replies_even_in_a_channel_without_threads(slack: FakeSlack) -> None:
     api = Requests()
     hold = HoldStatus(state="Held", message="Merge it.", until=START, expires_soon=True)
@@ -138,6 +139,7 @@ async def test_a_hold_gets_replies_even_in_a_channel_without_threads(slack: Fake
     ]
 
 
+@pytest.mark.slow
 async def test_a_plan_that_loses_its_approval_gets_a_reply(slack: FakeSlack) -> None:
     api = Requests()
     async with following(api, slack) as follower:
@@ -152,6 +154,7 @@ async def test_a_plan_that_loses_its_approval_gets_a_reply(slack: FakeSlack) -> 
     assert "no longer counts" in words(slack.replies(slack.messages[0]))
 
 
+@pytest.mark.slow
 async def test_a_message_of_0_3_0_is_edited_without_a_reply(slack: FakeSlack) -> None:
     api = Requests()
     slack.messages.append({"channel": CHANNEL, "ts": "9.000"})
@@ -170,6 +173,7 @@ async def test_a_message_of_0_3_0_is_edited_without_a_reply(slack: FakeSlack) ->
     assert len(slack.messages) == 1
 
 
+@pytest.mark.slow
 async def test_a_rejected_message_delays_no_other_and_is_reported(
     slack: FakeSlack, monkeypatch: pytest.MonkeyPatch
 ) -> None:

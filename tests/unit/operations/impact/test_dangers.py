@@ -2,6 +2,8 @@
 
 import json
 
+import pytest
+
 from countersign.api.phase import Phase
 from countersign.i18n.language import Language, Locale
 from countersign.operations.impact.assessment import Assessor
@@ -59,6 +61,7 @@ def summary(harness):
 PROBE = {"httpGet": {"port": 8080}}
 
 
+@pytest.mark.slow
 @for_each(
     ("container", "reason", "line"),
     [
@@ -86,6 +89,7 @@ def as_stored(request, dangers):
     return request.with_status(request.status.model_copy(update={"plan": plan}))
 
 
+@pytest.mark.slow
 @for_each(
     ("context", "risk", "reason", "headline"),
     [
@@ -122,6 +126,7 @@ async def test_a_privilege_raises_the_risk_and_has_a_headline(context, risk, rea
     assert view_of(as_stored(harness.request, None)).dangers == headline, "as 0.4.0 stored it"
 
 
+@pytest.mark.slow
 @for_each(
     "action",
     [
@@ -153,6 +158,7 @@ async def test_the_rollback_of_a_higher_limit_does_not_count_as_a_cut():
     assert summary(harness) == (Risk.MEDIUM, "pods may be replaced", "")
 
 
+@pytest.mark.slow
 async def test_the_reason_names_the_most_dangerous_of_several_steps():
     others = ("kubectl scale deployment/web --replicas=4", "kubectl set env deployment/web A=b")
     assert summary(await planned(*others)) == (Risk.MEDIUM, "pods may be replaced", "")
@@ -186,6 +192,7 @@ def mounting(mount, **source):
     )
 
 
+@pytest.mark.slow
 @for_each(
     ("user", "is_used"),
     [
@@ -270,6 +277,7 @@ def test_every_reason_is_translated(rule):
     assert Language(Locale.ZH_TW).translate(clause) != clause
 
 
+@pytest.mark.slow
 @for_each(
     ("action", "earlier_risk", "phase"),
     [
@@ -304,6 +312,7 @@ def test_a_rollout_undo_to_a_lower_limit_is_named_but_not_high():
     assert (risk, reasons[0]) == (Risk.MEDIUM, CUT)
 
 
+@pytest.mark.slow
 async def test_a_shortened_plan_keeps_each_kind_of_danger():
     keys = [f"{number:04}{'k' * 200}" for number in range(1400)]
     settings = named("ConfigMap", "settings", data=dict.fromkeys(keys, "v"))

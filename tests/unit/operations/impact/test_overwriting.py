@@ -3,6 +3,8 @@
 import json
 from typing import Any
 
+import pytest
+
 from countersign.cluster.kinds import Resource
 from tests.support.cases.objects import apply
 from tests.support.fakes.api_server import unavailable
@@ -106,6 +108,7 @@ def written_by(manager: str) -> list[dict[str, Any]]:
     return [{"manager": manager, "operation": "Apply", "fieldsV1": fields}]
 
 
+@pytest.mark.slow
 async def test_gitops_changes_back_what_is_in_git() -> None:
     tracked = {"argocd.argoproj.io/tracking-id": "shop:apps/Deployment:shop/web"}
     for manager in ("argocd-controller", "argocd-application-controller"):

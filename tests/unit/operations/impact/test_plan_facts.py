@@ -184,6 +184,7 @@ async def test_a_job_that_is_started_by_hand_ignores_the_settings_of_its_cron_jo
 # --- Writers --------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @for_each(
     ("action", "risk"),
     [

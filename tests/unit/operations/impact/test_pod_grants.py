@@ -2,6 +2,8 @@
 
 import json
 
+import pytest
+
 from countersign.i18n.language import Language, Locale
 from countersign.view.request import view_of
 from tests.support.for_each import for_each
@@ -32,6 +34,7 @@ async def planned(change, container=(), **pod):
     return harness.request
 
 
+@pytest.mark.slow
 @for_each(
     ("change", "risk"),
     [
