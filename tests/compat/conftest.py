@@ -3,12 +3,21 @@
 import pytest
 
 from devcluster import Cluster
+from tests.compat.recorded_cluster import release_of
 from tests.conftest import OPERATOR_ENV
 from tests.support.cluster.caller import Caller
 from tests.support.cluster.roles import set_cluster_wide_roles
 from tests.support.cluster.team import JsonObject
 from tests.support.eventually import eventually
-from tests.support.releases.stored import key_of, restore, stored
+from tests.support.releases.stored import RECORDED, key_of, restore, stored
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    """Keep the tests of a release together, and after those of their file that restore none."""
+    files = list(dict.fromkeys(test.path for test in items))
+    releases = [None, *RECORDED]
+    items.sort(key=lambda test: (files.index(test.path), releases.index(release_of(test))))
 
 
 @pytest.fixture(scope="session")

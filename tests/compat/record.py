@@ -23,7 +23,7 @@ import yaml
 from devcluster import Cluster, Options, start
 from devcluster.install import USERS_MANIFEST
 from devcluster.operator_process import NAMESPACE, SERVICE_ACCOUNT
-from tests.compat import scenario
+from tests.compat import scenario, scenario_of_pipelines
 from tests.compat.scenario import Users
 from tests.support.cluster.holds import HELD
 from tests.support.cluster.team import TERMINAL, JsonObject, Team
@@ -60,11 +60,18 @@ _NAMESPACES = (
     "pipeline",
     "memory",
     "variables",
+    "git",
+    "deletion-denied",
+    "deletion-pending",
+    "hooks",
 )
+_OF_PIPELINES = ("deletion-denied", "deletion-pending", "hooks")
 _KINDS = (
     "ServiceAccount",
     "RoleBinding",
     "Deployment",
+    "CronJob",
+    "Job",
     "HorizontalPodAutoscaler",
     "Incident",
     "Playbook",
@@ -79,9 +86,15 @@ _QUESTIONS = (
     "search --show {namespace}/repair -o json",
     "history -n {namespace} -o json",
 )
-_SETTINGS = {"COUNTERSIGN_REQUEST_TIMEOUT": "300", "COUNTERSIGN_CHECK_HELPED": "false"}
+_SETTINGS = {
+    "COUNTERSIGN_REQUEST_TIMEOUT": "300",
+    "COUNTERSIGN_CHECK_HELPED": "false",
+    "COUNTERSIGN_OBSERVE_SECONDS": "1",
+}
 """The operator waits for the responses that the scenario holds back, and the scenario does not
-wait minutes for the later check."""
+wait minutes for each observation and later check."""
+_COMPRESSING_EARLY = "from countersign.stores.configmap import store; store.UNCOMPRESSED = 2"
+"""With one shard, the operator then compresses its oldest record when it saves the third one."""
 
 
 def record(release: str, folder: Path, scratch: Path) -> None:
@@ -103,12 +116,8 @@ def record(release: str, folder: Path, scratch: Path) -> None:
         with released.operator(cluster, release, **_SETTINGS):  # The proxy passes no WebSocket.
             scenario.listed_command(users)
         answers = _record_databases(users, settings, folder, scratch)
+        answers["configmap"] = _record_config_maps(users, settings, folder, scratch)
         with released.operator(cluster, release, **settings) as operator:
-            team = scenario.knowledge(users, "configmap")
-            archive = scratch / "archive.jsonl"  # The archive's report records its path.
-            _archive(users, team, "--to", str(archive))
-            shutil.copy(archive, folder)
-            answers["configmap"] = _answers(users, team, "--archive", str(archive))
             scenario.finished_requests(users)
             scenario.open_requests(users)
             scenario.protected_namespaces(users)
@@ -121,6 +130,9 @@ def record(release: str, folder: Path, scratch: Path) -> None:
             scenario.second_attempt(users)
             scenario.controller_reports(users)
             scenario.pipeline_runs(users, scratch)
+            scenario_of_pipelines.approval_from_git(users)
+            scenario_of_pipelines.deletions_of_pipelines(users, scratch)
+            scenario_of_pipelines.release_between_hooks(users, scratch)
             scenario.rolled_back_value(users)
             scenario.long_variables(users)
             scenario.interrupted_waits(users)
@@ -133,6 +145,21 @@ def record(release: str, folder: Path, scratch: Path) -> None:
             operator.kill()
         _write(folder / "objects.yaml", _objects(cluster))
         _write(folder / "answers.yaml", [answers])
+
+
+def _record_config_maps(
+    users: Users, settings: dict[str, str], folder: Path, scratch: Path
+) -> JsonObject:
+    """Fill ConfigMaps with knowledge, and write an archive. Returns the plugin's answers."""
+    (scratch / "startup").mkdir()
+    (scratch / "startup" / "sitecustomize.py").write_text(_COMPRESSING_EARLY)
+    compressing = {"PYTHONPATH": str(scratch / "startup"), "COUNTERSIGN_KNOWLEDGE_SHARDS": "1"}
+    with released.operator(users.cluster, users.release, **settings, **compressing):
+        team = scenario.knowledge(users, "configmap")
+    archive = scratch / "archive.jsonl"  # The archive's report records its path.
+    _archive(users, team, "--to", str(archive))
+    shutil.copy(archive, folder)
+    return _answers(users, team, "--archive", str(archive))
 
 
 def _record_databases(
@@ -208,9 +235,14 @@ def _objects(cluster: Cluster) -> list[JsonObject]:
         names,
         ["approvalpolicies,chatlinks"],
         ["configmaps", "-n", NAMESPACE, "-l", "countersign.dev/store"],
-        ["configmaps", "-n", NAMESPACE, "--field-selector=metadata.name=countersign-namespaces"],
+        *(
+            ["configmaps", "-n", NAMESPACE, f"--field-selector=metadata.name={name}"]
+            for name in ("countersign-namespaces", "countersign-used-approvals.git")
+        ),
         *([",".join(_KINDS), "-n", each] for each in _NAMESPACES),
         ["pods", "-n", "tests", "-l", "run"],  # No controller creates the pod of a test again.
+        # Nor an earlier revision, from which a rollback takes the values that its plan hides.
+        ["replicasets", "-n", "variables"],
     ]
     found = []
     for query in queries:
@@ -219,11 +251,14 @@ def _objects(cluster: Cluster) -> list[JsonObject]:
             item
             for item in json.loads(text)["items"]
             if item["metadata"]["name"] not in _CREATED_BY_KUBERNETES
+            and (item["kind"] != "ReplicaSet" or item["spec"]["replicas"] == 0)
         ]
     for each in found:
         del each["metadata"]["resourceVersion"]  # It is not part of what etcd has.
         is_open = each["kind"] == "ApprovalRequest" and each["status"]["phase"] not in TERMINAL
-        if not (is_open or HELD in each["metadata"].get("labels", {})):  # A hold depends on them.
+        is_held = HELD in each["metadata"].get("labels", {})
+        # Holds and pipelines ask who has written a field.
+        if not (is_open or is_held or each["metadata"].get("namespace") in _OF_PIPELINES):
             each["metadata"].pop("managedFields", None)  # They would double the file.
     return found
 

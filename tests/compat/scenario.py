@@ -32,7 +32,7 @@ from tests.support.objects.workloads import config_map, workload
 from tests.support.releases import released
 from tests.support.services.chat_services import TOKENS, FakeSlack, FakeTelegram, bots
 
-_ALWAYS = 1_000_000
+ALWAYS = 1_000_000
 _LONG = "A value that is too long for the changes of a plan. " * 25
 OLD_BANNER, NEW_BANNER = f"{_LONG}Before.", f"{_LONG}Afterward."
 
@@ -75,7 +75,7 @@ class Users:
         team: Team,
         name: str,
         happens: Happening,
-        times: int = _ALWAYS,
+        times: int = ALWAYS,
         resource: str = "deployments",
     ) -> Fault:
         """Inject a fault into the next changes that the operator makes to an object."""
@@ -374,14 +374,14 @@ def pipeline_runs(users: Users, scratch: Path) -> None:
     users.run(team, "agent", *run, "--for=planned", "--name=release")
 
 
-async def _never_sent(_exchange: Exchange) -> Answer:
+async def never_sent(_exchange: Exchange) -> Answer:
     await asyncio.Event().wait()
     raise AssertionError("no one sets this event")
 
 
 async def _never_answered(exchange: Exchange) -> Answer:
     await exchange.passed_on()
-    return await _never_sent(exchange)
+    return await never_sent(exchange)
 
 
 def rolled_back_value(users: Users) -> None:
@@ -410,14 +410,14 @@ def long_variables(users: Users) -> None:
     def run(name: str, *more: str, period: str = "1s") -> None:
         change = f"kubectl set env deployment/{name} 'BANNER={NEW_BANNER}'"
         rollback = ("--rollback-on-failure", f"--observe-for={period}")
-        options = () if name.startswith("plain") else rollback
+        options = ("--no-rollback-on-failure",) if name.startswith("plain") else rollback
         approver = "" if name.endswith("pending") else "alice"
         users.propose(team, name, " && ".join((change, *more)), *options, approver=approver)
 
     for name in waiting:
         run(name)
     for name in ("plain-claimed", "claimed"):
-        fault = users.disturb(team, name, _never_sent)
+        fault = users.disturb(team, name, never_sent)
         run(name)
         eventually(lambda fault=fault: fault.met, what=f"the change of {name}")
     for name in ("plain-changed", "changed"):
@@ -428,7 +428,7 @@ def long_variables(users: Users) -> None:
     team.when("observed", lambda status: status.get("progress", {}).get("observedSince"))
     users.disturb(team, "rejected", refused(403))
     users.disturb(team, "rolling-back", Exchange.passed_on, times=1)
-    restoring = users.disturb(team, "rolling-back", _never_sent)
+    restoring = users.disturb(team, "rolling-back", never_sent)
     run("rolling-back", _scale("rejected"))
     eventually(lambda: restoring.met, what="the rollback of the variable")
 
@@ -462,9 +462,9 @@ def interrupted_steps(users: Users) -> None:
         users.disturb(team, f"{name}-1", Exchange.passed_on, times=1)
     run("back")
     team.when("back", lambda status: status.get("completedOn"), "to be complete")
-    run_until("before-2", 2, _never_sent, 1)
+    run_until("before-2", 2, never_sent, 1)
     run_until("after-2", 2, _never_answered, 2)
-    run_until("before-back", 1, _never_sent, 2)
+    run_until("before-back", 1, never_sent, 2)
     run_until("after-back", 1, _never_answered, 1)
     run("observing", "10m")
     team.when("observing", lambda status: status.get("progress", {}).get("observedSince"))
@@ -513,7 +513,7 @@ def copies_of_config_maps(users: Users) -> None:
     team.when("succeeded", lambda status: status.get("completedOn"), "to be complete")
     users.disturb(team, "rejected", refused(403))
     users.disturb(team, "rolling-back", Exchange.passed_on, times=1, resource="configmaps")
-    restoring = users.disturb(team, "rolling-back", _never_sent, resource="configmaps")
+    restoring = users.disturb(team, "rolling-back", never_sent, resource="configmaps")
     run("rolling-back", _scale("rejected"))
     eventually(lambda: restoring.met, what="the rollback of the ConfigMap")
 
@@ -577,8 +577,8 @@ def interrupted_tests(users: Users) -> None:
 
     run("pending", "example/passes")
     run_until("created", "POST", "pods", _never_answered)
-    run_until("gated", "PATCH", "pods/gated", _never_sent)
-    run_until("exited", "DELETE", "pods/exited", _never_sent)
+    run_until("gated", "PATCH", "pods/gated", never_sent)
+    run_until("exited", "DELETE", "pods/exited", never_sent)
     for name in ("passing", "failing"):
         run(name, "example/runs")
         [pod] = eventually(lambda name=name: team.every("Pod", f"run={name}"), what="its pod")
@@ -616,8 +616,8 @@ def interrupted_repairs(users: Users) -> None:
     users.proxy.inject(  # Hold back the write of the decision.
         Fault(
             lambda asked: asked.path.endswith(path) and b"keptSteps" in asked.body,
-            _never_sent,
-            _ALWAYS,
+            never_sent,
+            ALWAYS,
         )
     )
     actions = " && ".join((_scale("healthy"), repair_of("weighing"), _scale("rejected")))
@@ -636,11 +636,11 @@ def interrupted_executions(users: Users) -> None:
     def approve(name: str) -> None:
         users.run(team, "alice", "approve", name, "-y")
 
-    users.proxy.inject(Fault(lambda asked: "/configmaps" in asked.path, refused(503), _ALWAYS))
+    users.proxy.inject(Fault(lambda asked: "/configmaps" in asked.path, refused(503), ALWAYS))
     approve("unrecorded")
     team.ended("unrecorded", recorded=False)
     for name, target in (("claimed", "claimed"), ("between", "second")):
-        fault = users.disturb(team, target, _never_sent)
+        fault = users.disturb(team, target, never_sent)
         approve(name)
         eventually(lambda fault=fault: fault.met, what=f"the change of {target}")
     users.disturb(team, "changed", _never_answered)

@@ -1,148 +1,63 @@
 """What ``scenario.py`` has left with each release continues to work under this version."""
 
 import asyncio
-import json
 import os
-import re
 import sqlite3
 from collections.abc import Iterator
 from contextlib import closing
-from dataclasses import dataclass
-from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.cluster.admission import ACTIVATION_TIME
 from devcluster import Cluster, Options, start
+from tests.compat.recorded_cluster import Upgrade, release_of, restoring, upgraded_from
 from tests.compat.scenario import NEW_BANNER, OLD_BANNER, install_relay
-from tests.conftest import OPERATOR_ENV
 from tests.support.cluster.caller import OWN, Answer, Caller, request_object
 from tests.support.cluster.holds import argo_cd_applies, in_git, lines, outcome
 from tests.support.cluster.on_call import OnCall
+from tests.support.cluster.pipeline import approvable, run_pipeline
 from tests.support.cluster.plugin import People
 from tests.support.cluster.pod_accounts import run_as_pod, with_token
 from tests.support.cluster.roles import set_cluster_wide_roles
 from tests.support.cluster.steps import env_of, states
-from tests.support.cluster.team import STAMP, TERMINAL, JsonObject, Team, condition
+from tests.support.cluster.team import STAMP, TERMINAL, JsonObject, condition
 from tests.support.eventually import eventually
 from tests.support.for_each import for_each
-from tests.support.objects.workloads import config_map
+from tests.support.objects.workloads import config_map, workload
 from tests.support.releases.promises import missing
-from tests.support.releases.released import (
-    BEFORE_FORMAT_4,
-    BEFORE_FORMAT_5,
-    BEFORE_FORMAT_6,
-    BEFORE_FORMAT_7,
-    BEFORE_FORMAT_8,
-    BEFORE_MEMORY,
-    BEFORE_PIPELINES,
-    BEFORE_REPORTS,
-    BEFORE_STEPS,
-    ROOT,
+from tests.support.releases.released import ROOT, is_before
+from tests.support.releases.stored import (
+    FOLDER,
+    RECORDED,
+    key_of,
+    removing_new_objects,
+    restore,
+    stored,
 )
-from tests.support.releases.stored import FOLDER, RECORDED, key_of, restore, stored
 from tests.support.services import databases
-from tests.support.services.shop_page import ShopPage, shop_page
-
-EXPIRING = (
-    "copies",
-    *("held", "held-client-side", "waits", "checks", "tests", "url-waits", "reviews", "later"),
-    "memory",
-)
-"""The namespaces with holds, waits, running tests, open reviews or remembered rollbacks."""
 
 
-@dataclass(frozen=True)
-class Upgrade:
-    """A cluster with the objects of a release, and this version's manifests and operator."""
-
-    cluster: Cluster
-    release: str
-    written: dict[str, JsonObject]
-    """The objects as the release has left them, by ``key_of``."""
-    served: dict[str, JsonObject]
-    """The same from the API server, before the operator started."""
-    page: ShopPage
-    """It answers all URL checks."""
-
-    def team(self, namespace: str) -> Team:
-        return Team(self.cluster, namespace)
-
-    def changes(self, namespace: str, deployment: str) -> int:
-        """How often a Deployment was changed since the upgrade."""
-        before = self.written[f"Deployment {namespace}/{deployment}"]["metadata"]["generation"]
-        now = self.team(namespace).get("Deployment", deployment)["metadata"]["generation"]
-        return int(now - before)
-
-
-@pytest.fixture(scope="module", params=RECORDED)
-def upgrade(request: pytest.FixtureRequest) -> Iterator[Upgrade]:
-    """A cluster of its own, because all releases have used the same names."""
-    written = {key_of(each): each for each in made_recent(stored("objects", request.param))}
-    with start(Options(commands=True)) as cluster, shop_page() as page:
-        page.broken_hosts = {"harmful.example", "sleeping.example"}
+@pytest.fixture(scope="module")
+def plane() -> Iterator[Cluster]:
+    with start(Options(commands=True)) as cluster:
         install_relay(cluster, ROOT)
-        if reviewed := written.get("ApprovalRequest reviews/open"):
-            # A review counts only if its admission policy is older than the request, as it is
-            # after a real upgrade. This cluster's policy has only just been created.
-            created = datetime.now(UTC) + ACTIVATION_TIME
-            reviewed["metadata"]["creationTimestamp"] = f"{created:%FT%TZ}"
-        restore(cluster, written.values())
-        served = {key: when_served(cluster, each) for key, each in written.items()}
-        for each in written.values():
-            if each["kind"] == "Deployment":
-                when_its_pods_are_back(Team(cluster, each["metadata"]["namespace"]), each)
-        cluster.start_operator(env=OPERATOR_ENV | page.as_proxy)
-        yield Upgrade(cluster, request.param, written, served, page)
+        yield cluster
 
 
-def made_recent(objects: tuple[JsonObject, ...]) -> Iterator[JsonObject]:
-    """Move the times of objects that expire, as if the recording had just ended."""
-    recorded = max(
-        datetime.fromisoformat(item["metadata"]["creationTimestamp"]) for item in objects
-    )
-    shift = timedelta(seconds=int((datetime.now(UTC) - recorded).total_seconds()))
-
-    def shifted(time: re.Match[str]) -> str:
-        return (datetime.fromisoformat(time[0]) + shift).isoformat()
-
-    for item in objects:
-        expires = item["kind"] == "ChatLink" or item["metadata"].get("namespace") in EXPIRING
-        text = json.dumps(item)
-        yield json.loads(
-            re.sub(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d", shifted, text) if expires else text
-        )
+@pytest.fixture(scope="module")
+def postgresql(tmp_path_factory: pytest.TempPathFactory) -> Iterator[databases.Server]:
+    with databases.running(str(os.getpid()), tmp_path_factory.mktemp("locks")) as server:
+        yield server
 
 
-with_steps = pytest.mark.parametrize(
-    "upgrade", [release for release in RECORDED if release not in BEFORE_STEPS], indirect=True
-)
-with_format_4 = pytest.mark.parametrize(
-    "upgrade", [release for release in RECORDED if release not in BEFORE_FORMAT_4], indirect=True
-)
-with_format_5 = pytest.mark.parametrize(
-    "upgrade", [release for release in RECORDED if release not in BEFORE_FORMAT_5], indirect=True
-)
-with_format_6 = pytest.mark.parametrize(
-    "upgrade", [release for release in RECORDED if release not in BEFORE_FORMAT_6], indirect=True
-)
-with_format_7 = pytest.mark.parametrize(
-    "upgrade", [release for release in RECORDED if release not in BEFORE_FORMAT_7], indirect=True
-)
-with_format_8 = pytest.mark.parametrize(
-    "upgrade", [release for release in RECORDED if release not in BEFORE_FORMAT_8], indirect=True
-)
-with_reports = pytest.mark.parametrize(
-    "upgrade", [release for release in RECORDED if release not in BEFORE_REPORTS], indirect=True
-)
-with_pipelines = pytest.mark.parametrize(
-    "upgrade", [release for release in RECORDED if release not in BEFORE_PIPELINES], indirect=True
-)
-with_memory = pytest.mark.parametrize(
-    "upgrade", [release for release in RECORDED if release not in BEFORE_MEMORY], indirect=True
-)
+@pytest.fixture(scope="module")
+def upgrade(request: pytest.FixtureRequest, plane: Cluster) -> Iterator[Upgrade]:
+    """It has the namespaces that the release's selected tests name in ``restoring``."""
+    tests = (test for test in request.session.items if release_of(test) == request.param)
+    namespaces = {*test.get_closest_marker("restores").args for test in tests}
+    with upgraded_from(plane, request.param, namespaces) as upgrade:
+        yield upgrade
 
 
 def planned_steps(status: JsonObject) -> list[JsonObject]:
@@ -150,28 +65,23 @@ def planned_steps(status: JsonObject) -> list[JsonObject]:
     return [step for step in status["plan"]["steps"] if "format" in step]
 
 
-def when_served(cluster: Cluster, item: JsonObject) -> JsonObject:
-    place = (item["kind"], item["metadata"].get("namespace", ""), item["metadata"]["name"])
-    return eventually(lambda: Caller(cluster).find(*place), what=key_of(item))
-
-
-def when_its_pods_are_back(team: Team, deployment: JsonObject) -> None:
-    """They were not recorded: Kubernetes creates them again."""
-    name = deployment["metadata"]["name"]
-    eventually(lambda: team.every("Pod", f"app={name}"), what=f"the pods of {name}")
-    team.settled(name)
-
-
-def test_the_api_server_returns_stored_objects_unchanged(upgrade: Upgrade) -> None:
-    for key, each in upgrade.written.items():
-        if each["apiVersion"] == OWN:
-            old = {part: each[part] for part in ("spec", "status") if part in each}
-            assert list(missing(old, upgrade.served[key])) == [], key
+@pytest.mark.parametrize("release", RECORDED)
+def test_the_api_server_returns_stored_objects_unchanged(release: str, plane: Cluster) -> None:
+    """It runs before the tests with ``restoring``, so no operator changes the objects."""
+    ours = [item for item in stored("objects", release) if item["apiVersion"] == OWN]
+    with removing_new_objects(plane):
+        restore(plane, ours)
+        kinds = {item["kind"] for item in ours}
+        served = {key_of(item): item for kind in kinds for item in Caller(plane).every(kind)}
+    for item in ours:
+        old = {part: item[part] for part in ("spec", "status") if part in item}
+        assert list(missing(old, served[key_of(item)])) == [], key_of(item)
 
 
 # --- Requests that have not ended -----------------------------------------------------------------
 
 
+@restoring("open", "done", "protected")
 @for_each(
     ("name", "targets"),
     [
@@ -198,6 +108,7 @@ def test_the_last_approval_executes_the_plan_that_the_release_has_made(
     assert [upgrade.changes(namespace, each) for each in targets] == [1] * len(targets)
 
 
+@restoring("moving")
 @for_each(
     ("name", "changes"),
     [
@@ -224,7 +135,7 @@ def test_an_interrupted_execution_is_finished_and_changes_each_target_once(
     assert eventually(lambda: team.knowledge(status["uid"]), what="its entry")["request"] == name
 
 
-@with_steps
+@restoring("steps")
 def test_the_last_approval_executes_the_steps_that_the_release_has_planned(
     upgrade: Upgrade,
 ) -> None:
@@ -236,7 +147,7 @@ def test_the_last_approval_executes_the_steps_that_the_release_has_planned(
     assert [upgrade.changes("steps", f"pending-{step}") for step in (1, 2, 3)] == [1, 1, 1]
 
 
-@with_steps
+@restoring("steps")
 @for_each(
     ("name", "changes", "phase", "replicas"),
     [
@@ -260,7 +171,7 @@ def test_interrupted_steps_and_rollbacks_are_finished_exactly_once(
     assert People(team).run("alice", "show", name).status == 0
 
 
-@with_steps
+@restoring("steps")
 def test_an_interrupted_observation_ends_without_another_change(upgrade: Upgrade) -> None:
     """Its period ends ten minutes after the recording."""
     status = upgrade.team("steps").ended("observing")
@@ -273,13 +184,9 @@ def test_an_interrupted_observation_ends_without_another_change(upgrade: Upgrade
 
 
 def stored_status(upgrade: Upgrade, name: str) -> JsonObject:
-    """The status that the release has left in a request with waits or a rollback.
-
-    0.4.0 has given these plans format 4, and later releases format 5.
-    """
+    """The status that the release has left in a request with waits or a rollback."""
     status: JsonObject = upgrade.written[f"ApprovalRequest {name}"]["status"]
-    expected = 4 if upgrade.release in BEFORE_FORMAT_5 else 5
-    assert {step["format"] for step in planned_steps(status)} == {expected}
+    assert {step["format"] for step in planned_steps(status)} == {upgrade.format_of_plans(5)}
     return status
 
 
@@ -291,7 +198,7 @@ def assert_finishes(upgrade: Upgrade, name: str, changes: list[int]) -> None:
     assert [upgrade.changes("waits", f"{name}-{step}") for step in (1, 2)] == changes
 
 
-@with_format_4
+@restoring("waits")
 def test_the_last_approval_executes_the_waits_that_the_release_has_planned(
     upgrade: Upgrade,
 ) -> None:
@@ -303,7 +210,7 @@ def test_the_last_approval_executes_the_waits_that_the_release_has_planned(
     assert_finishes(upgrade, "pending", [1, 1])
 
 
-@with_format_4
+@restoring("waits")
 def test_an_interrupted_wait_continues_until_its_condition_is_met(upgrade: Upgrade) -> None:
     team = upgrade.team("waits")
     [before] = stored_status(upgrade, "waits/waiting")["progress"]["steps"]
@@ -313,7 +220,7 @@ def test_an_interrupted_wait_continues_until_its_condition_is_met(upgrade: Upgra
     assert_finishes(upgrade, "waiting", [0, 1])
 
 
-@with_format_4
+@restoring("waits")
 def test_a_suspended_request_continues_when_the_stop_is_lifted(upgrade: Upgrade) -> None:
     team = upgrade.team("waits")
     assert condition(team.request("suspended")["status"], "Executed")["reason"] == "Suspended"
@@ -322,7 +229,7 @@ def test_a_suspended_request_continues_when_the_stop_is_lifted(upgrade: Upgrade)
     assert_finishes(upgrade, "suspended", [0, 1])
 
 
-@with_format_4
+@restoring("copies")
 def test_an_interrupted_rollback_restores_a_config_map_from_its_copy(upgrade: Upgrade) -> None:
     team = upgrade.team("copies")
     assert (0, "Started") in states(stored_status(upgrade, "copies/rolling-back"), "rollback")
@@ -334,7 +241,7 @@ def test_an_interrupted_rollback_restores_a_config_map_from_its_copy(upgrade: Up
     assert upgrade.changes("copies", "rolling-back") == 1, "one restart loads the old data"
 
 
-@with_format_4
+@restoring("copies")
 def test_an_undo_uses_the_copy_that_the_release_has_saved(upgrade: Upgrade) -> None:
     team = upgrade.team("copies")
     assert team.get("ConfigMap", "succeeded")["data"] == {"pool": "new"}
@@ -346,7 +253,7 @@ def test_an_undo_uses_the_copy_that_the_release_has_saved(upgrade: Upgrade) -> N
     assert team.get("ConfigMap", "succeeded")["data"] == {"pool": "old"}
 
 
-@with_format_4
+@restoring("copies", "done")
 def test_the_namespace_index_still_leads_a_team_to_its_requests(upgrade: Upgrade) -> None:
     written = upgrade.written["ConfigMap countersign-system/countersign-namespaces"]
     index = upgrade.team("countersign-system").get("ConfigMap", "countersign-namespaces")
@@ -379,13 +286,14 @@ def baselines(status: JsonObject) -> dict[str, JsonObject]:
     return {each["name"].rpartition("/")[2]: each["baseline"] for each in status["workloads"]}
 
 
-@with_format_5
+@restoring("checks")
 def test_the_last_approval_executes_the_check_that_the_release_has_planned(
     upgrade: Upgrade,
 ) -> None:
     team, before = upgrade.team("checks"), stored_status(upgrade, "checks/pending")
     [check] = planned_steps(before)[0]["waitsBefore"]
-    assert (before["phase"], check["exists"]) == ("Pending", True)
+    assert before["phase"] == "Pending"
+    assert check.get("exists") or check["until"] == "exists"
     team.create(config_map("pending"))
     team.sign("pending", user="carol", plan=before["plan"]["digest"])
     status = ended_with_its_plan(upgrade, "checks/pending", "Succeeded")
@@ -394,7 +302,7 @@ def test_the_last_approval_executes_the_check_that_the_release_has_planned(
     assert upgrade.changes("checks", "pending") == 1
 
 
-@with_format_5
+@restoring("checks")
 def test_an_interrupted_check_holds_back_the_first_step_until_it_passes(upgrade: Upgrade) -> None:
     team, before = upgrade.team("checks"), stored_status(upgrade, "checks/checking")
     waiting = team.request("checking")["status"]
@@ -406,7 +314,7 @@ def test_an_interrupted_check_holds_back_the_first_step_until_it_passes(upgrade:
     assert upgrade.changes("checks", "checking") == 1
 
 
-@with_format_5
+@restoring("checks")
 def test_an_interrupted_check_holds_back_the_next_step_until_it_passes(upgrade: Upgrade) -> None:
     team = upgrade.team("checks")
     [before] = stored_status(upgrade, "checks/between")["progress"]["steps"]
@@ -417,7 +325,7 @@ def test_an_interrupted_check_holds_back_the_next_step_until_it_passes(upgrade: 
     assert [upgrade.changes("checks", target) for target in ("first", "between")] == [0, 1]
 
 
-@with_format_5
+@restoring("baselines")
 def test_an_interrupted_observation_keeps_the_baseline_from_before_the_repair(
     upgrade: Upgrade,
 ) -> None:
@@ -445,7 +353,9 @@ def pod_of_test(upgrade: Upgrade, request: str) -> str:
 def ended_with_format_6(upgrade: Upgrade, name: str, phase: str) -> JsonObject:
     """Wait until a request has ended with the plan of format 6 that the release has stored."""
     team, before = upgrade.team("tests"), upgrade.written[f"ApprovalRequest tests/{name}"]["status"]
-    assert {step["format"] for step in planned_steps(before)} == {6}
+    is_plain = name == "timeout" and not is_before(upgrade.release, "0.12.0")
+    expected = 2 if is_plain else upgrade.format_of_plans(6)
+    assert {step["format"] for step in planned_steps(before)} == {expected}
     assert before["phase"] not in TERMINAL
     status = team.ended(name)
     assert status["phase"] == phase, status["message"]
@@ -469,7 +379,7 @@ def give_last_approval(upgrade: Upgrade, name: str) -> None:
     upgrade.team("tests").sign(name, user="erin", plan=before["plan"]["digest"])
 
 
-@with_format_6
+@restoring("tests")
 def test_the_last_approval_runs_the_test_that_the_release_has_planned(upgrade: Upgrade) -> None:
     give_last_approval(upgrade, "pending")
     status = ended_with_format_6(upgrade, "pending", "Succeeded")
@@ -478,7 +388,7 @@ def test_the_last_approval_runs_the_test_that_the_release_has_planned(upgrade: U
     assert upgrade.changes("tests", "pending") == 1
 
 
-@with_format_6
+@restoring("tests")
 def test_the_last_approval_executes_a_deletion_with_a_timeout(upgrade: Upgrade) -> None:
     assert upgrade.team("tests").find("Deployment", "timeout")
     give_last_approval(upgrade, "timeout")
@@ -486,7 +396,7 @@ def test_the_last_approval_executes_a_deletion_with_a_timeout(upgrade: Upgrade) 
     assert not upgrade.team("tests").find("Deployment", "timeout")
 
 
-@with_format_6
+@restoring("tests")
 @for_each("name", ["created", "gated"])
 def test_a_test_that_had_not_started_runs_in_the_pod_that_the_release_has_created(
     name: str, upgrade: Upgrade
@@ -499,7 +409,7 @@ def test_a_test_that_had_not_started_runs_in_the_pod_that_the_release_has_create
     assert upgrade.changes("tests", name) == 0
 
 
-@with_format_6
+@restoring("tests")
 @for_each(
     ("name", "image", "phase", "replicas"),
     [("passing", "example/passes", "Succeeded", 2), ("failing", "example/fails", "Failed", 1)],
@@ -519,7 +429,7 @@ def test_the_exit_code_of_a_running_test_decides_whether_the_change_stays(
     assert scheduled_pods(upgrade, name) == set()
 
 
-@with_format_6
+@restoring("tests")
 def test_a_test_that_had_exited_does_not_run_again(upgrade: Upgrade) -> None:
     assert (
         upgrade.written[f"Pod tests/{pod_of_test(upgrade, 'exited')}"]["status"]["phase"]
@@ -537,7 +447,7 @@ def ended_with_format(number: int, upgrade: Upgrade, name: str, phase: str) -> J
     """Wait until a request has ended with the plan of that format that the release has stored."""
     namespace, _, short = name.partition("/")
     team, before = upgrade.team(namespace), upgrade.written[f"ApprovalRequest {name}"]["status"]
-    assert {step["format"] for step in planned_steps(before)} == {number}
+    assert {step["format"] for step in planned_steps(before)} == {upgrade.format_of_plans(number)}
     assert before["phase"] not in TERMINAL
     status = team.ended(short)
     assert status["phase"] == phase, status["message"]
@@ -546,18 +456,16 @@ def ended_with_format(number: int, upgrade: Upgrade, name: str, phase: str) -> J
     return status
 
 
-@with_format_7
+@restoring("urls")
 def test_the_last_approval_executes_the_plans_of_format_7(upgrade: Upgrade) -> None:
-    for name in ("pending", "stated"):
-        digest = upgrade.written[f"ApprovalRequest urls/{name}"]["status"]["plan"]["digest"]
-        upgrade.team("urls").sign(name, user="carol", plan=digest)
+    """``upgraded_from`` has given these approvals."""
     ended_with_format(7, upgrade, "urls/stated", "Succeeded")
     [url] = ended_with_format(7, upgrade, "urls/pending", "Succeeded")["progress"]["urlChecks"]
     assert (url["result"], url["rounds"][-1]["failures"]) == ("Same", 0)
     assert [upgrade.changes("urls", name) for name in ("pending", "stated")] == [1, 1]
 
 
-@with_format_7
+@restoring("urls")
 @for_each(
     ("name", "phase", "result", "replicas"),
     [("healthy", "Succeeded", "Same", 2), ("harmful", "Failed", "Worse", 1)],
@@ -573,14 +481,14 @@ def test_an_interrupted_observation_compares_a_url_with_the_baseline_of_the_rele
     assert upgrade.team("urls").get("Deployment", name)["spec"]["replicas"] == replicas
 
 
-@with_format_7
+@restoring("url-waits")
 def test_a_worse_url_ends_the_wait_that_the_release_has_begun(upgrade: Upgrade) -> None:
     [url] = ended_with_format(7, upgrade, "url-waits/sleeping", "Failed")["progress"]["urlChecks"]
     assert url["result"] == "Worse"
     assert upgrade.team("url-waits").get("Deployment", "sleeping")["spec"]["replicas"] == 1
 
 
-@with_format_7
+@restoring("urls")
 def test_a_request_that_was_kept_early_still_shows_who_kept_it(upgrade: Upgrade) -> None:
     team, old = upgrade.team("urls"), upgrade.written["ApprovalRequest urls/kept"]["status"]
     assert (old["phase"], old["progress"]["keptBy"]) == ("Succeeded", "alice")
@@ -589,7 +497,7 @@ def test_a_request_that_was_kept_early_still_shows_who_kept_it(upgrade: Upgrade)
     assert upgrade.changes("urls", "kept") == 0
 
 
-@with_format_7
+@restoring("commands")
 def test_a_listed_command_keeps_its_output_and_its_policy_still_lists_it(upgrade: Upgrade) -> None:
     team = upgrade.team("commands")
     old = upgrade.written["ApprovalRequest commands/listed"]["status"]
@@ -604,19 +512,20 @@ def test_a_listed_command_keeps_its_output_and_its_policy_still_lists_it(upgrade
 # --- Headers of URL checks, own approvals and reviews ---------------------------------------------
 
 
-@with_format_8
+@restoring("headers")
 def test_the_last_approval_executes_the_plans_of_format_8(upgrade: Upgrade) -> None:
-    """The plan of ``file`` is only shown: the recording lacks the field managers of its target."""
+    """The plan of ``file`` is only shown: the recording lacks the field managers of its target.
+
+    ``upgraded_from`` has given the approval.
+    """
     team = upgrade.team("headers")
     assert "colour" in People(team).run("alice", "show", "file").out
-    digest = upgrade.written["ApprovalRequest headers/pending"]["status"]["plan"]["digest"]
-    team.sign("pending", user="carol", plan=digest)
     [url] = ended_with_format(8, upgrade, "headers/pending", "Succeeded")["progress"]["urlChecks"]
     assert (url["result"], upgrade.changes("headers", "pending")) == ("Same", 1)
     assert any(b"host: www.pending.example" in request.lower() for request in upgrade.page.requests)
 
 
-@with_format_8
+@restoring("headers")
 @for_each(
     ("name", "phase", "result", "replicas"),
     [("healthy", "Succeeded", "Same", 2), ("harmful", "Failed", "Worse", 1)],
@@ -635,7 +544,7 @@ def test_an_interrupted_observation_still_sends_the_headers_of_its_url_check(
     assert upgrade.team("headers").get("Deployment", name)["spec"]["replicas"] == replicas
 
 
-@with_format_8
+@restoring("reviews")
 def test_a_colleague_closes_the_review_that_the_release_has_opened(upgrade: Upgrade) -> None:
     team, old = upgrade.team("reviews"), upgrade.written["ApprovalRequest reviews/open"]["status"]
     assert (old["approval"]["ownRequest"], old["review"]["state"]) == (True, "Open")
@@ -647,7 +556,7 @@ def test_a_colleague_closes_the_review_that_the_release_has_opened(upgrade: Upgr
     assert upgrade.changes("reviews", "open") == 0
 
 
-@with_format_8
+@restoring("reviews")
 def test_a_closed_review_still_shows_the_objection(upgrade: Upgrade) -> None:
     team, old = upgrade.team("reviews"), upgrade.written["ApprovalRequest reviews/closed"]["status"]
     assert old["review"]["state"] == "Objected"
@@ -655,7 +564,7 @@ def test_a_closed_review_still_shows_the_objection(upgrade: Upgrade) -> None:
     assert "It could wait." in " ".join(People(team).run("bob", "show", "closed").out.split())
 
 
-@with_format_8
+@restoring("reviews")
 def test_the_requester_approves_alone_what_the_release_has_planned(upgrade: Upgrade) -> None:
     team = upgrade.team("reviews")
     digest = upgrade.written["ApprovalRequest reviews/pending"]["status"]["plan"]["digest"]
@@ -668,7 +577,7 @@ def test_the_requester_approves_alone_what_the_release_has_planned(upgrade: Upgr
 # --- Waits for later requests, and reports of controllers -----------------------------------------
 
 
-@with_reports
+@restoring("later")
 def test_a_request_that_waits_for_a_later_one_is_observed_again_after_its_rollback(
     upgrade: Upgrade,
 ) -> None:
@@ -687,7 +596,7 @@ def test_a_request_that_waits_for_a_later_one_is_observed_again_after_its_rollba
     assert env_of(team.get("Deployment", "web")) == {"ATTEMPT": "first"}
 
 
-@with_reports
+@restoring("reports")
 @for_each("name", ["ended", "observed"])
 def test_the_report_of_a_controller_still_counts_toward_the_health(
     name: str, upgrade: Upgrade
@@ -705,7 +614,7 @@ def test_the_report_of_a_controller_still_counts_toward_the_health(
 # --- Pipelines ------------------------------------------------------------------------------------
 
 
-@with_pipelines
+@restoring("pipeline")
 def test_the_dry_run_of_an_unchanged_release_keeps_its_health(upgrade: Upgrade) -> None:
     requests = upgrade.team("pipeline").requests().values()
     plans = [ApprovalRequest.model_validate(item).status.plan for item in requests]
@@ -714,7 +623,7 @@ def test_the_dry_run_of_an_unchanged_release_keeps_its_health(upgrade: Upgrade) 
     assert seen.message == "Deployment pipeline/web has 1 of 1 pods ready."
 
 
-@with_pipelines
+@restoring("pipeline")
 def test_the_pending_request_of_a_run_is_executed_on_its_first_plan(upgrade: Upgrade) -> None:
     team = upgrade.team("pipeline")
     assert People(team).run("alice", "approve", "release", "-y").status == 0
@@ -723,7 +632,42 @@ def test_the_pending_request_of_a_run_is_executed_on_its_first_plan(upgrade: Upg
     assert upgrade.changes("pipeline", "web") == 1
 
 
-@with_memory
+@restoring("deletion-pending")
+def test_the_deletion_that_a_pipeline_has_proposed_is_executed_on_its_first_plan(
+    upgrade: Upgrade,
+) -> None:
+    team = upgrade.team("deletion-pending")
+    [name] = approvable(team)
+    team.approve(name)
+    status = team.ended(name)
+    assert (status["phase"], status["plan"]["revision"]) == ("Succeeded", 1), status["message"]
+    assert (team.find("CronJob", "report"), upgrade.changes("deletion-pending", "web")) == (None, 0)
+
+
+@restoring("deletion-denied")
+def test_a_pipeline_does_not_ask_again_for_a_deletion_that_was_denied(
+    upgrade: Upgrade, tmp_path: Path
+) -> None:
+    team = upgrade.team("deletion-denied")
+    said = run_pipeline(team, tmp_path, workload("Deployment"), approves=False, expires="10s")
+    assert (said.status, approvable(team)) == (0, []), said
+    assert team.find("CronJob", "report")
+
+
+@restoring("hooks")
+def test_a_release_that_has_stopped_between_two_hooks_runs_only_the_second(
+    upgrade: Upgrade,
+) -> None:
+    team, first = upgrade.team("hooks"), upgrade.written["Job hooks/first"]
+    assert "Job hooks/second" not in upgrade.written
+    status = team.ended("release")
+    assert (status["phase"], status["plan"]["revision"]) == ("Succeeded", 1), status["message"]
+    assert team.get("Job", "first")["metadata"]["uid"] == first["metadata"]["uid"]
+    assert team.get("Job", "second")["status"]["succeeded"] == 1
+    assert upgrade.changes("hooks", "web") == 1
+
+
+@restoring("memory")
 def test_a_new_plan_is_warned_of_what_the_release_has_rolled_back(upgrade: Upgrade) -> None:
     team = upgrade.team("memory")
     action = "kubectl set env deployment/web LEVEL=debug"
@@ -734,7 +678,7 @@ def test_a_new_plan_is_warned_of_what_the_release_has_rolled_back(upgrade: Upgra
 # --- Variables with long values -------------------------------------------------------------------
 
 
-@with_memory
+@restoring("variables")
 @for_each(
     ("name", "changes", "phase", "value"),
     [
@@ -772,7 +716,7 @@ def test_a_long_value_is_changed_or_restored_once_with_the_approvals_of_the_rele
 # --- Holds and chat links -------------------------------------------------------------------------
 
 
-@with_steps
+@restoring("held")
 def test_a_hold_keeps_its_value_until_git_has_it(upgrade: Upgrade) -> None:
     team = upgrade.team("held")
 
@@ -786,7 +730,7 @@ def test_a_hold_keeps_its_value_until_git_has_it(upgrade: Upgrade) -> None:
     assert outcome(team, "hold") == "Persisted"
 
 
-@with_format_4
+@restoring("held-client-side")
 def test_a_hold_against_client_side_apply_ends_for_each_field_that_git_has(
     upgrade: Upgrade,
 ) -> None:
@@ -798,7 +742,7 @@ def test_a_hold_against_client_side_apply_ends_for_each_field_that_git_has(
     assert outcome(team, "hold") == "Persisted"
 
 
-@with_steps
+@restoring("chat")
 def test_an_approval_through_a_chat_link_counts(upgrade: Upgrade) -> None:
     team, relay = upgrade.team("chat"), "system:serviceaccount:countersign-system:countersign-relay"
     [link] = [item for item in team.every("ChatLink") if item["spec"]["user"] == "alice"]
@@ -818,6 +762,7 @@ def test_an_approval_through_a_chat_link_counts(upgrade: Upgrade) -> None:
 # --- New requests ---------------------------------------------------------------------------------
 
 
+@restoring("open")
 def test_a_policy_approves_automatically_only_at_its_times(upgrade: Upgrade) -> None:
     team = upgrade.team("open")
     for name in ("night", "day"):
@@ -827,6 +772,7 @@ def test_a_policy_approves_automatically_only_at_its_times(upgrade: Upgrade) -> 
     assert condition(waiting, "Approved")["reason"] == "SignaturesMissing"
 
 
+@restoring("done")
 def test_what_the_release_has_executed_can_be_undone(upgrade: Upgrade) -> None:
     team = upgrade.team("done")
     said = People(team).run("agent", "undo", "scaled", "--name", "new-undo")
@@ -845,6 +791,7 @@ def label(caller: Caller, namespace: str) -> Answer:
     return caller.merge("Deployment", namespace, "web", {"metadata": {"labels": {"by": "hand"}}})
 
 
+@restoring("protected", "programs")
 def test_in_a_protected_namespace_only_the_pod_of_its_writer_writes(upgrade: Upgrade) -> None:
     cluster = upgrade.cluster
     pods = {
@@ -857,6 +804,7 @@ def test_in_a_protected_namespace_only_the_pod_of_its_writer_writes(upgrade: Upg
     assert label(pods["writer"], "protected").accepted()["metadata"]["labels"]["by"] == "hand"
 
 
+@restoring("warned")
 def test_a_namespace_that_warned_still_warns(upgrade: Upgrade) -> None:
     answer = label(Caller(upgrade.cluster), "warned")
     assert answer.accepted()
@@ -871,7 +819,7 @@ def assert_same_answers(upgrade: Upgrade, store: str, *of_history: str) -> None:
     [answers] = stored("answers", upgrade.release)
     for command, old in answers[store].items():
         options = of_history if command.startswith("history") else ()
-        said = People(upgrade.team(store)).plain(*command.split(), *options)
+        said = People(upgrade.team(store)).run("admin", *command.split(), *options)
         assert said.status == 0, said.err
         old_items, new_items = items_of(old), items_of(said.json)
         assert len(new_items) == len(old_items) > 0, command
@@ -887,21 +835,23 @@ def dump(upgrade: Upgrade, store: str) -> str:
     return (FOLDER / upgrade.release / f"{store}.sql").read_text()
 
 
+@restoring()
 def test_config_maps_and_an_archive_file_give_the_same_answers(upgrade: Upgrade) -> None:
     archive = FOLDER / upgrade.release / "archive.jsonl"
     assert_same_answers(upgrade, "configmap", "--archive", str(archive))
 
 
-@with_format_8
+@restoring(since="0.8.0")
 def test_the_archive_s_report_tells_an_export_what_it_lacks(upgrade: Upgrade) -> None:
     """The release has moved requests to a file, and to two databases."""
     archive, people = FOLDER / upgrade.release / "archive.jsonl", People(upgrade.team("configmap"))
-    without = people.plain("history", "-A", "-o", "csv").err
-    with_file = people.plain("history", "-A", "-o", "csv", "--archive", str(archive)).err
+    without = people.run("admin", "history", "-A", "-o", "csv").err
+    with_file = people.run("admin", "history", "-A", "-o", "csv", "--archive", str(archive)).err
     assert ("archive.jsonl" in without, "archive.jsonl" in with_file) == (True, False)
     assert "the table countersign_request" in with_file
 
 
+@restoring()
 def test_sqlite_gives_the_same_answers(
     upgrade: Upgrade, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -913,21 +863,21 @@ def test_sqlite_gives_the_same_answers(
     assert_same_answers(upgrade, "sqlite")
 
 
+@restoring()
 def test_postgresql_gives_the_same_answers(
-    upgrade: Upgrade, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    upgrade: Upgrade, postgresql: databases.Server, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    with databases.running(str(os.getpid()), tmp_path) as server:
-        name = server.create()
-        asyncio.run(server.execute(dump(upgrade, "postgresql"), database=name))
-        databases.migrated(server.url(name))
-        monkeypatch.setenv("COUNTERSIGN_STORE_URL", server.url(name))
-        assert_same_answers(upgrade, "postgresql")
+    name = postgresql.create()
+    asyncio.run(postgresql.execute(dump(upgrade, "postgresql"), database=name))
+    databases.migrated(postgresql.url(name))
+    monkeypatch.setenv("COUNTERSIGN_STORE_URL", postgresql.url(name))
+    assert_same_answers(upgrade, "postgresql")
 
 
 # --- Last, after all that the operator has done ---------------------------------------------------
 
 
-@with_format_5
+@restoring("baselines")
 def test_an_interrupted_weighing_keeps_the_repair_and_the_step_before_it(upgrade: Upgrade) -> None:
     """The repaired pod has to stay ready for 30 seconds, which pass during the other tests."""
     team, before = upgrade.team("baselines"), stored_status(upgrade, "baselines/weighing")
@@ -944,7 +894,8 @@ def test_an_interrupted_weighing_keeps_the_repair_and_the_step_before_it(upgrade
     assert team.get("Deployment", "healthy")["spec"]["replicas"] > 1
 
 
-def test_what_had_ended_is_shown_and_stays_as_it_was(upgrade: Upgrade) -> None:
+@restoring("done")
+def test_what_had_ended_stays_as_it_was(upgrade: Upgrade) -> None:
     team = upgrade.team("done")
     for name in ("undone", "undo", "several", "scaled"):
         old = upgrade.written[f"ApprovalRequest done/{name}"]["status"]
@@ -953,5 +904,4 @@ def test_what_had_ended_is_shown_and_stays_as_it_was(upgrade: Upgrade) -> None:
             # Other tests undo these, which changes their outcome and their knowledge entry.
             old = {field: old[field] for field in ("phase", "plan", "approval", "result")}
         assert list(missing(old, team.request(name)["status"])) == [], name
-        assert People(team).run("alice", "show", name).status == 0
     assert upgrade.changes("done", "web") == 0

@@ -1,4 +1,4 @@
-"""During an upgrade, the real operator of the latest release and this one take turns as leader."""
+"""During an upgrade, the real operator of a release and this one take turns as leader."""
 
 import json
 from collections.abc import Iterator
@@ -11,6 +11,9 @@ from tests.conftest import OPERATOR_ENV
 from tests.support.cluster.policies import apply_policy
 from tests.support.cluster.team import Team, condition
 from tests.support.releases import released
+
+WITHOUT_CONDITIONS = "0.11.0"
+"""The last release whose requests lack the condition Ready, and whose plans show old variables."""
 
 
 @pytest.fixture
@@ -32,9 +35,39 @@ def summing_up(team, name):
     return [kind for kind in kinds if condition(status, kind).get("status") == "True"]
 
 
+def test_each_request_runs_once_while_the_latest_release_and_this_version_take_turns(
+    bare, tmp_path
+):
+    names = ("before", "half", "during", "new")
+    bare.install(released.check_out(tmp_path / "old", released.LATEST) / "manifests/cluster")
+    team = Team.new(bare)
+    for name in names:
+        team.deploy(name, replicas=1)
+    quick = {"COUNTERSIGN_CHECK_HELPED": "false", "COUNTERSIGN_OBSERVE_SECONDS": "0"}
+
+    with released.operator(bare, released.LATEST, **quick):
+        apply_policy(team, signatures=2, match={"targetNames": ["half"]})
+        team.executed("before", action=scale("before"))
+        before = team.when("before", lambda status: status.get("completedOn"), "to be complete")
+        team.propose("half", action=scale("half"))
+        digest = team.planned("half")["plan"]["digest"]
+        team.sign("half")
+        bare.install(released.ROOT / "manifests/cluster")
+        assert team.executed("during", action=scale("during"))["phase"] == "Succeeded"
+
+    bare.start_operator(env=OPERATOR_ENV)
+    team.sign("half", user="bob")
+    half = team.ended("half")
+    assert (half["plan"]["digest"], half["approval"]["signers"]) == (digest, ["alice", "bob"])
+    assert {half["phase"], team.executed("new", action=scale("new"))["phase"]} == {"Succeeded"}
+    assert team.request("before")["status"] == before
+    assert [team.get("Deployment", name)["metadata"]["generation"] for name in names] == [2] * 4
+
+
+@pytest.mark.extended
 def test_each_request_runs_once_and_the_old_operator_runs_no_new_plan(bare, tmp_path):
     names = ("before", "half", "during", "denied", "new")
-    bare.install(released.check_out(tmp_path / "old", released.LATEST) / "manifests/cluster")
+    bare.install(released.check_out(tmp_path / "old", WITHOUT_CONDITIONS) / "manifests/cluster")
     team = Team.new(bare)
     for name in names:
         team.deploy(name, replicas=1)
@@ -42,7 +75,7 @@ def test_each_request_runs_once_and_the_old_operator_runs_no_new_plan(bare, tmp_
     def complete(name):
         return team.when(name, lambda status: status.get("completedOn"), "to be complete")
 
-    with released.operator(bare, released.LATEST, COUNTERSIGN_CHECK_HELPED="false"):
+    with released.operator(bare, WITHOUT_CONDITIONS, COUNTERSIGN_CHECK_HELPED="false"):
         apply_policy(team, signatures=2, match={"targetNames": ["half"]})
         team.executed("before", action=scale("before"))
         before = complete("before")
@@ -65,7 +98,7 @@ def test_each_request_runs_once_and_the_old_operator_runs_no_new_plan(bare, tmp_
         "new": ["Reconciling"],
     }
 
-    with released.operator(bare, released.LATEST):  # A standby takes the Lease.
+    with released.operator(bare, WITHOUT_CONDITIONS):  # A standby takes the Lease.
         for name in ("half", "new"):
             team.sign(name, user="bob")
             team.assert_event(name, "Unreadable")
@@ -83,7 +116,7 @@ def test_each_request_runs_once_and_the_old_operator_runs_no_new_plan(bare, tmp_
 
 
 def test_a_plan_that_shows_what_is_now_hidden_keeps_its_approval(bare, tmp_path):
-    bare.install(released.check_out(tmp_path / "old", released.LATEST) / "manifests/cluster")
+    bare.install(released.check_out(tmp_path / "old", WITHOUT_CONDITIONS) / "manifests/cluster")
     team = Team.new(bare, account="all")
     main = {"name": "main", "args": ["--url=https://new"], "env": [{"name": "A", "value": "b"}]}
     patch = json.dumps({"spec": {"template": {"spec": {"containers": [main]}}}})
@@ -99,7 +132,7 @@ def test_a_plan_that_shows_what_is_now_hidden_keeps_its_approval(bare, tmp_path)
             team.kubectl("set", "env", f"deployment/{name}", f"A={value}")
             team.settled(name)
 
-    with released.operator(bare, released.LATEST):
+    with released.operator(bare, WITHOUT_CONDITIONS):
         for name, action in actions.items():
             team.propose(name, action=action)
             assert "sk_live_" in str(team.planned(name)["plan"])

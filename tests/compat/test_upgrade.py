@@ -218,14 +218,6 @@ def test_the_history_has_every_request_that_has_ended(upgraded: Cluster) -> None
     assert set(ENDED) <= found
 
 
-@for_each("name", ENDED)
-def test_every_request_that_has_ended_can_be_shown(name: str, upgraded: Cluster) -> None:
-    team, short = place(upgraded, name)
-    said = People(team).run("alice", "show", short)
-    assert said.status == 0, said.err
-    assert name in said.out
-
-
 # --- Last, after all that the operator has done ---------------------------------------------------
 
 

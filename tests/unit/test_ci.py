@@ -88,7 +88,7 @@ def test_it_runs_the_suites_that_are_named_or_none_if_one_is_unknown(ci):
 
 @pytest.mark.slow
 def test_it_continues_after_failures_and_ends_with_their_list(ci):
-    failing = ("lint", "test", "test-chaos")
+    failing = ("release-files", "test", "test-chaos")
     tests = 'echo "Failed test: $1.py::test_a[x y]"'
     ci.program(
         "make", f'echo "output of $1"\ncase $1 in {"|".join(failing)}) {tests}; exit 2; esac'

@@ -1,6 +1,7 @@
 """Runs the command of the guide on pipelines, as it is printed there."""
 
 import json
+import os
 import re
 import subprocess
 from collections.abc import Callable, Iterator, Sequence
@@ -49,9 +50,17 @@ def answer_until_end(
 
 @contextmanager
 def started_pipeline(
-    team: Team, folder: Path, *objects: JsonObject, expires: str = "1h", extra: Sequence[str] = ()
+    team: Team,
+    folder: Path,
+    *objects: JsonObject,
+    expires: str = "1h",
+    extra: Sequence[str] = (),
+    programs: Path | None = None,
 ) -> Iterator[subprocess.Popen[str]]:
-    """Add the objects to the release's files, and run the command until the block ends."""
+    """Add the objects to the release's files, and run the command until the block ends.
+
+    ``programs`` is a folder with another version of the plugin.
+    """
     (folder / "release").mkdir(exist_ok=True)
     for each in objects:
         (folder / "release" / f"{each['kind']}.json").write_text(json.dumps(each))
@@ -59,10 +68,13 @@ def started_pipeline(
     kubeconfig = json.loads(config)
     kubeconfig["contexts"][0]["context"]["namespace"] = team.namespace
     (folder / "kubeconfig").write_text(json.dumps(kubeconfig))
+    env = People(team, folder / "kubeconfig").env
+    if programs is not None:
+        env["PATH"] = f"{programs}{os.pathsep}{env['PATH']}"
     with subprocess.Popen(
         [*guide_command(expires), *extra],
         cwd=folder,
-        env=People(team, folder / "kubeconfig").env,
+        env=env,
         text=True,
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,

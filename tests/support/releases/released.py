@@ -12,6 +12,7 @@ from pathlib import Path
 
 import fasteners
 import httpx
+from packaging.version import Version
 
 from devcluster import Cluster
 from devcluster.operator_process import NAMESPACE, SERVICE_ACCOUNT
@@ -33,28 +34,15 @@ RELEASES = {
     "0.9.0": "f64b74f52a068e8936f14aabd5a6dd083b5e85b8",
     "0.10.0": "a424e7d9baf442b27c3c1c12ce10834d03c07cef",
     "0.11.0": "8cac6400e46266671439bcfcd4602096ef610f24",
+    "0.12.0": "738bbba920bf9291e653882ff4d5b10c846031b5",
 }
 """The commit of each release, oldest first."""
 FIRST, *_, LATEST = RELEASES
-BEFORE_STEPS = ("0.1.0", "0.2.0")
-"""The releases without steps, holds and chat links."""
-BEFORE_FORMAT_4 = (*BEFORE_STEPS, "0.3.0")
-"""The releases without waits, copies of ConfigMaps and the namespace index."""
-BEFORE_FORMAT_5 = (*BEFORE_FORMAT_4, "0.4.0")
-"""The releases without baselines, and without checks before the first step."""
-BEFORE_FORMAT_6 = (*BEFORE_FORMAT_5, "0.5.0")
-"""The releases without tests, and without the ``--timeout`` of a drain or deletion."""
-BEFORE_FORMAT_7 = (*BEFORE_FORMAT_6, "0.6.0")
-"""The releases without URL checks, listed commands, ``notPasswords`` and ``cancel --keep``."""
-BEFORE_FORMAT_8 = (*BEFORE_FORMAT_7, "0.7.0")
-"""The releases without headers in URL checks, own approvals, reviews and the archive's report."""
-BEFORE_REPORTS = (*BEFORE_FORMAT_8, "0.8.0")
-"""The releases without reports of controllers, and without waits for later requests."""
-BEFORE_PIPELINES = (*BEFORE_REPORTS, "0.9.0")
-"""The releases without ``propose --if-changed``, and without the health of a dry run."""
-BEFORE_MEMORY = (*BEFORE_PIPELINES, "0.10.0")
-"""The releases without ``status.memory``, and without the annotations of a pipeline's runs."""
 ROOT = Path(__file__).parents[3]
+
+
+def is_before(release: str, other: str) -> bool:
+    return Version(release) < Version(other)
 
 
 def check_out(folder: Path, version: str = FIRST) -> Path:

@@ -6,7 +6,8 @@
 import base64
 import functools
 import json
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -16,6 +17,7 @@ import yaml
 from devcluster import Cluster
 from devcluster.control_plane import ETCD_SOCKET
 from tests.support.cluster.caller import OWN, place
+from tests.support.eventually import PATIENCE
 from tests.support.releases.released import FIRST, RELEASES
 
 JsonObject = dict[str, Any]
@@ -43,11 +45,40 @@ def restore(cluster: Cluster, objects: Iterable[JsonObject]) -> None:
 
     The API server would give them new UIDs, and reject the signatures of others.
     """
-    transport = httpx.HTTPTransport(uds=str(cluster.state / ETCD_SOCKET))
-    with httpx.Client(transport=transport, base_url="http://etcd") as etcd:
-        for each in objects:
-            pair = {"key": _encoded(_key(each)), "value": _encoded(json.dumps(each))}
+    pairs = ({"key": _encoded(_key(item)), "value": _encoded(json.dumps(item))} for item in objects)
+    with _etcd(cluster) as etcd:
+        for pair in pairs:  # The API server's caches expect a revision for each change.
             etcd.post("/v3/kv/put", json=pair).raise_for_status()
+
+
+@contextmanager
+def removing_new_objects(cluster: Cluster) -> Iterator[None]:
+    """Afterward, delete from etcd what the block has added, without waiting for finalizers."""
+    everything = {"key": _encoded("/registry/"), "range_end": _encoded("/registry0")}
+    with _etcd(cluster) as etcd:
+
+        def keys() -> set[str]:
+            answer = etcd.post("/v3/kv/range", json=everything | {"keys_only": True})
+            return {pair["key"] for pair in answer.raise_for_status().json()["kvs"]}
+
+        before = keys()
+        try:
+            yield
+        finally:
+            events = {
+                "key": _encoded("/registry/events/"),
+                "range_end": _encoded("/registry/events0"),
+            }
+            etcd.post("/v3/kv/deleterange", json=events).raise_for_status()  # They have no cache.
+            while added := keys() - before:  # Controllers can add some meanwhile.
+                # Pods go last, or their controllers would create them again.
+                for key in sorted(added, key=lambda key: b"/pods/" in base64.b64decode(key)):
+                    etcd.post("/v3/kv/deleterange", json={"key": key}).raise_for_status()
+
+
+def _etcd(cluster: Cluster) -> httpx.Client:
+    transport = httpx.HTTPTransport(uds=str(cluster.state / ETCD_SOCKET))
+    return httpx.Client(transport=transport, base_url="http://etcd", timeout=PATIENCE)
 
 
 def _key(item: JsonObject) -> str:

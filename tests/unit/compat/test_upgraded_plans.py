@@ -3,9 +3,8 @@
 import pytest
 
 from countersign.api.approval_request import ApprovalRequest
-from tests.support.for_each import for_each
 from tests.support.objects.builders import item
-from tests.support.releases.stored_objects import STORED, names
+from tests.support.releases.stored_objects import for_each_stored, stored_objects
 
 WARNING = "Flux will overwrite this change."
 
@@ -16,20 +15,21 @@ def with_plan(**fields):
     return ApprovalRequest.model_validate(body).status.plan
 
 
-@pytest.mark.slow
-@for_each("name", names("ApprovalRequest"))
+@for_each_stored("ApprovalRequest")
 def test_a_stored_plan_keeps_its_digest_and_has_no_older_form(name):
-    if (plan := ApprovalRequest.model_validate(STORED[name]).status.plan) is None:
+    if (plan := ApprovalRequest.model_validate(stored_objects()[name]).status.plan) is None:
         return
-    assert plan.digest == STORED[name]["status"]["plan"]["digest"]
+    assert plan.digest == stored_objects()[name]["status"]["plan"]["digest"]
     for step in plan.steps:
         assert not step.target.name.startswith("requires-countersign")
         assert step.affects is not None
         assert not any(wait.exists for wait in (*(step.waits or ()), *(step.waits_before or ())))
 
 
+@pytest.mark.slow
 def test_a_check_that_an_object_exists_stays_one():
-    request = ApprovalRequest.model_validate(STORED["ApprovalRequest checks/pending of 0.11.0"])
+    name = "ApprovalRequest checks/pending of 0.11.0"
+    request = ApprovalRequest.model_validate(stored_objects()[name])
     assert [wait.until for wait in request.status.plan.steps[0].waits_before] == ["exists"]
 
 

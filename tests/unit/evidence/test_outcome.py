@@ -26,7 +26,7 @@ from tests.support.harnesses.timelines import (
     proposed,
     result_of,
 )
-from tests.support.releases.stored_objects import STORED, names
+from tests.support.releases.stored_objects import for_each_stored, stored_objects
 from tests.support.virtual_time import in_virtual_time
 from tests.unit.evidence.timelines import CRASHING, NO_IMAGE
 
@@ -245,9 +245,9 @@ RECORDED = {
 }
 
 
-@pytest.mark.parametrize("name", names("ApprovalRequest"))
+@for_each_stored("ApprovalRequest")
 def test_a_request_of_an_earlier_release_has_a_true_outcome_or_an_unknown_one(name):
-    request = ApprovalRequest.model_validate(STORED[name])
+    request = ApprovalRequest.model_validate(stored_objects()[name])
     outcome, result = outcome_of(request), request.status.result
     verified = {each.type: each.status for each in request.status.conditions}.get("Verified")
     if request.status.approved_at is None:
@@ -265,6 +265,7 @@ def test_a_request_of_an_earlier_release_has_a_true_outcome_or_an_unknown_one(na
         assert f"{outcome.health} {outcome.change}" == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scaled", [{}, {30: 2}], ids=["not started", "not promoted"])
 @in_virtual_time
 async def test_a_canary_of_flagger_is_not_taken_for_an_idle_worker(scaled):
@@ -276,6 +277,7 @@ async def test_a_canary_of_flagger_is_not_taken_for_an_idle_worker(scaled):
     assert "Another controller decides whether worker is promoted." in harness.message
 
 
+@pytest.mark.slow
 @in_virtual_time
 async def test_a_primary_that_the_request_changes_too_is_not_one_of_flagger():
     harness = await proposed(
@@ -288,6 +290,7 @@ async def test_a_primary_that_the_request_changes_too_is_not_one_of_flagger():
     assert harness.request.status.workloads
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("owner", "image", "health"),
     [("Canary", "other:1", "Unknown"), (None, None, "Unknown"), (None, "postgres:17", "Healthy")],
