@@ -18,6 +18,7 @@ from countersign.incidents.anomalies import anomaly_key
 from countersign.incidents.playbooks import playbook_name
 from countersign.lifecycle.approval.used_approvals import UsedApprovals
 from tests.support.fakes.connection import Server
+from tests.support.harnesses.terminals import plain
 from tests.support.objects.builders import NOW
 from tests.support.releases.released import RELEASES
 from tests.support.releases.stored import FOLDER, key_of, stored
@@ -60,7 +61,7 @@ def test_what_users_have_approved_is_read_as_it_was_written(name: str) -> None:
 @for_each_stored("ApprovalRequest")
 def test_a_request_is_shown_and_exported(name: str) -> None:
     request = ApprovalRequest.model_validate(stored_objects()[name])
-    assert request.key in "".join(text for line in details(request, NOW) for text, _ in line)
+    assert request.key in plain(details(request, NOW))
     assert request.metadata.name in audit.row(request)
 
 
