@@ -1,10 +1,11 @@
 """Each line of a pasted text becomes a step or a check, is listed as left out, or is rejected."""
 
 import json
+import re
 import subprocess
 
 import pytest
-from hypothesis import given
+from hypothesis import assume, example, given
 from hypothesis import strategies as st
 
 from countersign.api.approval_request_spec import ApprovalRequestSpec
@@ -189,8 +190,12 @@ _PIECES = st.sampled_from([*"x '\"\\$#;=", "$A", "${A}", "$B", '"$A"', "'$A'", "
 
 @examples(300)
 @given(st.lists(_PIECES, max_size=4), st.lists(_PIECES, max_size=6))
+@example([], ["$A", "$"])
+@example([], ["$E", "#"])
 def test_a_command_gets_the_arguments_that_bash_gives_it(value, words):
     text = f"E=; A=' a;\"$b  #c\\'; B={''.join(value)}\nkubectl exec web -- run {''.join(words)}"
+    # Quotes around a whole command are removed on purpose, whereas bash would not find it.
+    assume(not re.search(r"""; *['"] *\nkubectl""", text))
     try:
         [step] = read_steps([text]).steps
     except ClientError:

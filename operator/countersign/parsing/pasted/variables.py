@@ -19,6 +19,9 @@ _EXPANSION = re.compile(
       | ` | \$[\w{(\[@*\#?$!-]\w{0,30}""",
     re.VERBOSE | re.DOTALL | re.ASCII,
 )
+_PLAIN_DOLLAR = re.compile(r"\$(?![\w{])")
+_BEFORE_HASH = re.compile(r"(\$(?:\w++|\{\w++\}))#")
+"""After an empty value or a space, this ``#`` would start a comment unless it is escaped."""
 _RESERVED = re.compile(
     r"KUBE(?:CONFIG|RC|_EDITOR|CTL_\w+|RNETES_\w+)|ARGOCD_(?:OPTS|SERVER\w*)|FLUX_SYSTEM_\w+"
     r"|(?i:(?:https?|all|no)_proxy)|BASH\w*|EDITOR|EPOCH\w+|E?UID|GROUPS|HOME|IFS|LINENO|PATH|PPID"
@@ -75,13 +78,26 @@ class Variables:
         self, tokens: Sequence[Token], unquoted: Callable[[str], str] | None = None
     ) -> list[Token]:
         """Return the tokens with values, which are quoted so that none becomes shell syntax."""
+        for word, _ in split_at(tokens, "space") if unquoted is None else ():
+            self._check_splitting(word)
         expanded = []
-        for is_bare, group in groupby(tokens, lambda t: t.kind is None and len(t.text) == 1):
+        for is_bare, group in groupby(tokens, _is_bare):
             if is_bare:
-                expanded.append(Token(None, self._fill(text_of(group), unquoted or self._as_words)))
+                text = _BEFORE_HASH.sub(r"\1\\#", text_of(group))
+                expanded.append(Token(None, self._fill(text, unquoted or self._as_words)))
             else:
                 expanded += map(self._in_quotes, group)
         return expanded
+
+    def _check_splitting(self, word: Sequence[Token]) -> None:
+        """Bash 5.2 does not split the values in ``$A$``, although it does in ``$A``."""
+        bare = "".join(token.text if _is_bare(token) else " " for token in word)
+        values = (self._values.get(found["name"], "") for found in _EXPANSION.finditer(bare))
+        if _PLAIN_DOLLAR.search(bare) and any(re.search(r"\s", value) for value in values):
+            raise ParseError(
+                f"Shells can read {quote(text_of(word))} as one word or as several. Put it in "
+                "double quotes, or write \\$ for the dollar sign."
+            )
 
     def _in_quotes(self, token: Token) -> Token:
         if token.kind == "document" and not token.is_literal:
@@ -130,6 +146,10 @@ class Variables:
         """Split a value at white space, as a shell does outside quotes, and quote each word."""
         separators = self._values.get("IFS", " \t\n")
         return " ".join(word and shlex.quote(word) for word in re.split(f"[{separators}]+", value))
+
+
+def _is_bare(token: Token) -> bool:
+    return token.kind is None and len(token.text) == 1
 
 
 def _escaped(value: str) -> str:
