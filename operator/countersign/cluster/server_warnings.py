@@ -19,11 +19,8 @@ _collected: ContextVar[dict[str, None] | None] = ContextVar("collected", default
 def collected_warnings() -> Iterator[dict[str, None]]:
     """Collect the warnings of all requests that are made in this context, each text once."""
     warnings: dict[str, None] = {}
-    token = _collected.set(warnings)
-    try:
+    with _collected.set(warnings):
         yield warnings
-    finally:
-        _collected.reset(token)
 
 
 def collect_warnings(headers: Mapping[str, str]) -> None:

@@ -21,11 +21,8 @@ def hiding(hide: Callable[[str], str]) -> Iterator[None]:
 
     Errors and tracebacks can quote any value, so no single call can know what to leave out.
     """
-    token = _hide.set(hide)
-    try:
+    with _hide.set(hide):
         yield
-    finally:
-        _hide.reset(token)
 
 
 def _hide_values(_logger: object, _method: str, line: EventDict) -> EventDict:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 import pytest
-from hypothesis import given
+from hypothesis import assume, given
 from hypothesis import strategies as st
 
 from tests.support.fakes.pod_controller import PodController
@@ -134,10 +134,25 @@ def test_a_bad_change_is_never_verified(situation, fault, since):
         assert value == "old", harness.message
 
 
+def has_bad_release_between_steps(situation, harness):
+    """A known limit: the later step then takes the other writer's pod spec for its own."""
+    last_start = harness.request.progress.steps[-1].started_at
+    releases = (seconds for seconds, name in situation.events if name == "a bad release")
+    return any(after(seconds) < last_start for seconds in releases)
+
+
+@pytest.mark.xfail(reason="docs/reference/limits.md lists this", raises=AssertionError)
+def test_a_good_change_is_not_rolled_back_for_a_bad_release_between_its_steps():
+    events = [(1, "a bad release"), (3, "a pod is added")]
+    harness, _ = outcome(Situation("Deployment", 1, True, events))
+    assert harness.request.rollback_outcome is None
+
+
 @examples(80)
 @given(SITUATIONS)
 def test_a_good_change_is_never_rolled_back(situation):
     harness, _ = outcome(situation)
+    assume(not has_bad_release_between_steps(situation, harness))
     assert harness.request.rollback_outcome is None, harness.message
     if not situation.events:
         assert harness.condition("Verified") == "True/Done", harness.message
