@@ -618,7 +618,7 @@ def test_the_report_of_a_controller_still_counts_toward_the_health(
 def test_the_dry_run_of_an_unchanged_release_keeps_its_health(upgrade: Upgrade) -> None:
     requests = upgrade.team("pipeline").requests().values()
     plans = [ApprovalRequest.model_validate(item).status.plan for item in requests]
-    [seen] = (plan.present_health for plan in plans if not plan.does_anything)
+    [seen] = (plan.present_health for plan in plans if not plan.does_more_than_hooks)
     assert seen.health == "Healthy"
     assert seen.message == "Deployment pipeline/web has 1 of 1 pods ready."
 

@@ -21,11 +21,7 @@ from countersign.client.errors import (
 )
 from countersign.client.person import Person, Tier
 from countersign.client.transport import listing
-from countersign.client.transport.decoding import (
-    read,
-    read_as,
-    readable,
-)
+from countersign.client.transport.decoding import read, read_as, readable
 from countersign.cluster.connection import METADATA_ONLY, Call, Connection, selecting
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import part
@@ -33,7 +29,7 @@ from countersign.cluster.transport.connecting import connect_as_user
 from countersign.cluster.transport.kubeconfig import Context, KubeconfigError, read_context
 from countersign.errors import ApiError
 from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL, PLAYBOOK_PLURAL, PLURAL
-from countersign.text.suggestions import place_options, suggested
+from countersign.text.suggestions import suggested
 from countersign.timing.clock import Clock, ServerClock
 lazy from countersign.api.approval_request import ApprovalRequest
 lazy from countersign.api.incident import OPEN_INCIDENTS, Incident
@@ -284,11 +280,6 @@ def add_groups(user: str | None, groups: Collection[str]) -> str:
     if not user or groups or user.startswith("system:serviceaccount:"):
         return ""
     return " Most permissions come from groups, and --as alone sets none: add --as-group GROUP."
-
-
-def command_name(request: ApprovalRequest) -> str:
-    """The arguments that name the request in a command that the user can run."""
-    return f"{request.metadata.name} -n {request.metadata.namespace}{place_options()}"
 
 
 def command_on(request: ApprovalRequest, verb: str, options: str = "") -> str:

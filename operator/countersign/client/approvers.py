@@ -8,7 +8,7 @@ from countersign.api.phase import MOVING
 from countersign.api.signature import Signature
 from countersign.client.api import Client
 from countersign.client.person import Person, Tier, may_approve_own
-from countersign.client.since_planned import look_at_targets, targets_and_notice
+from countersign.client.since_planned import targets_and_notice
 from countersign.client.transport.decoding import read_or_none
 from countersign.client.transport.gather import gather
 from countersign.cluster.access import is_allowed
@@ -228,11 +228,6 @@ def objection(request: ApprovalRequest, person: Person) -> str | None:
 def how_to_correct(digest: str) -> str:
     """Explain to an approver how to change an entry that a GitOps controller has recorded."""
     return f"Correct your entry there, with plan: {digest}, or remove it and then approve directly"
-
-
-async def is_target_deleted(client: Client, request: ApprovalRequest) -> bool:
-    """Whether all objects of the plan were deleted since it was made."""
-    return (await look_at_targets(client, request)).deleted
 
 
 def tier_of(request: ApprovalRequest) -> Tier:

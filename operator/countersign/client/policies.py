@@ -18,11 +18,7 @@ from countersign.cluster.interface import ObjectPath
 from countersign.cluster.objects import listed, strings
 from countersign.errors import ApiError
 from countersign.operations.model.plan import Plan
-from countersign.policy.approval_policy import (
-    POLICY_PLURAL,
-    ParsedPolicy,
-    parse_policies,
-)
+from countersign.policy.approval_policy import POLICY_PLURAL, ParsedPolicy, parse_policies
 from countersign.policy.assessment import Assessment, PolicyContext, assess
 from countersign.policy.explain import (
     Explanation,

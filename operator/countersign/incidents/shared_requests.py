@@ -17,11 +17,7 @@ from countersign.api.helped import Helped
 from countersign.api.hold import HoldStatus
 from countersign.api.progress import StepProgress
 from countersign.api.status import TimelineEvent
-from countersign.incidents.shared_actions import (
-    may_be_quoted,
-    shared_command,
-    shared_operation,
-)
+from countersign.incidents.shared_actions import may_be_quoted, shared_command, shared_operation
 from countersign.operations.model.change import HIDDEN
 from countersign.operations.model.operation import Operation
 from countersign.parsing.request_secrets import public_request

@@ -17,11 +17,7 @@ from countersign.api.status import Approval, ApprovalMode, MissingSignatures, Po
 from countersign.operations.model.plan import VALUE_LIMIT, Plan
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import Safeguards
-from countersign.policy.approval_policy import (
-    ParsedPolicy,
-    built_in_policy,
-    earliest,
-)
+from countersign.policy.approval_policy import ParsedPolicy, built_in_policy, earliest
 from countersign.policy.emergency import Emergency
 from countersign.policy.expiry import Expiry
 from countersign.policy.facts import PastApproval, RequestFacts, facts_of

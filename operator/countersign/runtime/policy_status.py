@@ -10,11 +10,7 @@ from pydantic import ValidationError
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import selector_query
 from countersign.errors import ApiError
-from countersign.policy.approval_policy import (
-    ApprovalPolicyStatus,
-    PolicyCondition,
-    parse_policy,
-)
+from countersign.policy.approval_policy import ApprovalPolicyStatus, PolicyCondition, parse_policy
 from countersign.policy.match import NamespaceLabels
 from countersign.policy.mistakes import likely_mistakes
 from countersign.policy.summary import added_safeguards, approved_automatically, matched_namespaces

@@ -22,12 +22,7 @@ from countersign.cluster.connection import Call, selecting
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import listed, part
 from countersign.incidents.firing_label import FIRING
-from countersign.schema.resources import (
-    API_VERSION,
-    INCIDENT_PLURAL,
-    PLAYBOOK_PLURAL,
-    PLURAL,
-)
+from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL, PLAYBOOK_PLURAL, PLURAL
 from countersign.server import pages
 from countersign.server.entries import Entry, entry_of
 from countersign.server.pages import RejectedFormError, Rejection, User

@@ -6,7 +6,6 @@ import pytest
 
 from countersign.client import since_planned
 from countersign.client.approvers import (
-    is_target_deleted,
     missing_role,
     objection,
     own_signature,
@@ -186,7 +185,8 @@ async def test_a_target_that_is_not_built_in_or_not_there_yet_is_not_read(target
 async def test_the_target_is_deleted_if_all_objects_are(answers: list[Any], deleted: bool) -> None:
     plan = {**item()["status"]["plan"], "steps": [plan_step("web"), plan_step("db")]}
     server = Server(*answers)
-    assert await is_target_deleted(server.client, pending(status={"plan": plan})) is deleted
+    targets = await look_at_targets(server.client, pending(status={"plan": plan}))
+    assert targets.deleted is deleted
     assert server.calls[0].path == "/apis/apps/v1/namespaces/shop/deployments/web"
     assert not server.answers
 

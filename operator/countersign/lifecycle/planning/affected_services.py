@@ -16,11 +16,7 @@ from countersign.evidence.pods.services import (
 )
 from countersign.operations.model.change import keys_of, touches
 from countersign.operations.model.operation import Draft
-from countersign.operations.model.workloads import (
-    MAX_LISTED,
-    Affected,
-    Endpoints,
-)
+from countersign.operations.model.workloads import MAX_LISTED, Affected, Endpoints
 
 _ROUTING = ("spec.selector", "spec.ports", "spec.publishNotReadyAddresses", "spec.externalName")
 

@@ -14,10 +14,7 @@ from countersign.operations.bases.stamp import path_of
 from countersign.operations.impact.data_loss import with_data_loss
 from countersign.operations.impact.target_state import state_of
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.model.plan import (
-    MAX_STEPS,
-    SERVER_WARNING_LIMIT,
-)
+from countersign.operations.model.plan import MAX_STEPS, SERVER_WARNING_LIMIT
 from countersign.operations.model.target import ALL, Target
 from countersign.operations.objects.secrets import without_secrets
 from countersign.schema.models import is_our_group

@@ -16,12 +16,7 @@ from countersign.notifications.message import Notification, message_about
 from countersign.notifications.request_updates import NewsKind, latest_news, news
 from countersign.notifications.text import content
 from countersign.notifications.text.content import ChatLine
-from countersign.notifications.text.layout import (
-    ChatMessage,
-    command_for,
-    heading,
-    with_body,
-)
+from countersign.notifications.text.layout import ChatMessage, command_for, heading, with_body
 from countersign.parsing.request_secrets import public_action, public_request
 from countersign.text.untrusted import one_line
 

@@ -11,10 +11,7 @@ from typing import Any
 from countersign.api.phase import Phase
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
-from countersign.notifications.message import (
-    Notification,
-    NotificationStep,
-)
+from countersign.notifications.message import Notification, NotificationStep
 from countersign.notifications.protection import Message, ProtectionNotification, ProtectionStep
 from countersign.text.untrusted import clip_words
 from countersign.view.model import Tone

@@ -12,13 +12,7 @@ from countersign.cluster.interface import Api, JsonObject, PatchType
 from countersign.cluster.objects import listed, part
 from countersign.errors import ApiError, StaleError
 from countersign.operations.bases.patch_operation import TRIES
-from countersign.operations.bases.stamp import (
-    STAMP,
-    is_stamped,
-    path_of,
-    reference,
-    stamp_after,
-)
+from countersign.operations.bases.stamp import STAMP, is_stamped, path_of, reference, stamp_after
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace

@@ -702,14 +702,8 @@ class Plan(Model):
         return any(step.changes for step in self.steps)
 
     @property
-    def does_anything(self) -> bool:
-        """Whether it changes an object, or runs a program or a check."""
-        runs = self.has_waits or any(step.runs_program for step in self.steps)
-        return self.changes_anything or runs
-
-    @property
     def does_more_than_hooks(self) -> bool:
-        """The same without the Jobs of hooks, which every plan of their files runs."""
+        """Whether it changes or runs anything but hooks' Jobs, which each plan of them runs."""
         others = (step for step in self.steps if not step.is_hook_job)
         return self.has_waits or any(step.changes or step.runs_program for step in others)
 

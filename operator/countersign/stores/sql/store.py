@@ -33,12 +33,7 @@ from countersign.stores.sql.rows import (
     save_events,
     save_execution,
 )
-from countersign.stores.sql.schema import (
-    EVENTS,
-    EXECUTIONS,
-    KNOWLEDGE,
-    OCCURRENCES,
-)
+from countersign.stores.sql.schema import EVENTS, EXECUTIONS, KNOWLEDGE, OCCURRENCES
 from countersign.stores.store import Store, StoreOptions
 
 _COPIED_AT_ONCE = _CHECKED_AT_ONCE = 100

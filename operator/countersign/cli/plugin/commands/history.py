@@ -21,15 +21,9 @@ from countersign.cli.plugin.options import (
     period,
 )
 from countersign.cli.plugin.output.history import history_table
-from countersign.cli.plugin.output.lines import (
-    phase,
-)
+from countersign.cli.plugin.output.lines import phase
 from countersign.cli.plugin.output.screen import Screen
-from countersign.cli.plugin.output.tables import (
-    chosen_phases,
-    mention_covered,
-    place,
-)
+from countersign.cli.plugin.output.tables import chosen_phases, mention_covered, place
 from countersign.client.errors import UnreachableError
 from countersign.client.times import timestamp
 from countersign.cluster.interface import JsonObject

@@ -14,15 +14,7 @@ from countersign.api.phase import Phase
 from countersign.api.playbook import Playbook, PlaybookState
 from countersign.api.status import TimelineEvent
 from countersign.cli.plugin.output.headline import headline_lines, offer_lines
-from countersign.cli.plugin.output.lines import (
-    Line,
-    Span,
-    field,
-    line,
-    phase,
-    risk,
-    sentences,
-)
+from countersign.cli.plugin.output.lines import Line, Span, field, line, phase, risk, sentences
 from countersign.cli.plugin.output.plans import net_lines, plan_lines, setback_lines, warning_count
 from countersign.cli.plugin.output.result import detail_lines, result_lines
 from countersign.client.api import command_on

@@ -11,12 +11,7 @@ from countersign.cli.plugin.output.lines import (
     outcome_cells,
     phase,
 )
-from countersign.cli.plugin.output.tables import (
-    OUTCOME_COLUMNS,
-    described,
-    fitted,
-    summary,
-)
+from countersign.cli.plugin.output.tables import OUTCOME_COLUMNS, described, fitted, summary
 from countersign.client.times import age
 from countersign.cluster.interface import JsonObject
 from countersign.stores.archive import ended_at

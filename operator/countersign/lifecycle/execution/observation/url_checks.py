@@ -8,11 +8,7 @@ from countersign.api.causes import Problem
 from countersign.evidence.results.readings import readings_of
 from countersign.lifecycle.execution.context import Execution, TrailingWaits
 from countersign.lifecycle.execution.observation.poll_targets import poll_targets
-from countersign.lifecycle.execution.observation.url_watch import (
-    Save,
-    UrlWatch,
-    url_watches,
-)
+from countersign.lifecycle.execution.observation.url_watch import Save, UrlWatch, url_watches
 from countersign.lifecycle.execution.watch.loop import Loop, watch
 from countersign.lifecycle.execution.watch.stages import Stage
 from countersign.schema.models import format_seconds

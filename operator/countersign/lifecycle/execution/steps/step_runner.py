@@ -14,12 +14,7 @@ from countersign.api.command_output import CommandOutput
 from countersign.api.conditions import STOPPED
 from countersign.api.progress import Reversal
 from countersign.cluster.interface import Printed
-from countersign.errors import (
-    ApiError,
-    CountersignError,
-    RejectedError,
-    StaleError,
-)
+from countersign.errors import ApiError, CountersignError, RejectedError, StaleError
 from countersign.evidence.changes.effect import Effect
 from countersign.evidence.changes.step_position import StepPosition, position_of
 from countersign.evidence.judging.diagnosis.failed_job import (

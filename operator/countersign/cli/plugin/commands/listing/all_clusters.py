@@ -10,15 +10,9 @@ from countersign.cli.plugin.commands.listing.selection import (
     ListView,
     nothing_found,
 )
-from countersign.cli.plugin.options import (
-    ClusterOptions,
-    NamespaceScope,
-    OutputOptions,
-)
+from countersign.cli.plugin.options import ClusterOptions, NamespaceScope, OutputOptions
 from countersign.cli.plugin.output.screen import Screen
-from countersign.cli.plugin.output.tables import (
-    place,
-)
+from countersign.cli.plugin.output.tables import place
 from countersign.client import clusters
 from countersign.client.api import Client
 from countersign.client.clusters import CONTEXTS, Cluster, Unread, listed_contexts

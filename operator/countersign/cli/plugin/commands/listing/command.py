@@ -15,17 +15,8 @@ from countersign.cli.plugin.commands.listing.selection import (
     ListView,
     nothing_found,
 )
-from countersign.cli.plugin.options import (
-    ClusterOptions,
-    NamespaceScope,
-    OutputOptions,
-    command,
-)
-from countersign.cli.plugin.output.tables import (
-    chosen_phases,
-    mention_covered,
-    place,
-)
+from countersign.cli.plugin.options import ClusterOptions, NamespaceScope, OutputOptions, command
+from countersign.cli.plugin.output.tables import chosen_phases, mention_covered, place
 from countersign.client.errors import ClientError
 from countersign.client.transport.listing import has_open_review, oldest_first
 from countersign.cluster.interface import JsonObject

@@ -8,11 +8,7 @@ from typing import Annotated
 import typer
 
 from countersign.cli.plugin import formats
-from countersign.cli.plugin.options import (
-    NamespaceScope,
-    OutputOptions,
-    Phases,
-)
+from countersign.cli.plugin.options import NamespaceScope, OutputOptions, Phases
 from countersign.cli.plugin.output.screen import Screen
 from countersign.cli.plugin.output.tables import (
     COLUMNS,
