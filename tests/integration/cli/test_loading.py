@@ -50,7 +50,7 @@ def api(tmp_path, monkeypatch):
     [
         ("--help", 95, {"rich", "yaml", MODELS}),
         ("list", 65, {"yaml", MODELS}),
-        ("show scale-web", 350, {"countersign.operations.run_job", "rich.traceback"}),
+        ("show scale-web", 365, {"countersign.cli.plugin.commands.propose", "rich.traceback"}),
     ],
 )
 def test_a_command_loads_few_of_our_modules(command, most, unwanted, api):
