@@ -37,6 +37,9 @@ from tests.support.releases.stored import (
 )
 from tests.support.services import databases
 
+# The first test of a release also removes the previous one, and restores its own.
+pytestmark = pytest.mark.timeout(900)
+
 
 @pytest.fixture(scope="module")
 def plane() -> Iterator[Cluster]:
