@@ -20,7 +20,7 @@ SYNCED := .venv/.synced
 NPM := .tools/npm/.synced
 # One more worker than a small machine has cores, because the tests often wait for the cluster.
 WORKERS ?= 3
-# `make test` tries a twentieth of the generated examples. CI sets "thorough", which tries all.
+# `make test` tries a twentieth of the generated examples. CI sets "third"; "thorough" tries all.
 EXAMPLES ?= brief
 IN_PARALLEL = -n $(WORKERS) --dist loadfile --no-loadscope-reorder
 IN_PARTS = EXAMPLES=$(EXAMPLES) $(RUN)/python -m tests.support.core_run

@@ -227,6 +227,13 @@ class Cluster:
         """Start the API server again on the same port, and wait until it is ready."""
         self._own_plane().start_apiserver()
 
+    @property
+    def controller_manager(self) -> Process:
+        """kube-controller-manager. Raises UnsupportedError if it was not started here."""
+        if self._controllers is None:
+            raise UnsupportedError("this cluster has no controllers that were started here")
+        return self._controllers.manager
+
     def logs_of_ended_processes(self) -> dict[str, str]:
         """Return the last lines of each server that has ended while the cluster should run."""
         return self._plane.logs_of_ended_processes() if self._plane and not self._stopped else {}

@@ -70,7 +70,7 @@ class ControlPlane:
             "HOME": str(self.state),
             "TMPDIR": str(self.state),
             "GOGC": "400",  # fewer garbage collections, because CPU time is scarcer than memory
-            "GOMEMLIMIT": "1GiB",
+            "GOMEMLIMIT": "2GiB",
         }
         log = self.state / f"{name}.log"
         return Process(

@@ -77,6 +77,9 @@ class Controllers:
     can connect to kwok's port on 127.0.0.1 can run them. Use it only to test `exec`.
     """
 
+    manager: Process
+    """kube-controller-manager, from `start` on."""
+
     def __init__(
         self, plane: ControlPlane, binaries: Binaries, *, commands: bool, kwok: bool
     ) -> None:
@@ -100,8 +103,9 @@ class Controllers:
         if not self._uses_kwok:
             manager.append("--node-monitor-grace-period=24h")  # Nothing renews the Node's Lease.
         scheduler = self._component(users.SCHEDULER)
+        self.manager = self._plane.process("kube-controller-manager", manager)
         self._processes = [
-            self._plane.process("kube-controller-manager", manager),
+            self.manager,
             self._plane.process("kube-scheduler", scheduler),
             self._kubelet(),
         ]

@@ -27,6 +27,7 @@ _UNTIMED = settings(
     derandomize=True,
 )
 settings.register_profile("thorough", _UNTIMED)
+settings.register_profile("third", _UNTIMED, max_examples=33)  # CI, for every commit
 settings.register_profile("brief", _UNTIMED, max_examples=5)  # ``make test`` outside of CI
 settings.register_profile("random", _UNTIMED, max_examples=1000, derandomize=False)
 settings.load_profile("thorough")

@@ -114,6 +114,7 @@ def approved_run(team, process):
     return output_of(process)
 
 
+@pytest.mark.extended
 def test_a_release_moves_to_a_pipeline_and_ends_as_after_helm_upgrade(team, shell, tmp_path):
     grant, checksum, save_values, render, list_kinds, dry_run, release = re.findall(
         r"(?ms)^```sh\n(.*?)^```", GUIDE

@@ -166,6 +166,7 @@ def test_the_role_exposes_secrets_and_tokens_that_outlive_it(night: Night) -> No
     assert review["status"]["authenticated"]
 
 
+@pytest.mark.extended
 def test_an_upgrade_restores_protection_and_then_the_binding_cannot_be_deleted(
     night: Night,
 ) -> None:
@@ -184,6 +185,7 @@ def test_an_upgrade_restores_protection_and_then_the_binding_cannot_be_deleted(
     assert night.protection() == before
 
 
+@pytest.mark.extended
 def test_the_operator_reports_protection_that_was_lowered_while_it_was_down(night: Night) -> None:
     def reasons() -> list[str]:
         events = night.admin.every("Event", "shop")

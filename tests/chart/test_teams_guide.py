@@ -19,6 +19,7 @@ from tests.support.services.helm import CHART, NAMESPACE, Helm, wait_for_release
 from tests.support.services.shop_page import shop_page
 
 
+@pytest.mark.extended
 def test_in_the_recommended_team_one_approver_sees_the_workload_and_undoes_alone(
     tmp_path: Path,
 ) -> None:

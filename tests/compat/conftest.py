@@ -14,8 +14,12 @@ from tests.support.releases.stored import RECORDED, key_of, restore, stored
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Keep the tests of a release together, and after those of their file that restore none."""
-    files = list(dict.fromkeys(test.path for test in items))
+    """Keep the tests of a release together, and after those of their file that restore none.
+
+    The files with control planes of their own come first, so that the shared one does not idle.
+    """
+    own_planes = ("test_recorded.py", "test_takeover.py")
+    files = sorted({test.path for test in items}, key=lambda f: (f.name not in own_planes, f))
     releases = [None, *RECORDED]
     items.sort(key=lambda test: (files.index(test.path), releases.index(release_of(test))))
 

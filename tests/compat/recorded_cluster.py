@@ -4,7 +4,7 @@ import json
 import re
 from collections import Counter
 from collections.abc import Collection, Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 
@@ -86,26 +86,29 @@ def release_of(test: pytest.Item) -> str | None:
 
 @contextmanager
 def upgraded_from(cluster: Cluster, release: str, namespaces: Collection[str]) -> Iterator[Upgrade]:
-    """The releases take turns in a cluster, because all of them have used the same names."""
+    """The releases take turns in a cluster, because all of them have used the same names.
+
+    Its controller manager runs only during a turn. Reacting to the removal of a release would
+    cost more than its start does.
+    """
     written = {key_of(item): item for item in _as_if_recent(release, namespaces)}
     if reviewed := written.get("ApprovalRequest reviews/open"):
         # A review counts only if its admission policy is older than the request, as it is
         # after a real upgrade. This cluster's policy has only just been created.
         created = datetime.now(UTC) + ACTIVATION_TIME
         reviewed["metadata"]["creationTimestamp"] = f"{created:%FT%TZ}"
-    with removing_new_objects(cluster), shop_page() as page:
+    with removing_new_objects(cluster), shop_page() as page, ExitStack() as running:
         page.broken_hosts = {"harmful.example", "sleeping.example"}
         restore(cluster, written.values())
+        cluster.controller_manager.start()
+        running.callback(cluster.controller_manager.kill)
         _wait_for_pods(cluster)
-        operator = cluster.start_operator(env=OPERATOR_ENV | page.as_proxy)
-        try:
-            for namespace, name in (key.split("/") for key in _SLOW_APPROVALS):
-                if request := written.get(f"ApprovalRequest {namespace}/{name}"):
-                    digest = request["status"]["plan"]["digest"]
-                    Team(cluster, namespace).sign(name, user="carol", plan=digest)
-            yield Upgrade(cluster, release, written, page)
-        finally:
-            operator.terminate()
+        running.callback(cluster.start_operator(env=OPERATOR_ENV | page.as_proxy).terminate)
+        for namespace, name in (key.split("/") for key in _SLOW_APPROVALS):
+            if request := written.get(f"ApprovalRequest {namespace}/{name}"):
+                digest = request["status"]["plan"]["digest"]
+                Team(cluster, namespace).sign(name, user="carol", plan=digest)
+        yield Upgrade(cluster, release, written, page)
 
 
 def _as_if_recent(release: str, namespaces: Collection[str]) -> Iterator[JsonObject]:

@@ -45,6 +45,7 @@ pytestmark = pytest.mark.timeout(900)
 def plane() -> Iterator[Cluster]:
     with start(Options(commands=True)) as cluster:
         install_relay(cluster, ROOT)
+        cluster.controller_manager.kill()  # See upgraded_from.
         yield cluster
 
 

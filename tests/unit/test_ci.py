@@ -17,7 +17,7 @@ from tests.support.make_targets import PROJECT, WITH_A_TARGET
 
 ALWAYS = {
     *("lint", "lint-workflows", "site", "release-files", "test", "test-unit-slow", "test-rest"),
-    *("test-stored", "test-chaos", "test-browser", "test-chart", "test-twin"),
+    *("test-stored", "test-chaos", "test-browser", "test-chart"),
 }
 _NEEDED = "pgbouncer jq chromium chromium-headless-shell podman mmdebstrap newuidmap iptables ip"
 
@@ -56,13 +56,14 @@ def ci(tmp_path, monkeypatch):
 
 @pytest.mark.slow
 def test_it_runs_the_same_suites_without_their_extended_tests_unless_it_gets_arguments(ci):
-    ci.program("make", 'echo "$PYTEST_ADDOPTS" > options')
+    ci.program("make", 'echo "$PYTEST_ADDOPTS $EXAMPLES" > options')
     run = ci.run()
     assert (run.returncode, results(run.stdout)) == (0, dict.fromkeys(ALWAYS, "passed"))
-    assert {"--without-extended", "--require-core"} <= set(ci.last_options())
+    assert {"--without-extended", "--require-core", "third"} <= set(ci.last_options())
     for argument in ("--all", "test-chaos"):
         ci.run(argument)
         assert "--without-extended" not in ci.last_options()
+        assert "thorough" in ci.last_options()
 
 
 @pytest.mark.slow

@@ -32,7 +32,7 @@ from tests.support.harnesses.interfaces import (
 from tests.support.harnesses.readiness import agreed_readiness
 from tests.support.harnesses.timelines import NEW_IMAGE, Timeline, Workload, proposed, timed_verdict
 from tests.support.objects.builders import incident
-from tests.support.properties import sampled
+from tests.support.properties import sampled_if_brief
 from tests.support.virtual_time import START, in_virtual_time, now
 from tests.unit.evidence.timelines import TIMELINES, WRONG
 
@@ -275,7 +275,9 @@ def ending_of():
     return ending
 
 
-@pytest.mark.parametrize("timeline", sampled(TIMELINES), ids=lambda timeline: timeline.name)
+@pytest.mark.parametrize(
+    "timeline", sampled_if_brief(TIMELINES), ids=lambda timeline: timeline.name
+)
 def test_a_timeline_has_one_true_outcome_and_a_right_verdict_unless_listed(timeline, ending_of):
     ending = ending_of(timeline)
     verdicts = [each.removesuffix(", helped") for each in expected_results(timeline)]
@@ -283,7 +285,9 @@ def test_a_timeline_has_one_true_outcome_and_a_right_verdict_unless_listed(timel
 
 
 @pytest.mark.parametrize(
-    "timeline", sampled(each for each in TIMELINES if not each.may_help), ids=lambda each: each.name
+    "timeline",
+    sampled_if_brief(each for each in TIMELINES if not each.may_help),
+    ids=lambda each: each.name,
 )
 @in_virtual_time
 async def test_the_later_check_credits_no_useless_change_unless_listed(timeline):
@@ -292,7 +296,9 @@ async def test_the_later_check_credits_no_useless_change_unless_listed(timeline)
     assert result in expected_results(timeline), harness.message
 
 
-@pytest.mark.parametrize("timeline", sampled(WITH_PAGES), ids=lambda timeline: timeline.name)
+@pytest.mark.parametrize(
+    "timeline", sampled_if_brief(WITH_PAGES), ids=lambda timeline: timeline.name
+)
 def test_a_timeline_with_a_page_has_one_true_outcome(timeline):
     check_timeline(timeline, {})
 
@@ -343,7 +349,7 @@ def check_page(works, request):
         assert not all(recent), told
 
 
-@pytest.mark.parametrize(("page", "fields", "write"), sampled(EVENTS), ids=str)
+@pytest.mark.parametrize(("page", "fields", "write"), sampled_if_brief(EVENTS), ids=str)
 @in_virtual_time
 async def test_the_health_is_true_of_the_page_at_its_time(page, fields, write):
     url, works, written = DEPENDENT_PAGES[page], [], []
@@ -373,7 +379,9 @@ async def test_the_health_is_true_of_the_page_at_its_time(page, fields, write):
 
 
 def test_the_median_message_has_at_most_25_words(ending_of):
-    assert median(len(ending_of(each).message.split()) for each in sampled(TIMELINES)) <= 25
+    assert (
+        median(len(ending_of(each).message.split()) for each in sampled_if_brief(TIMELINES)) <= 25
+    )
 
 
 def test_each_wrong_result_belongs_to_one_timeline_and_is_not_right():

@@ -53,7 +53,10 @@ def restore(cluster: Cluster, objects: Iterable[JsonObject]) -> None:
 
 @contextmanager
 def removing_new_objects(cluster: Cluster) -> Iterator[None]:
-    """Afterward, delete from etcd what the block has added, without waiting for finalizers."""
+    """Afterward, delete from etcd what the block has added, without waiting for finalizers.
+
+    A controller that still runs then would create some of it again.
+    """
     everything = {"key": _encoded("/registry/"), "range_end": _encoded("/registry0")}
     with _etcd(cluster) as etcd:
 
@@ -70,10 +73,8 @@ def removing_new_objects(cluster: Cluster) -> Iterator[None]:
                 "range_end": _encoded("/registry/events0"),
             }
             etcd.post("/v3/kv/deleterange", json=events).raise_for_status()  # They have no cache.
-            while added := keys() - before:  # Controllers can add some meanwhile.
-                # Pods go last, or their controllers would create them again.
-                for key in sorted(added, key=lambda key: b"/pods/" in base64.b64decode(key)):
-                    etcd.post("/v3/kv/deleterange", json={"key": key}).raise_for_status()
+            for key in keys() - before:
+                etcd.post("/v3/kv/deleterange", json={"key": key}).raise_for_status()
 
 
 def _etcd(cluster: Cluster) -> httpx.Client:

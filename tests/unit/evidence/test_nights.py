@@ -35,7 +35,7 @@ from tests.support.nights.night import (
 )
 from tests.support.nights.run import run
 from tests.support.nights.world import untouched_manifest
-from tests.support.properties import sampled
+from tests.support.properties import sampled, sampled_if_brief
 
 pytestmark = pytest.mark.slow
 
@@ -70,7 +70,9 @@ SITUATIONS = {
     ),
 }
 """The first seeds with what a rule is about. Chance alone can leave that out of a hundred."""
-SEEDS = sorted([*dict.fromkeys(chain(*SITUATIONS, range(1, 101)))][:100])
+CHOSEN = sorted(chain(*SITUATIONS))
+OTHERS = [seed for seed in range(1, 101) if seed not in CHOSEN][: 100 - len(CHOSEN)]
+SEEDS = [*CHOSEN, *OTHERS]
 REFERENCE = Path(__file__).parents[3] / "docs" / "reference"
 
 
@@ -78,7 +80,7 @@ def text_of(page):
     return " ".join((REFERENCE / page).read_text().replace("*", "").split())
 
 
-@pytest.mark.parametrize("seed", sampled(SEEDS))
+@pytest.mark.parametrize("seed", [*sampled_if_brief(CHOSEN), *sampled(OTHERS)])
 def test_a_night_breaks_a_rule_only_under_a_known_limit(seed):
     found = check(night_of(seed))
     assert not found.violations, str(found)

@@ -30,7 +30,7 @@ from tests.support.harnesses.timelines import (
     proposed,
     result_of,
 )
-from tests.support.properties import sampled
+from tests.support.properties import sampled, sampled_if_brief
 from tests.support.virtual_time import in_virtual_time
 from tests.unit.evidence.timelines import (
     CRASHING,
@@ -161,7 +161,7 @@ HARMFUL = [
 ][::-1][:: min(SHARE, 5)]
 
 
-@pytest.mark.parametrize("timeline", sampled(HARMFUL), ids=lambda timeline: timeline.name)
+@pytest.mark.parametrize("timeline", sampled_if_brief(HARMFUL), ids=lambda timeline: timeline.name)
 def test_a_trailing_wait_does_not_postpone_the_rollback_for_a_url(timeline):
     harnesses = []
 
@@ -179,7 +179,7 @@ def test_a_trailing_wait_does_not_postpone_the_rollback_for_a_url(timeline):
 
 
 @pytest.mark.parametrize("after", [3, 40])
-@pytest.mark.parametrize("timeline", sampled(HARMFUL), ids=lambda timeline: timeline.name)
+@pytest.mark.parametrize("timeline", sampled_if_brief(HARMFUL), ids=lambda timeline: timeline.name)
 @in_virtual_time
 async def test_a_second_request_is_not_excused_by_the_outage_of_the_first(timeline, after):
     first = await proposed(with_page(timeline))
@@ -247,7 +247,7 @@ def seconds_until_rollback(harness):
     return min((start.total_seconds() for start in starts), default=0)
 
 
-@pytest.mark.parametrize("timeline", sampled(BROKEN), ids=lambda timeline: timeline.name)
+@pytest.mark.parametrize("timeline", sampled_if_brief(BROKEN), ids=lambda timeline: timeline.name)
 def test_one_transient_error_neither_keeps_harm_nor_undoes_a_repair(timeline):
     undisturbed, calls = run_with_error(timeline, None)
     assert undisturbed.verdict in timeline.right, undisturbed.message
