@@ -23,6 +23,7 @@ _PROBE: Final = "devcluster-probe"  # name of the objects that match the sentine
 _VALIDATING: Final = "devcluster-validating-sentinel"
 _MUTATING: Final = "devcluster-mutating-sentinel"
 _NO_SCHEMA: Final = "There can be a delay between"
+_UNCHECKED: Final = "--validate=false"  # Otherwise, kubectl reads large schemas at each call.
 _ENFORCED_TIMEOUT = 60.0  # usually 1 to 6 seconds
 
 
@@ -94,7 +95,7 @@ def wait_until_enforced(
         sentinels += _mutating_sentinel(version, resources)
         probes += [_probe(resource, v) for resource in resources for v in resource.versions]
     manifest = yaml.safe_dump_all(sentinels)
-    kubectl.run("apply", "--server-side", "--filename=-", input=manifest)
+    kubectl.run("apply", "--server-side", _UNCHECKED, "--filename=-", input=manifest)
     try:
         wait_until(
             lambda: _enforced(kubectl, yaml.safe_dump_all(probes)),
@@ -108,7 +109,7 @@ def wait_until_enforced(
 
 def _enforced(kubectl: Kubectl, probes: str) -> bool:
     """Whether the sentinels are enforced: the validating one rejects, and no schema is missing."""
-    command = ("create", "--dry-run=server", "--filename=-")
+    command = ("create", "--dry-run=server", _UNCHECKED, "--filename=-")
     said = kubectl.run(*command, input=probes, check=False).stderr
     return _VALIDATING in said and _MUTATING not in said and _NO_SCHEMA not in said
 

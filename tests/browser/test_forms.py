@@ -125,7 +125,6 @@ def team(cluster, operator):
         delete_policies(team)
 
 
-@pytest.mark.timeout(600)
 @pytest.mark.usefixtures("cluster_wide_roles")  # Only readers of a policy see its break-glass form.
 @pytest.mark.parametrize(
     "action",

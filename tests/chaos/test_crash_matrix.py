@@ -21,6 +21,7 @@ from tests.support.cluster.team import TERMINAL, Team, condition
 from tests.support.eventually import eventually
 from tests.support.network.effect_proxy import EffectProxy, is_effect, is_final_status, is_watch, of
 from tests.support.network.fault_proxy import Fault, refused
+from tests.support.tiers import extended_if, selected_cases
 
 RETRY = {"limit": 2, "delay": "3s"}
 BOUNDARIES = ("before-the-effect", "after-the-effect", "in-verification", "in-a-retry-delay")
@@ -33,6 +34,19 @@ TOUCHED = tuple(
     case for case in REPEATABLE if isinstance(case.later_change, tuple) and case.name != "run-job"
 )
 """Operations whose effect a user can change by hand afterwards."""
+AT_EACH_BOUNDARY = ("scale-Deployment", "run-job", "delete-Pod", "drain")
+"""A patch, a creation, a deletion and several effects. CI kills the others only after the effect,
+where each has to recognize its own change."""
+CRASHES = [
+    extended_if(
+        boundary != "after-the-effect" and case.name not in AT_EACH_BOUNDARY,
+        boundary,
+        case,
+        name=f"{boundary}-{case.name}",
+    )
+    for boundary in BOUNDARIES
+    for case in REPEATABLE
+]
 
 
 @dataclass(frozen=True)
@@ -83,10 +97,11 @@ def _standing(stays: list[Stay], operator: OperatorProcess) -> str:
     return "\n".join(["they are:", *lines, "its log ends:", operator.log_path.read_text()[-6000:]])
 
 
-@pytest.fixture(scope="module", params=BOUNDARIES)
+@pytest.fixture(scope="module")
 def crash(request: pytest.FixtureRequest, cluster: Cluster) -> Iterator[Crash]:
     boundary: str = request.param
-    wanted = [(case, False) for case in OPERATIONS]
+    selected = [test.get("case") for test in selected_cases(request) if test["crash"] == boundary]
+    wanted = [(case, False) for case in OPERATIONS if case is EXEC or case in selected]
     if boundary == "after-the-effect":
         wanted += [(case, True) for case in TOUCHED]
     with ExitStack() as stack:
@@ -118,13 +133,14 @@ def crash(request: pytest.FixtureRequest, cluster: Cluster) -> Iterator[Crash]:
         yield Crash(boundary, {_key(s.case, touched=s.touched): s for s in stays}, operator)
 
 
-@pytest.mark.parametrize("case", REPEATABLE, ids=named)
+@pytest.mark.parametrize(("crash", "case"), CRASHES, indirect=["crash"], scope="module")
 def test_an_operation_is_executed_once_and_succeeds(crash: Crash, case: Case) -> None:
     stay = crash.of(case)
     stay.assert_done_once(retries=int(crash.boundary == "in-a-retry-delay"))
     assert crash.operator.alive()
 
 
+@pytest.mark.parametrize("crash", BOUNDARIES, indirect=True)
 def test_a_command_never_runs_twice_and_an_unknown_outcome_is_reported(crash: Crash) -> None:
     stay = crash.of(EXEC)
     assert stay.status["phase"] == "Failed"

@@ -223,7 +223,6 @@ def peak_megabytes(operator: OperatorProcess) -> int:
 
 
 @pytest.mark.extended
-@pytest.mark.timeout(600)
 def test_hundreds_of_simultaneous_approvals_use_little_memory(
     cluster: Cluster, start_operator: StartOperator
 ) -> None:

@@ -24,6 +24,7 @@ from tests.support.eventually import eventually
 from tests.support.network.effect_proxy import EffectProxy, Fits, is_effect, is_final_status, of
 from tests.support.network.fault_proxy import Answer, Asked, Exchange, Fault, refused, reset_after
 from tests.support.objects.workloads import config_map, pod, workload
+from tests.support.tiers import extended_if, selected_cases
 
 pytestmark = pytest.mark.timeout(900)  # The first test sets up all requests.
 SCALE = "kubectl scale deployment/web --replicas=2"
@@ -110,6 +111,8 @@ UNKNOWN = {
     "Step 3 of 4, before its record": 1,
 }
 """Where the command is recorded as started but not as finished, and how often it has run."""
+LIKE_OTHERS = ("Step 1 of 4", "Rolling back step 2", "before the observation")
+"""CI leaves these points out. Step 4 is a patch too, and so is the rollback of step 1."""
 
 
 @dataclass(frozen=True)
@@ -184,13 +187,14 @@ def stage(cluster: Cluster) -> Iterator[Stage]:
 
 
 @pytest.fixture(scope="module")
-def crashed(stage: Stage) -> dict[str, Team]:
+def crashed(request: pytest.FixtureRequest, stage: Stage) -> dict[str, Team]:
     """The namespace for each point, after the crash. The next operator runs."""
     operator = stage.cluster.start_operator(name="steps", env=stage.env)
     stage.stack.callback(operator.terminate)
     with ThreadPoolExecutor(8) as pool:
-        made = pool.map(stage.planned, (each.actions for each in POINTS.values()))
-        teams = dict(zip(POINTS, made, strict=True))
+        points = [test["point"] for test in selected_cases(request)]
+        made = pool.map(stage.planned, (POINTS[point].actions for point in points))
+        teams = dict(zip(points, made, strict=True))
         arrivals = {name: stage.hold(team, POINTS[name]) for name, team in teams.items()}
         list(pool.map(lambda team: team.approve("fix"), teams.values()))
     for name, has_arrived in arrivals.items():
@@ -205,7 +209,10 @@ def crashed(stage: Stage) -> dict[str, Team]:
     return teams
 
 
-@pytest.mark.parametrize("point", [each for each in POINTS if each not in UNKNOWN])
+@pytest.mark.parametrize(
+    "point",
+    [extended_if(each.startswith(LIKE_OTHERS), each) for each in POINTS if each not in UNKNOWN],
+)
 def test_nothing_runs_twice_or_is_skipped(
     stage: Stage, crashed: dict[str, Team], point: str
 ) -> None:

@@ -18,6 +18,7 @@ from tests.support.eventually import eventually
 from tests.support.network.effect_proxy import EffectProxy, Fits, is_effect, of
 from tests.support.network.fault_proxy import Asked, Fault
 from tests.support.objects.workloads import workload
+from tests.support.tiers import extended_if, selected_cases
 
 pytestmark = pytest.mark.timeout(900)  # The first test sets up all requests.
 ENV = {**SETTINGS, "COUNTERSIGN_REQUEST_TIMEOUT": "90", "COUNTERSIGN_PARALLEL": "64"}
@@ -91,25 +92,33 @@ def runs(team: Team) -> int:
 
 
 @pytest.fixture(scope="module")
-def crashed(cluster, stack, proxy):
+def crashed(request, cluster, stack, proxy):
+    points = [test["point"] for test in selected_cases(request) if "point" in test]
     operator = start_operator(cluster, stack, proxy, "tests")
     with ThreadPoolExecutor(8) as pool:
-        teams = list(pool.map(lambda point: planned(cluster, stack, point[2]), POINTS))
+        teams = list(pool.map(lambda point: planned(cluster, stack, point[2]), points))
         holds = [
             proxy.hold(of(team.namespace, WRITES[write]), acted=moment == "after")
-            for team, (moment, write, _) in zip(teams, POINTS, strict=True)
+            for team, (moment, write, _) in zip(teams, points, strict=True)
         ]
         list(pool.map(lambda team: team.approve("fix"), teams))
-    for point, hold in zip(POINTS, holds, strict=True):
+    for point, hold in zip(points, holds, strict=True):
         eventually(lambda hold=hold: hold.reached, what=str(point))
     kill(cluster, operator)
     proxy.calm()
     operator.start()
     operator.wait_until_ready()
-    return dict(zip(POINTS, teams, strict=True))
+    return dict(zip(points, teams, strict=True))
 
 
-@pytest.mark.parametrize("point", POINTS, ids=" ".join)
+def is_like_a_passing_one(point):
+    """Until its exit is recorded, the result of the command makes no difference."""
+    return point[2] == "fails" and point[1] not in ("the record of the exit", "the deletion")
+
+
+@pytest.mark.parametrize(
+    "point", [extended_if(is_like_a_passing_one(point), point) for point in POINTS], ids=" ".join
+)
 def test_the_command_runs_once_and_its_exit_code_decides(crashed, point):
     team, passes = crashed[point], point[2] == "passes"
     status = team.ended("fix")

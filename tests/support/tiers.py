@@ -4,6 +4,7 @@ CONTRIBUTING.md describes the markers ``core``, ``slow`` and ``extended``.
 """
 
 from collections.abc import Generator, Iterable
+from typing import Any
 
 import pytest
 
@@ -26,6 +27,17 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     if config.option.without_extended:
         config.hook.pytest_deselected(items=list(filter(_is_extended, items)))
         items[:] = [item for item in items if not _is_extended(item)]
+
+
+def extended_if(is_extended: object, *values: object, name: str | None = None):
+    """A case of a parametrized test, for which cheaper cases may stand in."""
+    return pytest.param(*values, id=name, marks=[pytest.mark.extended] if is_extended else [])
+
+
+def selected_cases(request: pytest.FixtureRequest) -> list[dict[str, Any]]:
+    """The parameters of the module's tests that will run, so that a fixture prepares no others."""
+    tests = (test for test in request.session.items if test.path == request.path)
+    return [test.callspec.params for test in tests if hasattr(test, "callspec")]
 
 
 def _is_extended(item: pytest.Item) -> bool:

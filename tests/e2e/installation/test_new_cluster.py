@@ -18,7 +18,6 @@ from tests.support.eventually import eventually
 from tests.support.objects.workloads import config_map, workload
 from tests.support.services.gitops import merged
 
-pytestmark = pytest.mark.timeout(600)
 ROOT = Path(__file__).parents[3]
 VELERO_ORDER = (
     *("customresourcedefinitions", "namespaces", "serviceaccounts", "configmaps"),
