@@ -127,6 +127,15 @@ def test_a_command_loads_the_models_during_a_slow_login_which_runs_once(
     assert done.stderr.count("The login has failed.") == 1
 
 
+def test_kubectl_starts_before_asyncio_loads(api):
+    watching = """
+import sys
+sys.addaudithook(lambda event, _: event == "subprocess.Popen" and print("asyncio" in sys.modules))
+"""
+    done = run(watching + PLUGIN, "list", "-o", "name")
+    assert done.stdout.split()[:2] == ["False", "False"], done.stderr
+
+
 @for_each("command", ["show r --typo", "approve"])
 def test_a_wrong_command_line_starts_no_login(command, slow_login):
     done = run(WATCHING_IMPORTS + PLUGIN, *command.split())

@@ -18,6 +18,7 @@ from countersign.cluster.transport.connecting import connect_as_user
 from countersign.cluster.transport.kubeconfig import KubeconfigError
 from countersign.cluster.transport.kubectl import KubectlConnection
 from countersign.cluster.transport.kubectl_proxy import Proxy, kubectl_proxy
+from countersign.cluster.transport.kubectl_start import KubectlProcesses
 from countersign.errors import ApiError
 from devcluster.credentials.kubeconfig import render
 from tests.support.eventually import eventually
@@ -135,7 +136,7 @@ def is_running(file: Path) -> bool:
 async def test_a_kubectl_error_is_reported_with_its_original_message(tmp_path: Path) -> None:
     program = kubectl(tmp_path, "echo 'error: context \"x\" does not exist' >&2; exit 1")
     with pytest.raises(KubeconfigError, match='kubeconfig: context "x" does not exist'):
-        async with kubectl_proxy(program, ["--context=x"]):
+        async with kubectl_proxy(KubectlProcesses(program, ["--context=x"])):
             pytest.fail("it has not started")
 
 
@@ -151,7 +152,7 @@ async def test_kubectl_runs_as_long_as_it_is_needed_and_shows_only_what_is_for_u
         echo "Starting to serve"
         exec sleep 60""",
     )
-    async with kubectl_proxy(program, []) as running:
+    async with kubectl_proxy(KubectlProcesses(program)) as running:
         assert (running.server, running.namespace) == ("https://x", "default")
         assert is_running(tmp_path / "pid")
     assert not Path(running.socket).parent.exists()
@@ -161,7 +162,8 @@ async def test_kubectl_runs_as_long_as_it_is_needed_and_shows_only_what_is_for_u
 
 async def test_a_kubectl_that_a_wrapper_has_started_is_ended_too(tmp_path: Path) -> None:
     child = f"""{sys.executable} -IS -c '{LISTEN}' "$@" & echo $! > {tmp_path}/pid; wait"""
-    async with asyncio.timeout(30), kubectl_proxy(kubectl(tmp_path, f"{VIEW}\n{child}"), []):
+    program = kubectl(tmp_path, f"{VIEW}\n{child}")
+    async with asyncio.timeout(30), kubectl_proxy(KubectlProcesses(program)):
         eventually(lambda: is_running(tmp_path / "pid"), what="kubectl to run")
     eventually(lambda: not is_running(tmp_path / "pid"), what="kubectl to end")
 
@@ -171,7 +173,7 @@ async def test_a_process_that_a_login_leaves_is_neither_waited_for_nor_ended(
 ) -> None:
     leave = f"sleep 120 & echo $! > {tmp_path}/$1"
     program = kubectl(tmp_path, f"{leave}\n{VIEW}\necho Starting to serve; exec sleep 120")
-    async with asyncio.timeout(30), kubectl_proxy(program, []) as running:
+    async with asyncio.timeout(30), kubectl_proxy(KubectlProcesses(program)) as running:
         assert running.server == "https://x"
     for left in (tmp_path / "config", tmp_path / "proxy"):
         assert is_running(left)

@@ -4,14 +4,15 @@ Loading Typer takes about as long as a login, so the two overlap. A login can op
 for a password. It therefore starts early only if the words leave no doubt about the context.
 """
 
-import asyncio
 import os
 import sys
 from collections.abc import Coroutine, Iterator, Sequence
 from contextlib import AsyncExitStack, contextmanager
 from contextvars import ContextVar
-from typing import Any
+lazy import asyncio
+lazy from typing import Any
 
+from countersign.cluster.transport.kubectl_start import KubectlProcesses, find_kubectl
 lazy from countersign.cluster.transport.connecting import logging_in_early
 
 COMMANDS = ("list", "show", "explain", "propose", "approve", "deny", "wait", "cancel", "undo")
@@ -37,12 +38,12 @@ def uses_current_context(arguments: Sequence[str]) -> bool:
 @contextmanager
 def logging_in_for(arguments: Sequence[str]) -> Iterator[None]:
     """Let kubectl log in during the block, if the command line is known to need that."""
-    if not uses_current_context(arguments):
+    if not (uses_current_context(arguments) and (program := find_kubectl())):
         yield
         return
     stack = AsyncExitStack()
-    with _new_runner() as runner, _runner.set(runner):
-        runner.run(stack.enter_async_context(logging_in_early()))
+    with KubectlProcesses(program) as kubectl, _new_runner() as runner, _runner.set(runner):
+        runner.run(stack.enter_async_context(logging_in_early(kubectl)))
         try:
             yield
         finally:

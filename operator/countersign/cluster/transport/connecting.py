@@ -1,16 +1,15 @@
 """Connects to the API server as the user of a kubeconfig."""
 
-import shutil
-import socket
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from contextvars import ContextVar
 from typing import Any
 
 from countersign.cluster.connection import Connection
-from countersign.cluster.transport.kubeconfig import KubeconfigError, kubeconfigs
+from countersign.cluster.transport.kubeconfig import KubeconfigError
 from countersign.cluster.transport.kubectl import KubectlConnection
 from countersign.cluster.transport.kubectl_proxy import Proxy, kubectl_proxy
+from countersign.cluster.transport.kubectl_start import KubectlProcesses, find_kubectl, kubeconfigs
 lazy from countersign.cluster.transport.credentials import load_context
 lazy from countersign.cluster.transport.https import HttpsConnection
 
@@ -27,7 +26,7 @@ async def connect_as_user(
     start is an error: a direct connection ignores what a wrapper or a kuberc file adds to kubectl,
     so it could act as another user. ``options`` are those of ``Connection``.
     """
-    kubectl = _kubectl(kubeconfig)
+    kubectl = find_kubectl(kubeconfig)
     if kubeconfig is None and context is None and (early := _early_proxy.get(None)):
         yield KubectlConnection(early, **options), early.namespace
     elif kubectl is None:
@@ -40,25 +39,16 @@ async def connect_as_user(
     else:
         chosen = {"--kubeconfig": kubeconfig and kubeconfigs(kubeconfig)[0], "--context": context}
         arguments = [f"{name}={value}" for name, value in chosen.items() if value]
-        async with kubectl_proxy(kubectl, arguments) as proxy:
+        async with kubectl_proxy(KubectlProcesses(kubectl, arguments)) as proxy:
             yield KubectlConnection(proxy, **options), proxy.namespace
 
 
 @asynccontextmanager
-async def logging_in_early() -> AsyncIterator[None]:
-    """Start kubectl and its login for the current context, which connections in the block use."""
+async def logging_in_early(kubectl: KubectlProcesses) -> AsyncIterator[None]:
+    """Start the login for the current context, which connections in the block use."""
     async with AsyncExitStack() as stack:
-        if kubectl := _kubectl(None):
-            with suppress(KubeconfigError):  # A command that connects meets it again.
-                proxy = await stack.enter_async_context(kubectl_proxy(kubectl, ()))
-                stack.enter_context(_early_proxy.set(proxy))
-                await KubectlConnection(proxy, timeout=0).start_login()
+        with suppress(KubeconfigError):  # A command that connects meets it again.
+            proxy = await stack.enter_async_context(kubectl_proxy(kubectl))
+            stack.enter_context(_early_proxy.set(proxy))
+            await KubectlConnection(proxy, timeout=0).start_login()
         yield
-
-
-def _kubectl(kubeconfig: str | None) -> str | None:
-    """The path of kubectl; None if it is missing, or if it has no kubeconfig to read."""
-    # On Windows, Python has no Unix sockets, and a TCP port would be open to all programs.
-    has_sockets = hasattr(socket, "AF_UNIX")
-    has_kubeconfig = any(file.is_file() for file in kubeconfigs(kubeconfig))
-    return shutil.which("kubectl") if has_sockets and has_kubeconfig else None

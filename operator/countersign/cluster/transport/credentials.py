@@ -26,9 +26,9 @@ from kubernetes.aio.config.kube_config import FileOrData
 from countersign.cluster.transport.kubeconfig import (
     Context,
     KubeconfigError,
-    kubeconfigs,
     read_context,
 )
+from countersign.cluster.transport.kubectl_start import kubeconfigs
 from countersign.errors import ConfigError
 from countersign.network.proxies import proxy_for
 

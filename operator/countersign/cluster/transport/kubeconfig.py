@@ -8,9 +8,9 @@ from typing import Any
 
 lazy import yaml
 
+from countersign.cluster.transport.kubectl_start import kubeconfigs
 from countersign.errors import CountersignError
 
-_DEFAULT_PATH = Path("~/.kube/config")
 _PATHS = ("certificate-authority", "client-certificate", "client-key", "tokenFile")
 """Fields that can be relative to the folder of the kubeconfig."""
 
@@ -27,14 +27,6 @@ class Context:
     namespace: str
     cluster: dict[str, Any]
     user: dict[str, Any]
-
-
-def kubeconfigs(chosen: str | None = None) -> list[Path]:
-    """The files that kubectl would read, of which some may be missing."""
-    if chosen is not None:
-        return [Path(chosen).expanduser()]
-    listed = os.environ.get("KUBECONFIG", "")
-    return [Path(each) for each in listed.split(os.pathsep) if each] or [_DEFAULT_PATH.expanduser()]
 
 
 def read_context(kubeconfig: str | None = None, context: str | None = None) -> Context:

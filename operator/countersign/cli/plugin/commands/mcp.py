@@ -16,7 +16,7 @@ from countersign.client.errors import ClientError, CredentialsError
 from countersign.loading import load, needing_extra
 lazy from countersign.client.api import Client
 lazy from countersign.client.person import Tier
-lazy from countersign.cluster.transport.kubeconfig import kubeconfigs
+lazy from countersign.cluster.transport.kubectl_start import kubeconfigs
 lazy from countersign.mcp.tools import create_server
 lazy from countersign.network.http import origin
 lazy from countersign.operations.model.risk import Risk
