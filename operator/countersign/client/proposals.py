@@ -25,7 +25,6 @@ from countersign.client.api import Client, command_on, in_phases
 from countersign.client.errors import ClientError
 from countersign.client.groups import as_approver_of
 from countersign.client.person import Person, Tier
-from countersign.client.proposing.undo_operations import caveats, undo_operations
 from countersign.client.transport.decoding import read_or_none
 from countersign.client.transport.gather import gather
 from countersign.client.transport.listing import newest
@@ -40,6 +39,7 @@ from countersign.parsing.request_secrets import secret_problem
 from countersign.schema.resources import API_VERSION, KIND
 from countersign.text.suggestions import suggested
 from countersign.text.untrusted import clip, one_line
+lazy from countersign.client.proposing.undo_operations import caveats, undo_operations
 lazy from countersign.parsing.runbook import parse_steps
 
 _MAX_PREFIX = 48

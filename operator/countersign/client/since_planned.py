@@ -9,7 +9,6 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import SETBACK_STATE
 from countersign.api.phase import Phase
 from countersign.client.api import Client
-from countersign.client.proposals import denied_like
 from countersign.client.targets.live_objects import read_revisions
 from countersign.client.transport import listing
 from countersign.client.transport.decoding import read_or_none
@@ -22,9 +21,10 @@ from countersign.evidence.related_requests import related
 from countersign.evidence.setbacks import compare, values_of
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.template_version import TemplateVersion
-from countersign.policy.requirements.undo import changed_since
 from countersign.schema.resources import API_VERSION, PLURAL
-from countersign.view.setback import setback_notice
+lazy from countersign.client.proposals import denied_like
+lazy from countersign.policy.requirements.undo import changed_since
+lazy from countersign.view.setback import setback_notice
 
 TARGET_DELETED = "its target was deleted"
 _PLANNED_AGAIN = "After the last approval, it will be planned again and need new approvals."

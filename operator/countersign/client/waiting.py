@@ -19,10 +19,10 @@ from countersign.client.goal import Goal
 from countersign.client.transport.decoding import read
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError, is_transient
-from countersign.evidence.results.outcome import outcome_of
 from countersign.schema.resources import DECIDING
 from countersign.text.suggestions import suggested
-from countersign.view.offers import CALL_OFF, KEEP, ROLL_BACK, STOP, offers
+lazy from countersign.evidence.results.outcome import outcome_of
+lazy from countersign.view.offers import CALL_OFF, KEEP, ROLL_BACK, STOP, offers
 
 PATIENCE = timedelta(seconds=30)
 """How long an operator may take to look at a request or at a new signature."""

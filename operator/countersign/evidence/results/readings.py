@@ -14,7 +14,6 @@ from countersign.api.conditions import ConditionType
 from countersign.api.outcome import Health
 from countersign.api.phase import Phase
 from countersign.api.progress import ExecutionProgress
-from countersign.evidence.judging.verdicts import UNHEALTHY
 from countersign.evidence.pods.changed_workloads import changed_workloads, with_arrivals
 from countersign.evidence.results.check_readings import (
     CheckReader,
@@ -31,6 +30,7 @@ from countersign.operations.impact.affected_workloads import (
 )
 from countersign.operations.model.plan import Plan
 from countersign.schema.caching import once_per_model
+lazy from countersign.evidence.judging.verdicts import UNHEALTHY
 
 __all__ = [
     "CheckReading",

@@ -40,7 +40,6 @@ from countersign.operations.model.affected_pods import (
 )
 from countersign.operations.model.change import Change, Replicas, replica_change, touches
 from countersign.operations.model.definition import Definition
-from countersign.operations.model.operation_schema import example, operation_schema
 from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.parameters import CopyReference, Parameters
 from countersign.operations.model.planned_change import PlannedChange
@@ -49,6 +48,7 @@ from countersign.operations.model.target import ObjectReference, Target
 from countersign.operations.model.template_version import TemplateVersion
 from countersign.operations.model.version_marks import is_version_mark
 from countersign.schema.models import Model
+lazy from countersign.operations.model.operation_schema import example, operation_schema
 
 MAX_TARGETS = 16
 
