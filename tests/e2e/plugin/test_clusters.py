@@ -19,7 +19,7 @@ from mcp import Client, StdioServerParameters
 
 from countersign.cli.plugin.app import invoke
 from countersign.cli.plugin.exits import Exit
-from countersign.cluster.transport import connecting
+from countersign.cluster.transport import kubectl_start
 from devcluster import Cluster, Options, start
 from tests.support.cluster.agents import Agent
 from tests.support.cluster.caller import Caller
@@ -93,7 +93,7 @@ def clusters(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iter
 def fleet(clusters: Fleet, monkeypatch: pytest.MonkeyPatch) -> Fleet:
     monkeypatch.setenv("KUBECONFIG", str(clusters.kubeconfig))
     # In this process, connect directly, which saves starting kubectl for each context.
-    monkeypatch.setattr(connecting, "shutil", SimpleNamespace(which=lambda _: None))
+    monkeypatch.setattr(kubectl_start, "shutil", SimpleNamespace(which=lambda _: None))
     return clusters
 
 

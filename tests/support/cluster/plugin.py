@@ -19,7 +19,7 @@ from typing import Any
 from unittest.mock import patch
 
 from countersign.cli.plugin.app import invoke
-from countersign.cluster.transport import connecting
+from countersign.cluster.transport import kubectl_start
 from tests.support.cluster.team import Team
 
 ESCAPE = "\x1b"
@@ -121,7 +121,11 @@ class People:
         place = ("--context", user, "--kubeconfig", str(kubeconfig))
         everywhere = () if "-A" in args or "-n" in args else ("-n", self.team.namespace)
         lookup = shutil if self.kubeconfig else SimpleNamespace(which=lambda _: None)
-        with redirect_stdout(out), redirect_stderr(err), patch.object(connecting, "shutil", lookup):
+        with (
+            redirect_stdout(out),
+            redirect_stderr(err),
+            patch.object(kubectl_start, "shutil", lookup),
+        ):
             status = invoke(_with_options(args, *place, *everywhere))
         return Said(out.getvalue(), err.getvalue(), status)
 
