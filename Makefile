@@ -26,7 +26,7 @@ IN_PARALLEL = -n $(WORKERS) --dist loadfile --no-loadscope-reorder
 IN_PARTS = EXAMPLES=$(EXAMPLES) $(RUN)/python -m tests.support.core_run
 # The unit tests run in two parts of about the same length, by the first letter of a folder or file.
 unit_part = "$(wildcard tests/unit/[$(1)]*/ tests/unit/test_[$(1)]*.py)"
-UNIT_PARTS = $(call unit_part,a-k) $(call unit_part,l-z)
+UNIT_PARTS = $(call unit_part,a-kp-z) $(call unit_part,l-o)
 # The files in folder $(2) that have tests with the mark $(1).
 marked = $(sort $(shell grep -rl --include='test_*.py' 'mark\.$(1)' $(2)))
 .DEFAULT_GOAL := help
