@@ -29,7 +29,7 @@ def points(page: Page, button: str) -> Iterator[tuple[float, float]]:
 
 @pytest.mark.parametrize(
     ("size", "scripts"),
-    [(PHONE, True), (PHONE, False), (DESK, True)],
+    [(PHONE, True), (PHONE, False), pytest.param(DESK, True, marks=pytest.mark.extended)],
     ids=["phone", "phone without JavaScript", "desk"],
 )
 def test_two_taps_at_the_same_place_decide_nothing(

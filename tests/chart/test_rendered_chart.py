@@ -41,6 +41,7 @@ def released(team, name):
     return team.ended(name, recorded=False)
 
 
+@pytest.mark.extended
 def test_two_releases_in_a_row_have_short_plans(team, propose):
     for name, old, new in (("first", "1.0", "1.1"), ("second", "1.1", "1.2")):
         plan = propose(f"{name}-plan", "--dry-run", tag=new)

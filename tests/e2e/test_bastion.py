@@ -116,6 +116,7 @@ def test_a_command_on_the_bastion_resolves_its_incident_and_can_be_proposed_agai
     assert (spec["playbook"], spec["incident"]) == (name, second)
 
 
+@pytest.mark.extended
 def test_ssh_in_the_notes_of_an_incident_can_be_planned_on_the_bastion(bastion: Team) -> None:
     shop = Team.new(bastion.cluster, account=None)
     report(shop, "inc-1", closed=True, learning_notes="ssh root@gitea-1 'docker restart gitea'")

@@ -26,6 +26,7 @@ def people(web: Team) -> Iterator[People]:
     delete_policies(web)
 
 
+@pytest.mark.extended
 def test_a_requester_adds_what_the_denial_names(people: People) -> None:
     team = people.team
     apply_policy(team, **REQUIRED, autoApprove={"riskAtMost": "high"})
@@ -65,6 +66,7 @@ def test_a_new_policy_denies_only_the_pending_requests_that_lack_something(peopl
     assert team.ended("good")["phase"] == "Succeeded"
 
 
+@pytest.mark.extended
 def test_an_undo_has_the_ticket_of_its_request_or_another(people: People) -> None:
     team = people.team
     apply_policy(team, **REQUIRED)
@@ -77,6 +79,7 @@ def test_an_undo_has_the_ticket_of_its_request_or_another(people: People) -> Non
     assert team.ended("same")["phase"] == "Succeeded"
 
 
+@pytest.mark.extended
 @pytest.mark.usefixtures("cluster_wide_roles")
 def test_a_policy_test_lists_past_requests_without_a_ticket(people: People, tmp_path: Path) -> None:
     team = people.team

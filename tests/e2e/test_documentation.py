@@ -126,6 +126,7 @@ REQUESTS = {
 }
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("where", REQUESTS)
 def test_a_documented_request_can_be_applied_and_gets_a_plan(cluster, operator, where: str) -> None:
     team, request = Team.new(cluster, "all"), deepcopy(REQUESTS[where])

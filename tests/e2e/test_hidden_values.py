@@ -58,6 +58,7 @@ def test_a_reader_of_the_object_sees_its_old_values_and_a_log_no_credential(team
     assert "Only its readers can see them." in people.run("admin", "show", "back", "--as=audit").out
 
 
+@pytest.mark.extended
 def test_a_hidden_argument_that_stays_does_not_look_changed(team):
     def patch(path, value):
         step = {"op": "add", "path": f"/spec/template/spec/containers/0/{path}", "value": value}
@@ -89,6 +90,7 @@ def test_scaling_leaves_the_plan_valid_and_a_hotfix_does_not(team):
     assert variables(team)["COMMIT"] == "hotfix-1"
 
 
+@pytest.mark.extended
 def test_a_release_with_a_commit_is_rolled_back_by_default_and_recognized_later(team):
     main = {"name": "main", "env": [{"name": "COMMIT", "value": "60303ae"}]}
     pod = {"containers": [main], "nodeSelector": {"no": "node"}}
@@ -102,6 +104,7 @@ def test_a_release_with_a_commit_is_rolled_back_by_default_and_recognized_later(
     assert team.planned("again")["plan"]["setback"]["request"] == "release"
 
 
+@pytest.mark.extended
 def test_the_only_approver_can_undo_a_hidden_value_alone(team):
     apply_policy(team, undoAlone={"within": "1h"})
     team.executed("release", action=RELEASE, user="alice")

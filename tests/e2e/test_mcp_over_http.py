@@ -69,7 +69,9 @@ def web(team: Team) -> Team:
 
 
 @pytest.mark.oldest
-@pytest.mark.parametrize(("mode", "offers"), [("auto", 1), ("legacy", 0)])
+@pytest.mark.parametrize(
+    ("mode", "offers"), [("auto", 1), pytest.param("legacy", 0, marks=pytest.mark.extended)]
+)
 async def test_an_agent_uses_every_tool_through_any_replica(
     web: Team, server: Replicas, mode: str, offers: int
 ) -> None:

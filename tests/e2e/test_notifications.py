@@ -203,6 +203,7 @@ def states(status: dict[str, Any]) -> list[str]:
     return [each["state"] for name, each in effects if name.startswith("message-")]
 
 
+@pytest.mark.extended
 def test_the_status_names_a_message_that_a_channel_rejects(setup: Setup) -> None:
     team = setup.team
     team.deploy("lost")
@@ -222,6 +223,7 @@ def test_the_status_names_a_message_that_a_channel_rejects(setup: Setup) -> None
     assert setup.events(uid) == {}
 
 
+@pytest.mark.extended
 def test_the_database_finds_executed_requests_in_either_language(setup: Setup) -> None:
     team = setup.team
     team.deploy("cart")
@@ -244,6 +246,7 @@ def test_no_secret_is_in_the_log(setup: Setup) -> None:
     assert KEY not in text
 
 
+@pytest.mark.extended
 def test_a_webhook_learns_that_protection_has_ended_only_if_its_route_asks(setup: Setup) -> None:
     cluster = setup.team.cluster
     silent = Team.new(cluster, None)

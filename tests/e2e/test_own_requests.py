@@ -85,6 +85,7 @@ def test_one_engineer_repairs_alone_and_a_colleague_reviews_it(night):
     assert (row["Reviewed at"][:2], row["Review comment"]) == ("20", "'=It could wait.")
 
 
+@pytest.mark.extended
 def test_the_requester_learns_of_a_freeze_before_they_approve(night):
     frozen = {"from": "2020-01-01T00:00:00Z", "to": "2100-01-01T00:00:00Z"}
     night.allow(freezeWindows=[{"name": "sale", "absolute": frozen}])

@@ -75,6 +75,7 @@ def test_a_request_that_was_applied_again_is_approved_without_a_warning(applied:
     assert applied.request("fix")["metadata"]["labels"] == {"team_name": "payments"}
 
 
+@pytest.mark.extended
 def test_an_action_to_which_a_policy_has_added_a_rollback_can_be_undone(web: Team) -> None:
     apply_policy(web, rollbackOnFailure=True, observeFor="1s")
     status = web.executed("fix", action="kubectl scale deployment/web --replicas=2")

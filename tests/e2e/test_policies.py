@@ -130,6 +130,7 @@ def test_a_policy_that_requires_one_approval_makes_high_risk_need_one(web: Team)
     assert (status["riskLevel"], status["signed"]) == ("high", "0/1")
 
 
+@pytest.mark.extended
 def test_a_policy_matches_by_operation_kind_name_risk_and_requester(web: Team) -> None:
     fitting = {
         "operations": ["RestartRollout"],
@@ -408,6 +409,7 @@ def test_a_namespace_that_gets_a_label_comes_under_the_policies_for_it(web: Team
     web.when("r", lambda status: status["signed"] == "0/4")
 
 
+@pytest.mark.extended
 def test_a_namespace_that_loses_a_label_releases_requests_and_their_timeline_reports_so(
     web: Team,
 ) -> None:

@@ -79,6 +79,7 @@ def test_a_repair_is_learned_undone_and_proposed_again_as_a_whole(cluster, opera
     assert "nothing left to undo" in people.run("agent", "undo", name).err
 
 
+@pytest.mark.extended
 def test_an_undo_leaves_out_a_restart_and_still_withdraws_the_success(web: Team) -> None:
     actions = ("scale deployment web to 2 replicas", "restart deployment web")
     assert web.executed("fix", **steps(*actions, incident="inc-1"))["phase"] == "Succeeded"

@@ -56,6 +56,7 @@ def test_only_one_of_four_equal_requests_runs_after_a_freeze_window(web: Team) -
     assert web.revisions() == 3
 
 
+@pytest.mark.extended
 def test_a_new_operator_knows_what_an_earlier_one_has_done(
     web: Team, operator: OperatorProcess
 ) -> None:

@@ -72,6 +72,7 @@ def after_the_second_of(request):
     eventually(lambda: (datetime.now(UTC) - created).total_seconds() > 1, what="the next second")
 
 
+@pytest.mark.extended
 def test_rollout_undo_after_a_rollback_is_warned_of_and_offers_another_revision(team):
     team.executed("second", action=image(2))
     ended = team.executed(
@@ -119,6 +120,7 @@ def test_an_undone_setting_of_a_config_map_is_remembered(team):
     assert setback(team, "tuesday", action=action)["change"]["after"] == '"9"'
 
 
+@pytest.mark.extended
 def test_a_playbook_that_scales_up_is_approved_automatically_after_it_was_undone(team):
     scale = "kubectl scale deployment/web --replicas=2"
     target = {"kind": "Deployment", "name": "web"}
@@ -134,6 +136,7 @@ def test_a_playbook_that_scales_up_is_approved_automatically_after_it_was_undone
         after_the_second_of(team.request(f"undo-{name}"))
 
 
+@pytest.mark.extended
 def test_undo_alone_still_applies_and_shows_the_warning(team):
     team.executed("second", action=image(2))
     team.executed("night", user="alice", action=UNDO)

@@ -32,7 +32,7 @@ from tests.support.harnesses.interfaces import (
 from tests.support.harnesses.readiness import agreed_readiness
 from tests.support.harnesses.timelines import NEW_IMAGE, Timeline, Workload, proposed, timed_verdict
 from tests.support.objects.builders import incident
-from tests.support.properties import sampled_if_brief
+from tests.support.properties import sampled, sampled_if_brief
 from tests.support.virtual_time import START, in_virtual_time, now
 from tests.unit.evidence.timelines import TIMELINES, WRONG
 
@@ -296,9 +296,7 @@ async def test_the_later_check_credits_no_useless_change_unless_listed(timeline)
     assert result in expected_results(timeline), harness.message
 
 
-@pytest.mark.parametrize(
-    "timeline", sampled_if_brief(WITH_PAGES), ids=lambda timeline: timeline.name
-)
+@pytest.mark.parametrize("timeline", sampled(WITH_PAGES), ids=lambda timeline: timeline.name)
 def test_a_timeline_with_a_page_has_one_true_outcome(timeline):
     check_timeline(timeline, {})
 

@@ -4,6 +4,7 @@ import json
 import re
 
 import httpx
+import pytest
 
 from tests.support.cluster.caller import Caller
 from tests.support.cluster.chat import (
@@ -129,6 +130,7 @@ def test_two_teams_approve_through_one_app_and_a_chat_grants_nothing(chat: Chat)
     assert len(re.findall(r'countersign_relay_connected\{bot="[-\w]+"\} 1', metrics)) == 4
 
 
+@pytest.mark.extended
 def test_status_reports_a_bot_whose_token_is_revoked_until_it_works_again(chat: Chat) -> None:
     def status() -> str:
         return " ".join(People(chat.team).run("admin", "status").out.split())
@@ -161,6 +163,7 @@ def accounts_of_dave(chat: Chat) -> list[str]:
     return sorted(link.get("status", {}).get("account", "unused") for link in own)
 
 
+@pytest.mark.extended
 def test_a_user_confirms_the_account_renews_its_link_and_revokes_all(chat: Chat) -> None:
     slack = chat.slack
     declined = link_at_terminal(chat, "UTHIEF", "n\n")
@@ -198,6 +201,7 @@ def test_interrupting_the_command_voids_its_code(chat: Chat) -> None:
     assert accounts_of_dave(chat) == []
 
 
+@pytest.mark.extended
 def test_a_user_with_300_groups_links_an_account_and_meets_a_threshold(chat: Chat) -> None:
     team, telegram, account = chat.team, chat.telegram, BOB + 30
     team.create(

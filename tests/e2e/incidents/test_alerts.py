@@ -188,6 +188,7 @@ def test_a_storm_of_hostile_alerts_is_one_small_incident(sender: Sender, monitor
     assert max(map(len, signals[0]["labels"].values())) == 256
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("body", "status", "why"),
     [

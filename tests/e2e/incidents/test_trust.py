@@ -104,6 +104,7 @@ def test_an_agents_own_draft_is_not_trusted_and_an_agent_cannot_approve_it(web: 
     assert "playbook restart-web is Draft, not Approved" in status["message"]
 
 
+@pytest.mark.extended
 def test_without_a_playbook_the_same_on_the_same_target_counts_and_a_target_that_flaps_is_named(
     web: Team,
 ) -> None:

@@ -234,6 +234,7 @@ def test_the_manual_restores_policies_playbooks_and_knowledge_and_runs_nothing(b
         assert_nothing_has_run(shop)
 
 
+@pytest.mark.extended
 def test_a_protected_namespace_is_restored_while_its_protection_is_off(cluster):
     team = Team.new(cluster, "all")
     people, saved = (

@@ -85,6 +85,7 @@ def is_served(crd: JsonObject) -> bool:
     return any(each["type"] == "Established" and each["status"] == "True" for each in conditions)
 
 
+@pytest.mark.extended
 @for_each("kind", ["crontabs", "ct", f"crontab.{GROUP}", "crontabs.stable"])
 def test_kubectl_scale_works_on_a_custom_kind_by_any_of_its_names(
     team: Team, cron_tab: None, kind: str

@@ -60,6 +60,7 @@ def assessment(status):
     return status["riskLevel"], plan["riskReasons"], changes, warnings
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     "tool",
     [pytest.param(tool, marks=() if tool in USUAL else pytest.mark.extended) for tool in TOOLS],

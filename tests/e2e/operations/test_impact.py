@@ -2,6 +2,8 @@
 
 import json
 
+import pytest
+
 from tests.support.cases.objects import apply
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
@@ -58,6 +60,7 @@ def test_removing_the_last_finalizer_of_a_terminating_claim_is_a_deletion(team: 
     assert claims(team) == set()
 
 
+@pytest.mark.extended
 def test_an_unchanged_object_adds_no_risk_and_a_later_rollout_needs_no_restart(team: Team) -> None:
     web, other = workload("Deployment"), pod("other")
     for spec in (web["spec"]["template"]["spec"], other["spec"]):

@@ -21,6 +21,7 @@ def released(people: People, name: str, action: str) -> None:
     assert people.team.ended(name)["phase"] == "Succeeded"
 
 
+@pytest.mark.extended
 def test_the_approver_of_an_undo_learns_that_it_overwrites_a_later_release(people: People) -> None:
     for version in ("2", "3"):
         released(people, f"v{version}", f"kubectl set image deploy/web main=example/web:{version}")

@@ -1,8 +1,11 @@
 """A name without a kind is looked up with the permissions of the executor service account."""
 
+import pytest
+
 from tests.support.cluster.team import Team, condition
 
 
+@pytest.mark.extended
 def test_a_name_is_accepted_while_exactly_one_workload_has_it(team: Team) -> None:
     team.deploy(replicas=1)
     team.settled()

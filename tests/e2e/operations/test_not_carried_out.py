@@ -74,6 +74,7 @@ def test_a_secret_in_a_request_created_with_kubectl_is_reported_as_exposed(team:
     assert status["temporary"] == "Password"
 
 
+@pytest.mark.extended
 def test_a_second_rollback_does_not_bring_back_what_the_first_has_replaced(team: Team) -> None:
     team.deploy("rolled", replicas=1)
     team.settled("rolled")

@@ -3,10 +3,13 @@
 ``tests/argocd/test_reverted.py`` has the same for Argo CD.
 """
 
+import pytest
+
 from tests.support.cluster.team import Team, condition
 from tests.support.objects.workloads import autoscaler, workload
 
 
+@pytest.mark.extended
 def test_the_plan_warns_of_controllers_that_revert_a_change_and_the_status_names_them(
     team: Team,
 ) -> None:

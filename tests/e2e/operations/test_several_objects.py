@@ -2,6 +2,8 @@
 
 from typing import Any
 
+import pytest
+
 from tests.support.cases.rollouts import RESTARTED_AT
 from tests.support.cluster.audit_trail import AuditTrail
 from tests.support.cluster.team import JsonObject, Team, condition
@@ -46,6 +48,7 @@ def test_several_objects_are_changed_in_the_order_of_the_request(
     assert "undo" not in status
 
 
+@pytest.mark.extended
 def test_a_failed_step_stops_the_rest_and_the_status_lists_what_ran(team: Team) -> None:
     stuck = grouped("a", progressDeadlineSeconds=1)
     stuck["spec"]["template"]["spec"] |= NOWHERE
@@ -76,6 +79,7 @@ def test_a_deleted_target_fails_the_request_before_its_first_write(team: Team) -
     assert not any(is_restarted(team, name) for name in "bc")
 
 
+@pytest.mark.extended
 def test_a_target_that_changed_before_the_first_step_makes_the_plan_stale(
     team: Team,
 ) -> None:
@@ -109,6 +113,7 @@ def test_a_selector_without_matches_ends_planning_with_the_reason(team: Team) ->
     assert "group=none" in planned["message"]
 
 
+@pytest.mark.extended
 def test_each_step_has_its_own_undo(team: Team) -> None:
     team.add(workload("Deployment", "one"), workload("Deployment", "two"))
     team.patch("Deployment", "two", {"spec": {"replicas": 3}})

@@ -198,6 +198,7 @@ def test_files_from_windows_with_any_text_are_applied_unchanged(
     assert found == [{"emoji": "🚀"}, texts, {"key": "value"}]
 
 
+@pytest.mark.extended
 def test_an_exported_object_is_accepted_until_it_changes(people: People, tmp_path: Path) -> None:
     team = people.team
     team.kubectl(

@@ -53,6 +53,7 @@ def test_a_viewer_sees_pending_requests_and_who_can_approve_them(two: People) ->
     assert (shown["medium"], shown["risky"]) == ("owners", "nobody")
 
 
+@pytest.mark.extended
 def test_no_one_is_asked_for_a_signature_that_would_not_count(two: People) -> None:
     team = two.team
     team.propose("r", action=RESTART)
@@ -77,6 +78,7 @@ def test_no_one_is_asked_for_a_signature_that_would_not_count(two: People) -> No
     assert "1 more is waiting for other approvers." in two.run("bob", "list", "--to-sign").err
 
 
+@pytest.mark.extended
 def test_explain_lists_previous_approvers_who_can_approve_this_request(people: People) -> None:
     team = people.team
     team.propose("r", action=RESTART, riskLevel="high")
@@ -102,6 +104,7 @@ def watching(people: People, *options: str) -> Iterator[IO[str]]:
         process.terminate()
 
 
+@pytest.mark.extended
 def test_changes_can_be_watched_in_a_pipe(people: People) -> None:
     team = people.team
     team.propose("one", action=RESTART)

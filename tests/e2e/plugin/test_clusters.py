@@ -204,6 +204,7 @@ def test_a_proposal_is_made_in_the_named_cluster_and_names_it(fleet: Fleet) -> N
     fleet.us.delete("approval", "new")
 
 
+@pytest.mark.extended
 async def test_the_mcp_server_names_its_cluster(fleet: Fleet) -> None:
     env = People(fleet.eu, fleet.kubeconfig).env | {"COUNTERSIGN_CONTEXTS": "us"}
     words = ["countersign", "mcp", "-n", SHOP, "--cluster-name", US]
@@ -274,6 +275,7 @@ def test_one_table_has_the_requests_of_all_clusters_once(options: list[str]) -> 
     ]
 
 
+@pytest.mark.extended
 @pytest.mark.usefixtures("fleet")
 def test_a_cluster_that_cannot_be_read_is_an_error_that_hides_no_other() -> None:
     said = run("list", "--all-clusters", "--to-sign", "-o=json", contexts="down,us,misspelled")

@@ -74,6 +74,7 @@ def test_another_command_waits_for_approvers_and_reports_a_denial(people):
     assert (denied.status, denied.out, "Not today." in denied.err) == (Exit.UNSUCCESSFUL, "", True)
 
 
+@pytest.mark.extended
 def test_the_output_comes_before_the_checks_end_and_is_not_reused(people):
     team, words = people.team, ("exec", "deploy/web", "--", "seq", "2")
     with shop_page() as page, ThreadPoolExecutor() as pool:
@@ -94,6 +95,7 @@ def test_the_output_comes_before_the_checks_end_and_is_not_reused(people):
         team.ended(name)
 
 
+@pytest.mark.extended
 @for_each(
     ("words", "says"),
     [
@@ -110,6 +112,7 @@ def test_a_command_that_would_not_do_what_was_typed_is_rejected(team, words, say
     assert (said.status, says in said.err, team.requests()) == (Exit.REFUSED, True, {})
 
 
+@pytest.mark.extended
 async def test_an_agent_finds_a_listed_command_and_gets_its_output_in_one_call(people):
     options = ["countersign", "mcp", "--context=admin", f"--namespace={people.team.namespace}"]
     async with Client(

@@ -68,6 +68,7 @@ def test_approvers_see_an_argument_that_is_added_beside_an_old_password(people: 
     assert "--insecure" in people.run("carol", "show", "fix").out
 
 
+@pytest.mark.extended
 def test_stated_values_that_a_patch_has_added_are_rolled_back(people: People):
     team = people.team
     before = team.get("Deployment", "web")["spec"]

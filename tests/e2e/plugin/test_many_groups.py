@@ -55,6 +55,7 @@ def test_they_meet_the_threshold_of_a_group(people: People, with_plugin):
     assert team.request("it")["spec"]["signatures"][0]["groups"] == ["named"]
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("is_own", [True, False], ids=["their own request", "another's"])
 def test_they_break_the_glass_without_reading_the_policy(people: People, is_own):
     team, own = people.team, {"ownRequests": {"riskAtMost": "high"}, "reviewWithin": "72h"}
@@ -69,6 +70,7 @@ def test_they_break_the_glass_without_reading_the_policy(people: People, is_own)
     assert team.ended("it")["approval"]["mode"] == "BreakGlass"
 
 
+@pytest.mark.extended
 def test_they_undo_alone_what_they_have_approved(people: People):
     team = people.team
     apply_policy(team, undoAlone={"within": "1h"})
@@ -80,6 +82,7 @@ def test_they_undo_alone_what_they_have_approved(people: People):
     assert team.ended("back")["phase"] == "Succeeded"
 
 
+@pytest.mark.extended
 def test_they_approve_again_after_a_policy_has_named_another_of_their_groups(people: People):
     team = people.team
     apply_policy(team, from_=[{"name": "SRE", "groups": ["misspelled"]}])
@@ -110,6 +113,7 @@ def test_an_approval_that_counts_is_a_success_although_others_are_missing(people
         assert zoe(people, "approve", "it", "--yes", groups=["bound"]).status == 0
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("group", ["named", "another"])
 def test_kubectl_warns_of_an_approval_that_the_request_does_not_need(people: People, group):
     apply_policy(people.team, from_=[SRE[0] | {"count": 2}])

@@ -60,6 +60,7 @@ def test_a_config_map_is_released_with_its_restart_and_only_once(team, tmp_path)
     assert (team.revisions(), approvable(team)) == (2, [])
 
 
+@pytest.mark.extended
 def test_a_run_without_an_approval_leaves_nothing_to_approve(team, tmp_path):
     team.add(*release("10"))
     late = run_pipeline(team, tmp_path, *release("50"), approves=False, expires="3s")
@@ -93,6 +94,7 @@ def test_a_retry_has_the_result_of_the_request_that_still_runs(team, tmp_path):
     assert (said.status, approvable(team)) == (1, []), said
 
 
+@pytest.mark.extended
 def test_an_unchanged_release_passes_only_while_its_page_works(team, tmp_path):
     database = workload("StatefulSet", "db", updateStrategy={"type": "OnDelete"})
     team.create(*release("10"), database)
@@ -152,6 +154,7 @@ def test_a_hotfix_that_was_copied_into_the_files_can_be_removed_by_them(default_
     assert env_of(team.get("Deployment", "web")) == {}
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("can_view", [True, False])
 def test_an_installation_does_not_lose_its_hook(can_view, default_team, tmp_path):
     team, hook = default_team, config_map("schema")
@@ -192,6 +195,7 @@ def test_a_dry_run_reads_any_custom_resource(ready, health, default_team):
     assert (seen["health"], "Hidden" in seen["message"]) == (health, False)
 
 
+@pytest.mark.extended
 def test_a_controller_that_only_respells_values_has_changed_nothing(default_team):
     team = default_team
     serve_widgets(team.cluster)

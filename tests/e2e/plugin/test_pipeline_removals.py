@@ -39,6 +39,7 @@ def text_of(said):
     return " ".join(f"{said.out} {said.err}".split())
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("options", [(), ("--server-side",)], ids=["Helm 3", "Helm 4"])
 def test_the_first_run_after_helm_removes_its_fields_and_names_its_objects(team, tmp_path, options):
     web = workload("Deployment")
@@ -74,6 +75,7 @@ def test_a_deletion_needs_an_approver_and_is_proposed_until_one_answers(team, tm
     ) == (True, True)
 
 
+@pytest.mark.extended
 def test_a_workload_that_goes_with_its_key_is_not_restarted_first(team, tmp_path):
     web, worker = workload("Deployment"), workload("StatefulSet", "worker")
     reference = {"configMapKeyRef": {"name": "settings", "key": "QUEUE"}}
@@ -87,6 +89,7 @@ def test_a_workload_that_goes_with_its_key_is_not_restarted_first(team, tmp_path
     assert run_pipeline(team, tmp_path, approves=False).status == 0
 
 
+@pytest.mark.extended
 @pytest.mark.usefixtures("without_cron_job")
 def test_a_denied_deletion_is_green_and_remembered(team, tmp_path):
     def deny(name):
@@ -101,6 +104,7 @@ def test_a_denied_deletion_is_green_and_remembered(team, tmp_path):
     assert team.find("CronJob", "report")
 
 
+@pytest.mark.extended
 @pytest.mark.usefixtures("without_cron_job")
 def test_a_run_that_has_the_object_again_cancels_its_deletion(team, tmp_path):
     with started_pipeline(team, tmp_path):

@@ -131,6 +131,7 @@ def test_no_one_is_asked_to_approve_a_change_of_what_was_deleted(people: People)
     assert people.run("alice", "cancel", "r").status == Exit.DONE
 
 
+@pytest.mark.extended
 def test_a_denial_ends_a_request_and_its_reason_is_shown(people: People) -> None:
     people.team.propose("r", action=RESTART)
     people.team.planned("r")
@@ -197,6 +198,7 @@ def test_a_suspended_request_is_listed_for_missing_signers(people: People) -> No
     assert to_sign() == ""
 
 
+@pytest.mark.extended
 def test_list_to_sign_has_what_one_may_sign_and_has_not(people: People) -> None:
     team = people.team
     team.propose("low", action=RESTART)
@@ -493,6 +495,7 @@ def test_of_many_requests_the_api_server_sends_those_that_are_wanted(
         assert asked.code == 200
 
 
+@pytest.mark.extended
 def test_a_script_gets_the_request_however_its_wait_ends(people: People) -> None:
     place = people.team.namespace
     people.team.propose("r", user="bob", action=RESTART)

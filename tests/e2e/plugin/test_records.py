@@ -103,6 +103,7 @@ def test_history_names_an_execution_whose_request_was_deleted(people: People) ->
         assert "No request has ended" not in said.err
 
 
+@pytest.mark.extended
 def test_a_table_reports_that_the_knowledge_base_could_not_be_read(people: People) -> None:
     team = people.team
     grant(team.cluster, team.namespace, "fred", "approvalrequests", "list")
@@ -113,6 +114,7 @@ def test_a_table_reports_that_the_knowledge_base_could_not_be_read(people: Peopl
     assert "knowledge" not in people.kubectl(*as_fred).err
 
 
+@pytest.mark.extended
 @pytest.mark.usefixtures("cluster_wide_roles")
 def test_a_narrow_terminal_shows_the_requester_and_the_approvers(people: People) -> None:
     name = "restart-web-after-the-connections-piled-up"

@@ -72,6 +72,7 @@ def test_a_service_account_stays_if_it_changes_or_cannot_be_read(team, file):
     assert is_proposed("unreadable", account)
 
 
+@pytest.mark.extended
 def test_a_finished_migration_is_no_reason_for_an_undo(team, file):
     team.add(web := workload("Deployment"))
     team.settled()

@@ -44,6 +44,7 @@ def repaired(people: People, name: str, words: str) -> str:
     return str(team.get("approval", name)["metadata"]["uid"])
 
 
+@pytest.mark.extended
 def test_an_executed_request_is_found_by_search(people: People) -> None:
     """The real executable, found by kubectl: in a pipe, and on a terminal of 80 columns."""
     word = f"w{uuid.uuid4().hex[:10]}"

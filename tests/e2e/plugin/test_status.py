@@ -63,6 +63,7 @@ def test_a_healthy_installation_is_reported_in_a_few_lines(people: People) -> No
     assert found["approvers"]["critical"] == ["group sre-leads"]
 
 
+@pytest.mark.extended
 def test_a_user_with_fewer_permissions_sees_what_is_missing(people: People) -> None:
     namespace = people.team.namespace
     for user, refused in {
@@ -90,6 +91,7 @@ def test_a_user_with_fewer_permissions_sees_what_is_missing(people: People) -> N
     assert namespace in everywhere.json["namespaces"]
 
 
+@pytest.mark.extended
 def test_every_command_names_signatures_that_do_not_count(
     people: People, operator: OperatorProcess, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -117,6 +119,7 @@ def test_every_command_names_signatures_that_do_not_count(
     eventually(lambda: people.run("admin", "status").status == Exit.DONE, what="the operator")
 
 
+@pytest.mark.extended
 def test_anyone_who_may_not_read_the_lease_learns_from_the_deployment(people: People) -> None:
     people.team.cluster.kubectl("apply", "-k", "manifests/operator")
     deployment = ("deployment/countersign-operator", *SYSTEM)

@@ -71,6 +71,7 @@ def test_two_steps_change_hidden_values_of_one_config_map(team):
     assert team.get("ConfigMap", "settings")["data"] == {"pool": "9", "mode": "9"}
 
 
+@pytest.mark.extended
 def test_a_rollout_is_undone_after_a_scale_but_not_after_a_new_template(team):
     team.add(workload("Deployment"))
     team.kubectl("set", "env", "deployment/web", "A=1")
@@ -107,6 +108,7 @@ def test_splitting_a_change_does_not_lower_its_risk_or_impact(team):
     assert "unknown" not in between[1]
 
 
+@pytest.mark.extended
 def test_the_pods_that_use_a_config_map_are_observed(team):
     web = workload("Deployment")
     pod = web["spec"]["template"]["spec"]

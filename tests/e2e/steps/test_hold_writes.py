@@ -149,6 +149,7 @@ def test_a_map_that_an_earlier_release_removed_stays_removed(team: Team):
     assert "securityContext" not in main(sync(team, git))
 
 
+@pytest.mark.extended
 def test_a_commit_ends_the_hold_of_a_bound_only_if_the_pair_would_be_invalid(team: Team):
     def memory(request, limit):
         return with_main(resources={"requests": {"memory": request}, "limits": {"memory": limit}})
@@ -166,6 +167,7 @@ def test_a_commit_ends_the_hold_of_a_bound_only_if_the_pair_would_be_invalid(tea
     assert lines(live) == [["spec/replicas", "1", "2"]]
 
 
+@pytest.mark.extended
 def test_a_held_limit_yields_to_a_request_only_if_that_is_higher(team: Team):
     def memory(request, limit="4Gi"):
         return with_main(resources={"requests": {"memory": request}, "limits": {"memory": limit}})
@@ -221,6 +223,7 @@ def test_removing_the_label_or_the_annotation_ends_a_hold_and_leaves_neither(tea
         assert outcome(team, name) == "Ended"
 
 
+@pytest.mark.extended
 @pytest.mark.skipif(not shutil.which("jq"), reason="the command needs jq")
 def test_the_command_in_the_upgrade_notes_repairs_an_object_that_is_no_longer_held(team: Team):
     notes = (Path(__file__).parents[3] / "docs/guides/upgrading-older.md").read_text()

@@ -114,6 +114,7 @@ def test_only_an_approved_request_starts_a_hold_and_only_its_users_end_it(team: 
     assert values(sync(team)) == (1, V1)
 
 
+@pytest.mark.extended
 def test_steps_a_rollback_and_an_undo_leave_the_right_fields_held(team: Team) -> None:
     git = in_git(A="1", B="2", C="3")
     sync(team, git)
@@ -196,6 +197,7 @@ def test_policies_limit_holds(team: Team) -> None:
         delete_policies(team)
 
 
+@pytest.mark.extended
 def test_a_rollback_to_a_revision_from_before_the_adoption_keeps_the_tracking_id(
     team: Team,
 ) -> None:

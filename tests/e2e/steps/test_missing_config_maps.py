@@ -2,11 +2,14 @@
 
 import json
 
+import pytest
+
 from tests.support.cluster.plugin import People
 from tests.support.cluster.undo_previews import as_user, preview_of
 from tests.support.objects.workloads import config_map, workload
 
 
+@pytest.mark.extended
 def test_an_undo_and_rollout_undo_name_the_config_map_that_is_gone(team):
     web = workload("Deployment")
     [container] = web["spec"]["template"]["spec"]["containers"]

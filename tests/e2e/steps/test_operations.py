@@ -50,6 +50,7 @@ def test_two_steps_run_two_jobs_of_one_cron_job(team: Team) -> None:
     assert len(team.every("Job")) == 2
 
 
+@pytest.mark.extended
 def test_a_workload_is_deleted_after_two_steps_have_changed_it(web: Team) -> None:
     actions = ("scale deployment/web --replicas=0", "set env deploy/web A=b", "delete deploy/web")
     succeeds(web, "retire", **steps(*(f"kubectl {each}" for each in actions)))
@@ -96,6 +97,7 @@ def test_a_rollback_deletes_no_claims_that_the_plan_did_not_name(team: Team) -> 
     assert team.get("StatefulSet", "db")["spec"]["replicas"] == 1
 
 
+@pytest.mark.extended
 @FORMATS
 @pytest.mark.parametrize("objects", ["pod/db pvc/db", "pvc/db pod/db"])
 def test_a_pod_and_its_claim_are_deleted_in_any_order(
@@ -121,6 +123,7 @@ def test_a_pod_and_its_claim_are_deleted_in_any_order(
     team.clean_up()
 
 
+@pytest.mark.extended
 @FORMATS
 def test_a_workload_can_come_before_its_service_account(team: Team, *, is_sequence: bool) -> None:
     web = workload("Deployment")

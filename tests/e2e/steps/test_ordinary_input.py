@@ -129,6 +129,7 @@ def test_a_claim_can_grow_after_a_step_has_allowed_that(shop):
     assert "2Gi" in shop.kubectl("get", "pvc", "data", "-ojsonpath={.spec}").stdout
 
 
+@pytest.mark.extended
 def test_names_and_counts_are_not_passwords(shop):
     shop.add(workload("Deployment"))
     actions = (
@@ -150,6 +151,7 @@ def test_a_patch_can_be_as_large_as_a_manifest(shop):
     assert status["phase"] == "Succeeded", status["message"]
 
 
+@pytest.mark.extended
 def test_a_step_that_fails_before_a_later_one_gets_the_advice_to_reorder(shop):
     shop.add(workload("Deployment"))
     shop.create(config_map())
@@ -236,6 +238,7 @@ def quota(name: str, config_maps: int) -> JsonObject:
     return {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": name}, "spec": spec}
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("raised", ["full", "other"])
 def test_a_step_can_use_the_quota_that_an_earlier_one_raises(shop, raised):
     shop.create(

@@ -80,6 +80,7 @@ def test_a_page_that_stays_down_leaves_the_incident_open_unless_its_url_is_wrong
     assert (waited.status, "its health is Failing" in waited.err) == (is_failing, is_failing)
 
 
+@pytest.mark.extended
 def test_a_failed_job_says_so_first_and_names_its_log(shop):
     pod = {"restartPolicy": "Never", "containers": [{"name": "main", "image": "example/fails"}]}
     job = {"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "migrate"}}
@@ -98,6 +99,7 @@ def test_a_failed_job_says_so_first_and_names_its_log(shop):
     assert shop.planned("anew")["phase"] == "Pending"
 
 
+@pytest.mark.extended
 def test_the_result_says_how_many_pods_a_partition_has_updated(team):
     strategy = {"type": "RollingUpdate", "rollingUpdate": {"partition": 2}}
     team.add(workload("StatefulSet", "db", replicas=3, updateStrategy=strategy))
@@ -122,6 +124,7 @@ def test_an_autoscaler_is_judged_by_the_pods_of_its_target(team, quota, health):
     assert passes_pipelines(team, "more") == (health == "Healthy")
 
 
+@pytest.mark.extended
 def test_a_second_request_overwrites_the_first_without_a_rollback(shop):
     shop.propose("on", **steps(FIX, rollbackOnFailure=True, observeFor="10m"))
     shop.planned("on")

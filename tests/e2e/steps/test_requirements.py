@@ -39,6 +39,7 @@ def test_policies_apply_to_each_step(web: Team) -> None:
     assert web.ended("allowed")["approval"]["mode"] == "Automatic"
 
 
+@pytest.mark.extended
 def test_a_cooldown_does_not_count_earlier_steps_but_holds_back_the_next_request(web: Team) -> None:
     web.deploy("db", replicas=0)
     apply_policy(web, cooldown="1h")
@@ -65,6 +66,7 @@ def test_the_account_has_to_allow_each_step_when_it_is_planned_and_when_it_runs(
     assert web.revisions() == 1
 
 
+@pytest.mark.extended
 def test_only_all_reverse_steps_in_their_order_are_an_undo(web: Team) -> None:
     apply_policy(web, signatures=1, undoAlone={"within": "1h"})
     web.propose("fix", **steps(SCALE, QUEUE))
@@ -135,6 +137,7 @@ def test_a_step_without_the_required_rollback_needs_a_user(web, action, is_autom
     assert ("approval" in status) == is_automatic
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("command", "is_automatic"),
     [("cordon {}", True), ("taint node {} k=v:NoExecute", False), ("drain {}", False)],

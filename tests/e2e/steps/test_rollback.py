@@ -220,6 +220,7 @@ def test_a_created_object_stays_for_another_workload_that_has_started_to_use_it(
     assert team.find("ConfigMap", "new")
 
 
+@pytest.mark.extended
 def test_a_workload_that_was_paused_with_the_change_has_not_recovered(team):
     team.add(workload("Deployment"))
     observed(team, steps=[apply(config_map("new")), apply(consumer("new"))])
@@ -230,6 +231,7 @@ def test_a_workload_that_was_paused_with_the_change_has_not_recovered(team):
     assert team.find("ConfigMap", "new"), "its pods still use it"
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("is_one_patch", [True, False])
 def test_the_pods_of_a_resumed_rollout_outlast_its_rollback_and_the_result_says_so(
     team, is_one_patch
@@ -249,6 +251,7 @@ def test_the_pods_of_a_resumed_rollout_outlast_its_rollback_and_the_result_says_
     assert "The new pods of web stay until you resume the rollout." in status["message"]
 
 
+@pytest.mark.extended
 def test_a_step_that_another_writer_has_overwritten_is_not_offered_for_an_undo(team):
     team.add(workload("Deployment"))
     observed(team, **steps(QUEUE))
@@ -351,6 +354,7 @@ def image_of(live):
     return live["spec"]["template"]["spec"]["containers"][0]["image"]
 
 
+@pytest.mark.extended
 def test_an_image_that_admission_pins_is_planned_and_rolled_back(team):
     digest, image = f"@sha256:{'a' * 64}", "object.spec.template.spec.containers[0].image"
     with rewriting_image(team, f'{image} + "{digest}"', when=f'!{image}.contains("@")'):
@@ -379,6 +383,7 @@ def test_a_workload_that_the_rollback_has_deleted_is_not_called_healthy(team):
     assert message.startswith("web was removed again. The change was rolled back."), message
 
 
+@pytest.mark.extended
 def test_a_target_that_another_writer_has_deleted_is_no_error_of_the_rollback(team):
     team.add(workload("Deployment"))
     observed(team, **steps(QUEUE))

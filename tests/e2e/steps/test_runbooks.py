@@ -206,6 +206,7 @@ def test_create_fails_if_the_object_exists_or_appears_before_the_approval(team: 
         assert "settings already exists" in status["message"]
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     "text", [document(ROLE, BINDING), f"{document(ROLE)}\n{document(BINDING)}"]
 )
@@ -244,6 +245,7 @@ def test_every_built_in_role_can_wait_for_a_pod(cluster, operator) -> None:
     succeeds(team)
 
 
+@pytest.mark.extended
 def test_kubectl_generates_the_manifests_of_a_runbook(team: Team, tmp_path) -> None:
     (tmp_path / "app.conf").write_text("pool=5\n")
     said = People(team).run(
@@ -282,6 +284,7 @@ kubectl rollout restart statefulset vault""",
     succeeds(team)
 
 
+@pytest.mark.extended
 def test_an_edit_in_a_list_changes_only_that_value(web: Team, monkeypatch) -> None:
     monkeypatch.setenv("KUBE_EDITOR", "sed -i.old s/IfNotPresent/Always/")
     monkeypatch.setenv("PATH", web.cluster.env["PATH"])
@@ -306,6 +309,7 @@ def test_a_deletion_is_verified_after_the_patch_of_its_finalizers(team: Team, le
     assert bool(team.find("ConfigMap", "held")) == (phase == "Failed")
 
 
+@pytest.mark.extended
 def test_all_objects_of_an_apply_are_written_before_any_is_verified(team: Team) -> None:
     front = workload("Deployment", "front")
     selector = {"matchLabels": {"app": "cache"}}

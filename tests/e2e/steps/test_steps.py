@@ -42,6 +42,7 @@ def observed_since(team: Team, name: str) -> datetime:
     return datetime.fromisoformat(status["progress"]["observedSince"])
 
 
+@pytest.mark.extended
 @pytest.mark.oldest
 def test_scale_down_change_and_scale_up(web: Team) -> None:
     patch = """kubectl patch deployment/web -p '{"spec":{"replicas":1,"minReadySeconds":0}}'"""
@@ -170,6 +171,7 @@ def test_steps_that_cannot_be_planned_are_rejected(web: Team) -> None:
         assert f"an earlier step {name}" in status["message"]
 
 
+@pytest.mark.extended
 def test_a_policy_adds_the_rollback_also_to_a_plan_that_is_waiting(web: Team) -> None:
     web.propose("fix", action=FAILS)
     first = web.planned("fix")["plan"]

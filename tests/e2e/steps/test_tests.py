@@ -120,12 +120,14 @@ def test_a_test_gives_services_time_to_notice_the_step_before_it(shop):
     assert started - created >= timedelta(seconds=4)
 
 
+@pytest.mark.extended
 def test_a_failed_test_stops_the_later_steps_even_without_verification(shop):
     status = shop.executed("fix", **steps(FAILS, FIX, verify={"enabled": False}))
     assert (failure(status), states(status)) == (("CheckFailed", False), [(0, "Failed")])
     assert "only the test has run." in status["message"].lower()
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(("action", "phase"), [(PASSES, "Succeeded"), (FAILS, "Failed")])
 def test_a_test_can_be_the_only_action(shop, action, phase):
     status = shop.executed("fix", action=action)
@@ -134,6 +136,7 @@ def test_a_test_can_be_the_only_action(shop, action, phase):
     assert not pod_of_test(shop)
 
 
+@pytest.mark.extended
 def test_a_test_that_does_not_finish_has_failed(shop):
     status = shop.executed("fix", **steps(HANGS, verify={"timeout": "5s"}))
     assert failure(status)[0] == "CheckFailed"
@@ -164,6 +167,7 @@ def test_deleting_the_pod_of_a_test_does_not_avoid_a_required_rollback(shop):
     assert not pod_of_test(shop)
 
 
+@pytest.mark.extended
 def test_a_cancellation_deletes_the_running_pod(shop):
     running(shop, **ROLLBACK)
     shop.patch("ApprovalRequest", "fix", {"spec": {"cancelled": True}}, user="agent")
@@ -171,6 +175,7 @@ def test_a_cancellation_deletes_the_running_pod(shop):
     assert_pod_is_removed(shop)
 
 
+@pytest.mark.extended
 def test_deleting_the_request_deletes_the_running_pod(shop):
     running(shop)
     shop.delete("ApprovalRequest", "fix")
@@ -203,6 +208,7 @@ def test_a_pod_that_takes_the_name_meanwhile_is_neither_trusted_nor_deleted(shop
     assert shop.get("Pod", name)["metadata"]["uid"] == other["metadata"]["uid"]
 
 
+@pytest.mark.extended
 def test_two_requests_run_tests_of_the_same_name_together_and_beside_a_pod_of_that_name(shop):
     shop.add(pod("smoke"))
     for name in ("one", "two"):
@@ -216,6 +222,7 @@ def test_two_requests_run_tests_of_the_same_name_together_and_beside_a_pod_of_th
     eventually(lambda: len(running_pods()) == 4, what="web, smoke and both tests to run")
 
 
+@pytest.mark.extended
 def test_restricted_pod_security_leads_to_the_example_of_the_manual_which_it_admits(shop):
     shop.kubectl(
         "label", "namespace", shop.namespace, "pod-security.kubernetes.io/enforce=restricted"
@@ -250,6 +257,7 @@ def test_a_command_in_a_restarted_workload_is_led_to_the_test(shop):
     assert "kubectl run smoke --rm -i --restart=Never" in message
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     "flags",
     [

@@ -85,6 +85,7 @@ def test_the_preview_has_the_changes_and_the_decision(shop, spec, start):
     assert (preview.start, is_automatic) == (start, start == "immediately")
 
 
+@pytest.mark.extended
 @pytest.mark.usefixtures("cluster_wide_roles")
 @pytest.mark.parametrize(
     ("require", "user", "start", "is_automatic"),
@@ -106,6 +107,7 @@ def test_the_preview_depends_on_the_user(shop, require, user, start, is_automati
     assert (preview.start, automatic) == (start, is_automatic)
 
 
+@pytest.mark.extended
 @pytest.mark.usefixtures("cluster_wide_roles")
 def test_a_first_client_side_apply_is_undone_alone_under_a_required_rollback(shop):
     apply_policy(shop, **ALONE, rollbackOnFailure=True, observeFor="1s")
@@ -116,6 +118,7 @@ def test_a_first_client_side_apply_is_undone_alone_under_a_required_rollback(sho
     assert (lines(preview.change), preview.start, is_automatic) == (planned, "immediately", True)
 
 
+@pytest.mark.extended
 @pytest.mark.usefixtures("cluster_wide_roles")
 def test_the_preview_names_a_freeze_and_a_later_change(shop):
     shop.executed("fix", user="alice", action=SCALE)
@@ -132,6 +135,7 @@ def test_the_preview_names_a_freeze_and_a_later_change(shop):
     assert "web has changed since: replicas." in preview.warnings[0]
 
 
+@pytest.mark.extended
 @pytest.mark.usefixtures("cluster_wide_roles")
 def test_the_preview_names_a_missing_target_and_a_missing_copy(shop):
     shop.executed("fix", **steps(CONFIGURE, SCALE, **SAVED))
@@ -145,6 +149,7 @@ def test_the_preview_names_a_missing_target_and_a_missing_copy(shop):
     ]
 
 
+@pytest.mark.extended
 def test_a_user_who_cannot_read_policies_is_told_that_it_may_run_immediately(shop):
     apply_policy(shop, **ALONE)
     shop.executed("fix", user="alice", action=SCALE)
@@ -168,6 +173,7 @@ def test_only_users_who_may_read_the_config_map_see_its_values(shop):
     assert "five" not in people.run("eve", "show", "back", "-o", "wide").out
 
 
+@pytest.mark.extended
 def test_a_user_on_call_is_not_told_that_the_undo_needs_another_user(team):
     OnCall.of(team).repair("fix", action=SCALE)
 
