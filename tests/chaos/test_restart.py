@@ -117,6 +117,7 @@ def test_a_new_operator_reads_no_request_that_was_complete_long_before(
     assert len(others) <= 7 + len(set(selectors))
 
 
+@pytest.mark.extended
 def test_executions_before_a_restart_count_for_flapping_cooldowns_and_rates(
     cluster: Cluster, start_operator: StartOperator
 ) -> None:

@@ -2,6 +2,8 @@
 
 from datetime import UTC, datetime, timedelta
 
+import pytest
+
 from countersign.api.approval_request_status import SETBACK_STATE
 from tests.support.cluster.audit_trail import now
 from tests.support.cluster.team import Team
@@ -9,6 +11,7 @@ from tests.support.cluster.team import Team
 RELEASE = "kubectl set image deployment/web main=example/web:2"
 
 
+@pytest.mark.extended
 def test_the_warning_survives_a_restart_and_ten_other_requests(cluster, start_operator, audit):
     team, first = Team.new(cluster, "all"), start_operator("first")
     team.deploy(replicas=1)

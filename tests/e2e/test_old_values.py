@@ -59,7 +59,7 @@ ONE_OF_A_FORM = {
     *("env-harmless", "env-twice", "rollout-undo", "strategic-args", "merge-containers"),
     *("json-rename", "file-replace", "hold", "hotfix"),
 }
-"""A change in each form of proposal, and each plot. The extended tests have the other changes."""
+"""A change in each form of proposal, and each plot."""
 SYSTEM = "countersign-system"
 
 
@@ -536,6 +536,7 @@ def test_no_operation_reveals_an_old_value_or_a_log(cluster, tmp_path):
     assert_nothing_leaks_or_is_lost(world)
 
 
+@pytest.mark.extended
 def test_a_change_to_old_values_reveals_none_and_is_restored(cluster, tmp_path):
     with watched_world(cluster, tmp_path) as world:
         kinds = itertools.cycle(world.tokens.chance.sample(RESTORED, len(RESTORED)))
