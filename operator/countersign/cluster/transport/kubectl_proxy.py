@@ -74,7 +74,7 @@ async def _view(kubectl: KubectlProcesses) -> tuple[str, str, bool]:
         kubectl.errors.seek(0)
         raise KubeconfigError(
             f"kubectl cannot use the kubeconfig: {_reason(kubectl.errors.read())}. To check the "
-            "file and its contexts, run kubectl config get-contexts."
+            "file and its contexts, run kubectl config get-contexts. --context selects one."
         )
     kubectl.config.seek(0)
     config = json.load(kubectl.config)

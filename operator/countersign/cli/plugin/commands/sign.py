@@ -273,7 +273,7 @@ async def _confirm(
     if not screen.is_terminal:
         digest = request.status.plan.digest if request.status.plan else "DIGEST"
         raise ClientError(
-            "Cannot ask for confirmation without a terminal. To accept only the plan above, add: "
+            "Cannot ask for confirmation without a terminal. To decide on the plan above, add: "
             f"-y --plan {digest}"
         )
     screen.info()
