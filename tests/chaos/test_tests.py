@@ -113,7 +113,9 @@ def crashed(request, cluster, stack, proxy):
 
 def is_like_a_passing_one(point):
     """Until its exit is recorded, the result of the command makes no difference."""
-    return point[2] == "fails" and point[1] not in ("the record of the exit", "the deletion")
+    _, write, result = point
+    order = list(WRITES)
+    return result == "fails" and order.index(write) < order.index("the record of the exit")
 
 
 @pytest.mark.parametrize(

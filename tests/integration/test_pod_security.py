@@ -241,7 +241,6 @@ def rules_in(warnings):
         yield from (rule.removesuffix("s") for rule in listed.split(", ") if rule)
 
 
-@pytest.mark.extended
 def test_a_new_violation_of_pod_security_is_named_as_a_danger(admit):
     seen = Counter()
     for seed in range(FIRST_SEED, FIRST_SEED + COUNT):

@@ -95,7 +95,6 @@ def test_the_operator_ignores_what_a_compromised_relay_invents(chat: Chat) -> No
     assert chat.team.ended("invented")["approval"]["signers"] == ["alice"]
 
 
-@pytest.mark.extended
 def test_every_step_must_be_one_that_can_be_approved_in_chat(chat: Chat) -> None:
     chat.team.settled()
     found = chat.ask(
@@ -174,7 +173,6 @@ def test_two_users_approve_through_crashes_and_the_messages_follow(chat: Chat) -
         assert buttons(chat.message("both", "🟢 web is healthy.", service)) == {}
 
 
-@pytest.mark.extended
 def test_a_user_denies_and_then_revokes_the_link(chat: Chat) -> None:
     dialog = chat.slack.click(ALICE, chat.ask("denied")["Deny"])
     assert "is recorded" in words(chat.slack.dialog(chat.slack.submit(ALICE, dialog)))

@@ -57,6 +57,7 @@ class KubectlProcesses(ExitStack):
         self.callback(self.guard.wait)
         self.callback(os.close, other_end)
         # Files, because a wrapper can leave a process, such as a tunnel, that keeps a pipe open.
+        # This stack closes them, which the linter does not recognize.
         self.config = self.enter_context(tempfile.TemporaryFile())  # noqa: SIM115
         self.errors = self.enter_context(tempfile.TemporaryFile())  # noqa: SIM115
         view = (kubectl, "config", "view", "--minify", "--output=json", *options)

@@ -273,8 +273,8 @@ async def _confirm(
     if not screen.is_terminal:
         digest = request.status.plan.digest if request.status.plan else "DIGEST"
         raise ClientError(
-            "Cannot ask for confirmation without a terminal. To decide on the plan above, add: "
-            f"-y --plan {digest}"
+            "Cannot ask for confirmation without a terminal. To decide only on the plan above, "
+            f"add: -y --plan {digest}"
         )
     screen.info()
     if not await screen.ask(_question(request, me, decision, comment)):
