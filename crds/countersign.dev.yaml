@@ -5038,7 +5038,7 @@ spec:
                     maxItems: 32
                     items:
                       type: string
-                      maxLength: 253
+                      maxLength: 400
                   checks:
                     type: array
                     description: The measurements of each metric check, as in plan.safeguards.checks.
@@ -6312,7 +6312,7 @@ spec:
                     maxItems: 32
                     items:
                       type: string
-                      maxLength: 253
+                      maxLength: 400
                   changed:
                     type: boolean
                     description: Whether the cluster was changed.

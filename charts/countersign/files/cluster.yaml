@@ -6931,7 +6931,7 @@ spec:
                     description: The other workloads of the namespace that have lost
                       all their ready pods.
                     items:
-                      maxLength: 253
+                      maxLength: 400
                       type: string
                     maxItems: 32
                     type: array
@@ -7852,7 +7852,7 @@ spec:
                     description: Only in requests that 0.11.0 or earlier has run.
                       See status.progress.
                     items:
-                      maxLength: 253
+                      maxLength: 400
                       type: string
                     maxItems: 32
                     type: array

@@ -15,6 +15,7 @@ from countersign.operations.model.plan import VALUE_LIMIT, Plan
 from countersign.operations.model.workloads import FAULT_LIMIT
 from countersign.schema.models import Model
 from countersign.schema.notices import Diagnosis, Notice
+from countersign.schema.object_key import ObjectKey
 from countersign.text.untrusted import clip
 from countersign.timing.stopping import Response
 
@@ -127,8 +128,8 @@ CAUSE_DESCRIPTION = (
 class Symptom(Model):
     """What was failing when the request failed. A rollback removes the evidence of it."""
 
-    workload: str | None = Field(
-        default=None, description="For example, Deployment shop/web.", max_length=400
+    workload: ObjectKey | None = Field(
+        default=None, description="For example, Deployment shop/web."
     )
     url_check: str | None = Field(
         default=None, description="Otherwise: the name of the URL check.", max_length=63

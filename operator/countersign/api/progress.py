@@ -16,8 +16,9 @@ from countersign.operations.model.checks import MAX_CHECKS, MAX_URL_CHECKS
 from countersign.operations.model.first_format import MAX_CHANGES
 from countersign.operations.model.plan import MAX_NAMES, MAX_STEPS, VALUE_LIMIT
 from countersign.operations.model.target import ObjectReference
-from countersign.operations.model.workloads import Names
+from countersign.operations.model.workloads import Names, ObjectKeys
 from countersign.schema.models import Model, Time
+from countersign.schema.object_key import ObjectKey
 
 _OF_VERIFICATION = ("Degraded", "Superseded", "Timeout")
 """By these reasons alone, records of 0.3.0 show that a step failed its verification."""
@@ -32,7 +33,7 @@ class RollbackOutcome(Enum):
 
 
 PodSpecs = Annotated[
-    dict[str, Annotated[str, Field(max_length=64)]],
+    dict[ObjectKey, Annotated[str, Field(max_length=64)]],
     Field(
         description="A digest of the pod spec that the request has left, by workload. A workload "
         "with another digest was changed by someone else.",
@@ -146,7 +147,7 @@ class StepProgress(Model):
 class Improvement(Model):
     """A workload that a failed request has improved, or may still improve."""
 
-    workload: str = Field(description="For example, Deployment shop/web.", max_length=400)
+    workload: ObjectKey = Field(description="For example, Deployment shop/web.")
     ready_before: int = Field(description="Its ready pods before the request.", ge=0)
     ready: int = Field(description="Its ready pods with the change.", ge=0)
     most_ready: int | None = Field(
@@ -167,7 +168,7 @@ class Improvement(Model):
 class Recovery(Model):
     """The state of a workload after the rollback."""
 
-    workload: str = Field(description="For example, Deployment shop/web.", max_length=400)
+    workload: ObjectKey = Field(description="For example, Deployment shop/web.")
     recovered: bool | None = Field(
         default=None,
         description="Whether its rollout is complete and its pods are ready. Absent if that is "
@@ -235,7 +236,7 @@ class ExecutionProgress(Model):
         description="The approver who ended the observation as a success, with spec.keep.",
         max_length=USER_NAME_LIMIT,
     )
-    outages: Names | None = Field(
+    outages: ObjectKeys | None = Field(
         default=None,
         description="The other workloads of the namespace that have lost all their ready pods.",
     )

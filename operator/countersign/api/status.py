@@ -15,7 +15,7 @@ from countersign.api.signature import MAX_SIGNATURES, USER_NAME_LIMIT
 from countersign.api.workloads import FinalPodCounts
 from countersign.cluster.interface import OUTPUT_LIMIT
 from countersign.operations.model.plan import MAX_NAMES, MAX_STEPS, VALUE_LIMIT
-from countersign.operations.model.workloads import Names
+from countersign.operations.model.workloads import ObjectKeys
 from countersign.schema.models import LeanModel, Model, Time
 from countersign.schema.notices import MAX_ADVICE, Notice
 
@@ -317,7 +317,7 @@ class Result(Model):
         description="Only in requests that 0.11.0 or earlier has run. See status.progress.",
         max_length=VALUE_LIMIT,
     )
-    outages: Names | None = Field(
+    outages: ObjectKeys | None = Field(
         default=None,
         description="Only in requests that 0.11.0 or earlier has run. See status.progress.",
     )

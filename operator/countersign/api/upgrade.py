@@ -14,7 +14,6 @@ from countersign.api.phase import Phase
 from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.api.signature import Signature
 from countersign.api.status import Result, StepResult, TimelineEvent
-from countersign.cluster.metadata import Workload
 from countersign.errors import OUTCOME_UNKNOWN
 from countersign.operations.impact.affected_workloads import changes_content, changes_workload
 from countersign.operations.model.affected_pods import USED_BY_PODS
@@ -69,18 +68,18 @@ def _upgraded_waits(waits: tuple[Wait, ...] | None) -> tuple[Wait, ...] | None:
 def _inferred_affects(plan: Plan, step: PlanStep) -> Iterator[Affected]:
     """Yield the workloads that a step affects. Plans up to 0.4.0 list them only for all steps."""
     listed = plan.blast_radius.affected if plan.blast_radius else ()
-    named = (Workload.parse(affected.name) for affected in listed)
+    named = (affected.name for affected in listed)
     workloads = [workload for workload in named if workload.kind in WORKLOADS]
     is_used = step.target.kind in USED_BY_PODS and step.target.api_version == "v1"
     edits_used_object = is_used and changes_content(step) and not is_created(step)
     if changes_workload(step):
-        yield Affected(name=step.described, how="Spec")
+        yield Affected(name=step.key, how="Spec")
     elif step.workload:
         yield Affected(name=step.workload, how="Deletion")
     elif step.operation.removes_pod:
-        yield from (Affected(name=w.described, how="Deletion") for w in workloads)
+        yield from (Affected(name=w, how="Deletion") for w in workloads)
     elif plan.safeguards.rollback and edits_used_object:
-        names = (w.described for w in workloads if w.namespace == step.target.namespace)
+        names = (w for w in workloads if w.namespace == step.target.namespace)
         yield from (Affected(name=name, how="Configuration") for name in names)
 
 

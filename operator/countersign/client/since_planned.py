@@ -100,7 +100,7 @@ async def _later_changes(client: Client, request: ApprovalRequest) -> list[str]:
         undone = read_or_none(await client.connection.request(Call("GET", path.url)))
     except ApiError:
         return []
-    return changed_since(plan, undone) if undone else []
+    return [*map(str, changed_since(plan, undone))] if undone else []
 
 
 async def look_at_targets(client: Client, request: ApprovalRequest) -> Targets:
@@ -112,7 +112,7 @@ async def look_at_targets(client: Client, request: ApprovalRequest) -> Targets:
     if plan is None:
         return Targets()
     # A later step on the same object starts from what the earlier ones leave.
-    first = {step.target.key: step for step in reversed(plan.steps)}
+    first = {step.target.identity: step for step in reversed(plan.steps)}
     found = await gather(*(_check_target(client, step) for step in reversed(first.values())))
     worst = max(found, key=lambda each: (each.fails, each.change is not None), default=Targets())
     return replace(worst, deleted=all(each.deleted for each in found))

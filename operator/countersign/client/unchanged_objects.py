@@ -13,7 +13,7 @@ from countersign.client.transport.gather import gather
 from countersign.cluster.interface import JsonObject
 from countersign.operations.bases.dry_run_changes import changes_between
 from countersign.operations.bases.manifest import read_manifest, target_of
-from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.model.version_marks import VERSION_LABELS
@@ -71,7 +71,7 @@ async def _is_unchanged(client: Client, manifest: JsonObject, namespace: str) ->
 
 def _is_negligible(change: Change) -> bool:
     """Whether it is a version label, or only another way to write what the API server stores."""
-    keys = keys_of(change.field)
+    keys = change.path
     if keys in {("metadata", "labels", key) for key in VERSION_LABELS}:
         return True
     if keys[:2] == ("spec", "resources") and change.before and change.after:

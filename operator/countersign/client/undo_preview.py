@@ -26,11 +26,13 @@ from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import NO_SAFEGUARDS
+from countersign.operations.model.shown_changes import names_config_map
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.objects.differences import EMPTIED
 from countersign.operations.reverse.outlook import undo_outlook
 from countersign.policy.assessment import Assessment, assess
 from countersign.policy.decide import delay_notice
+from countersign.schema.object_key import ObjectKey
 from countersign.view.changes.fields import field_name
 from countersign.view.changes.net import net_change
 from countersign.view.model import NetChange
@@ -56,7 +58,6 @@ _GONE = Phrase("It needs {name}, which no longer exists.")
 _MISSING = Phrase(
     "It restores a reference to {name}, which no longer exists. Pods that need it cannot start."
 )
-_CONFIG_MAP_NAMES = (".configMap.name", ".configMapRef.name", ".configMapKeyRef.name")
 _RESTARTED = Change(field="spec.template.metadata.annotations.restartedAt", after="now")
 
 
@@ -129,7 +130,7 @@ def _start(usual: Assessment, others: Iterable[Assessment]) -> Start:
 
 async def _since(
     client: Client, request: ApprovalRequest, undo: Plan
-) -> tuple[list[tuple[PlanStep, Drift]], list[str]]:
+) -> tuple[list[tuple[PlanStep, Drift]], list[ObjectKey]]:
     """The fields that lack the request's values, and the objects that the undo needs but are gone.
 
     What the user may not read counts as unchanged.
@@ -141,19 +142,19 @@ async def _since(
         for step in undo.steps
         if (copy := step.operation.values_from) and not copy.revision
     )
-    targets = {target.described: target for target in needed if target.kind != "Secret"}
+    targets = {target.key: target for target in needed if target.kind != "Secret"}
     objects = await gather(*(live_objects.read(client, target) for target in targets.values()))
     live = dict(zip(targets, objects, strict=True))
     drifts = [
         (step, difference)
         for step in (watched_steps(plan, left).values() if plan else ())
-        if (present := live.get(step.described))
+        if (present := live.get(step.key))
         for difference in drift(step, present)
     ]
     return drifts, [name for name, present in live.items() if present == {}]
 
 
-async def _missing_config_maps(client: Client, undo: Plan) -> list[str]:
+async def _missing_config_maps(client: Client, undo: Plan) -> list[ObjectKey]:
     """Return the ConfigMaps that the undo refers to again, and that are known to be gone."""
     references = {
         ObjectReference.model_construct(
@@ -161,11 +162,11 @@ async def _missing_config_maps(client: Client, undo: Plan) -> list[str]:
         )
         for step in undo.steps
         for change in step.in_full
-        if change.field.endswith(_CONFIG_MAP_NAMES) and (name := change.after) and name != HIDDEN
+        if names_config_map(change) and (name := change.after) and name != HIDDEN
     }
     objects = await gather(*(live_objects.read(client, target) for target in references))
     found = zip(references, objects, strict=True)
-    return sorted(target.described for target, live in found if live == {})
+    return sorted(target.key for target, live in found if live == {})
 
 
 def _warnings(
@@ -177,7 +178,7 @@ def _warnings(
     before it, and what the undo does not restore.
     """
     for name, own in groupby(drifts, key=lambda pair: pair[0].described):
-        fields = (field_name(difference.field, language=language) for _, difference in own)
+        fields = (field_name(difference.path, language=language) for _, difference in own)
         yield _CHANGED.of(name=name, fields=language.listed(fields))
     if (plan := request.status.plan) is not None:
         for workload in plan.unhealthy or ():

@@ -32,7 +32,7 @@ class Resource:
 
     @property
     def is_built_in(self) -> bool:
-        return built_in(self.kind, self.api_version) is not None
+        return not is_custom(self.kind, self.api_version)
 
 
 _APPS, _BATCH, _POLICY, _NET = "apps/v1", "batch/v1", "policy/v1", "networking.k8s.io/v1"
@@ -115,6 +115,14 @@ def built_in(kind: str, api_version: str | None = None) -> Resource | None:
     if resource is None or api_version not in (None, resource.api_version):
         return None
     return resource
+
+
+def is_custom(kind: str, api_version: str | None) -> bool:
+    """Whether a kind is none of those above. Its API group decides that, and not its version."""
+    resource = _BY_KIND.get(kind)
+    if resource is None:
+        return True
+    return bool(api_version) and str(api_version).rpartition("/")[0] != resource.group
 
 
 def resource_name(kind: str) -> str:

@@ -17,6 +17,17 @@ _GATE_TIME = timedelta(minutes=2)
 """A load balancer reports a readiness gate, and no field says how long it needs."""
 _TOKEN_VOLUME = re.compile(r'"kube-api-access-[bcdfghj-np-tv-xz24-9]{5}"')
 """The volume of the service account's token, which has a random name in each pod."""
+POD_SPECS = (
+    ("spec",),
+    ("spec", "template", "spec"),
+    ("spec", "jobTemplate", "spec", "template", "spec"),
+)
+"""Where a Pod, a workload and a CronJob have the spec of their pods."""
+CLAIM = "persistentVolumeClaim"
+_TEMPORARY_VOLUMES = frozenset(
+    {"configMap", "downwardAPI", "emptyDir", "ephemeral", "image", "projected", "secret"}
+)
+"""What pods write there ends with them. Any other type can last, also one that is added later."""
 _IN_USE: WeakValueDictionary[str, PodSpec] = WeakValueDictionary()
 
 
@@ -41,6 +52,7 @@ class PodSpec:
         self.gates = [str(gate.get("conditionType")) for gate in listed(spec, "readinessGates")]
         self.is_task = spec.get("restartPolicy", "Always") != "Always"
         self.has_empty_dir = any("emptyDir" in volume for volume in listed(spec, "volumes"))
+        self.lasting_volume = lasting_volume(spec)
         self.has_readiness_probe = any("readinessProbe" in container for container in main)
         self.has_killing_probe = any(
             "livenessProbe" in container or "startupProbe" in container for container in containers
@@ -73,6 +85,34 @@ class PodSpec:
         """Whether it tolerates a NoExecute taint for an unlimited time."""
         tolerations = listed(self.to_json(), "tolerations")
         return any(_tolerates(toleration, key, value) for toleration in tolerations)
+
+
+def pod_spec_of(live: JsonObject | None) -> JsonObject:
+    """Return the spec of a pod, or of the pods of a workload or a CronJob; empty for others."""
+    if (live or {}).get("kind") == "Pod":
+        return part(live, "spec")
+    return part(live, *POD_SPECS[1]) or part(live, *POD_SPECS[2])
+
+
+def lasting_volume(spec: JsonObject) -> str | None:
+    """Return the type of a volume in which files can outlast a pod, such as ``nfs``; or None.
+
+    A volume that no container can write does not count, unless it is a claim.
+    """
+    containers = (*listed(spec, "containers"), *listed(spec, "initContainers"))
+    mounts = (*listed(c, key) for c in containers for key in ("volumeMounts", "volumeDevices"))
+    written = {mount.get("name") for mount in mounts if not mount.get("readOnly")}
+    for volume in listed(spec, "volumes"):
+        for source in sorted(volume.keys() - {"name"} - _TEMPORARY_VOLUMES):
+            is_written = volume.get("name") in written and not part(volume, source).get("readOnly")
+            if is_written or source == CLAIM:
+                return source
+    return None
+
+
+def keeps_files(kind: str, spec: JsonObject) -> bool:
+    """Whether files outlast the pods of a workload, so that a new version may upgrade them."""
+    return kind == "StatefulSet" or lasting_volume(spec) is not None
 
 
 def references(spec: JsonObject, kind: str) -> set[str]:

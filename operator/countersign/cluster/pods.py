@@ -13,7 +13,6 @@ from typing import NamedTuple
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.metadata import (
     TEMPLATE_HASH,
-    Workload,
     controller_of,
     labels_of,
     name_of,
@@ -21,6 +20,7 @@ from countersign.cluster.metadata import (
 )
 from countersign.cluster.objects import listed, number, part, selector_query, strings
 from countersign.cluster.pod_spec import PodSpec
+from countersign.schema.object_key import ObjectKey
 
 _CONTROLLER_LABELS = frozenset(
     {
@@ -120,9 +120,9 @@ class Pod:
     version: str
     labels: dict[str, str]
     annotations: dict[str, str]
-    controller: Workload | None
+    controller: ObjectKey | None
     """For a pod of a Deployment, its ReplicaSet."""
-    workload: Workload | None
+    workload: ObjectKey | None
     """For a pod of a Deployment, that Deployment."""
     created: datetime | None
     deadline: datetime | None
@@ -153,7 +153,7 @@ class Pod:
         conditions = {str(c.get("type")): c for c in listed(status, "conditions")}
         statuses = {type_: condition.get("status") for type_, condition in conditions.items()}
         (namespace, name), owner = name_of(live), controller_of(live)
-        controller = owner and Workload(namespace, str(owner.get("kind")), str(owner.get("name")))
+        controller = owner and ObjectKey(namespace, str(owner.get("kind")), str(owner.get("name")))
         spec, ready = PodSpec.of(part(live, "spec")), conditions.get("Ready", {})
         containers = tuple(c for c in containers_of(live) if not _has_completed(c))
         # The node controller changes only Ready. The kubelet would also change what causes that.
@@ -226,12 +226,12 @@ class Pod:
         return "kubernetes.io/config.mirror" in self.annotations
 
     @property
-    def workload_name(self) -> str:
+    def workload_key(self) -> ObjectKey:
         """Its workload, or else the pod itself: ``Deployment shop/web``."""
-        return (self.workload or Workload(self.namespace, "Pod", self.name)).described
+        return self.workload or ObjectKey(self.namespace, "Pod", self.name)
 
     @property
-    def replacing_workload(self) -> Workload | None:
+    def replacing_workload(self) -> ObjectKey | None:
         """The workload that is expected to replace it; None for the pod of a task."""
         if self.workload is None or self.workload.kind in ("Job", "Node"):
             return None

@@ -12,16 +12,12 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.causes import CANCELLATIONS, Cause
 from countersign.api.status import SetbackPeriod
 from countersign.api.step_states import Step
-from countersign.operations.model.change import (
-    REPLICAS,
-    SCALED_REPLICAS,
-    Change,
-    is_hidden,
-    keys_of,
-)
+from countersign.operations.model.change import REPLICAS, SCALED_REPLICAS, Change, is_hidden
+from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.first_format import MAX_CHANGES, MORE_CHANGES, NEW_OBJECT
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.setback import TEXT_LIMIT, Setback, SetbackReason
+from countersign.operations.model.target import Identity
 from countersign.operations.model.version_marks import is_version_field
 from countersign.operations.objects.differences import EMPTIED, LAST_APPLIED, unquoted
 from countersign.operations.objects.fields import is_time
@@ -47,14 +43,14 @@ _CONTAINERS = (EMPTIED, "{}", "[]")
 class Value(NamedTuple):
     """What a field of an object is set to. ``text`` is None if the field is removed."""
 
-    target: tuple[str, str]
-    keys: tuple[str, ...]
+    target: Identity
+    keys: FieldPath
     text: str | None
 
 
 type Values = Mapping[Value, Change]
 """Each value with the change that sets it."""
-type _JobContent = frozenset[tuple[str, str | None]]
+type _JobContent = frozenset[tuple[FieldPath, str | None]]
 """The fields of a new Job with their values, without what names the release."""
 
 
@@ -68,10 +64,12 @@ class _PastSetback:
     failed_job: _JobContent | None = None
     """The Job whose failure has caused the rollback, if one has."""
 
-    def blames(self, target: tuple[str, str]) -> bool:
+    def blames(self, target: Identity) -> bool:
         """Whether a rollback has named this workload, or a user may have had it in mind."""
         cause = self.facts.get("cause")
-        return cause is None or cause in CANCELLATIONS or self.facts.get("subject") == target[1]
+        return (
+            cause is None or cause in CANCELLATIONS or self.facts.get("subject") == str(target[1])
+        )
 
 
 @dataclass(frozen=True)
@@ -127,12 +125,12 @@ def lasting_changes(step: PlanStep) -> Iterator[Change]:
     if step.runs_program or not (operation.writes_fields and operation.leaves_a_change):
         return
     for change in step.in_full:
-        keys = keys_of(change.field)
+        keys = change.path
         is_metadata = "metadata" in keys
         # A restart sets a time in an annotation, whichever tool makes it.
         is_restart = is_metadata and (is_time(change.before) or is_time(change.after))
         is_bookkeeping = change.field == MORE_CHANGES or (is_metadata and keys[-1] in _BOOKKEEPING)
-        is_mark = is_restart or is_bookkeeping or is_version_field(change.field)
+        is_mark = is_restart or is_bookkeeping or is_version_field(keys)
         if not (is_mark or operation.in_words(change)):
             yield change
 
@@ -155,14 +153,14 @@ def _values(changes: Iterable[tuple[PlanStep, Change]]) -> Values:
     values = {}
     for step, change in changes:
         is_unknown = is_hidden(change.after) or step.operation.is_generated(change)
-        if not (is_unknown or change.field in _TEMPORARY or change.after in _CONTAINERS):
+        if not (is_unknown or change.path.matches(*_TEMPORARY) or change.after in _CONTAINERS):
             values[_value(step, change)] = change
     return values
 
 
 def _value(step: PlanStep, change: Change) -> Value:
     # Operations differ in how they write a path, and in whether they quote a number.
-    return Value(step.target.key, keys_of(change.field), unquoted(change.after))
+    return Value(step.target.identity, change.path, unquoted(change.after))
 
 
 # --- What was reversed --------------------------------------------------------------------------
@@ -217,7 +215,7 @@ def _rolled_back(request: ApprovalRequest) -> _PastSetback | None:
             continue
         own = values_of([step.planned])
         restored = entry.reversal.changes if entry.reversal else ()
-        fields = {keys_of(change.field) for change in restored}
+        fields = {change.path for change in restored}
         # A rollback leaves the fields that a later request has replaced. Its list can be cut, and
         # the deletion of a new object has none.
         names_all = step.planned.target.uid is not None and 0 < len(restored) < MAX_CHANGES
@@ -234,9 +232,9 @@ def _rolled_back(request: ApprovalRequest) -> _PastSetback | None:
 
 def _content_of(job: PlanStep) -> _JobContent:
     return frozenset(
-        (change.field, change.after)
+        (change.path, change.after)
         for change in job.in_full
-        if change.field.startswith("spec.") and "metadata" not in keys_of(change.field)
+        if change.is_spec and "metadata" not in change.path
     )
 
 
@@ -253,8 +251,9 @@ def _cause_of_rollback(request: ApprovalRequest) -> dict[str, str | None]:
     symptom = failure.symptom
     if symptom is not None and symptom.url_check:
         return {"cause": Cause.URL_WORSE, "subject": symptom.url_check}
-    step = None if failure.step is None else plan.steps[failure.step].described
-    return {"cause": failure.cause, "subject": (symptom and symptom.workload) or step}
+    step = None if failure.step is None else plan.steps[failure.step].key
+    workload = (symptom and symptom.workload) or step
+    return {"cause": failure.cause, "subject": None if workload is None else str(workload)}
 
 
 def _undone(request: ApprovalRequest, others: Mapping[str, ApprovalRequest]) -> _PastSetback | None:
@@ -317,12 +316,12 @@ def _returning(
         return frozenset()
     if past.values <= values or past.values >= values:
         return past.values & values
-    templates: dict[tuple[str, str], set[Value]] = {}
+    templates: dict[Identity, set[Value]] = {}
     for value in sorted(past.values | values, key=lambda value: value.target):
         if value.keys[:2] in _TEMPLATES:
             templates.setdefault(value.target, set()).add(value)
     shared = {value for value in past.values | values if value.target not in templates}
-    revisions = {step.target.key for step in steps if step.operation.restores_revision}
+    revisions = {step.target.identity for step in steps if step.operation.restores_revision}
     for target, template in templates.items():
         # A new version of another workload corrects nothing in this one. A revision has only one
         # workload's part of a release.
@@ -353,12 +352,12 @@ def _outdated(
 ) -> Setback | None:
     """Warn of the last request that was proposed later, and has set a planned field."""
     # A scheduled request is meant to set the replicas whatever has happened during the day.
-    ignored = _SCALE if request.spec.not_before is not None else ()
+    is_scheduled = request.spec.not_before is not None
     fields = {
         _value(step, change)[:2]
         for step in steps
         for change in lasting_changes(step)
-        if change.field not in ignored
+        if not (is_scheduled and change.path.matches(*_SCALE))
     }
     proposed_at, found = request.metadata.creation_timestamp, []
     for other in (other for other in others if other.metadata.creation_timestamp > proposed_at):
@@ -379,7 +378,7 @@ def _warning(values: Values, at: datetime, facts: Mapping[str, Any]) -> Setback:
 
     def rank(value: Value) -> tuple[bool, bool, bool]:
         change = values[value]
-        is_image = value.keys[-1:] == ("image",) and change.after is not None
+        is_image = change.is_image and change.after is not None
         is_init = "initContainers" in value.keys
         return not is_image, is_init, change.field != NEW_OBJECT
 

@@ -126,9 +126,9 @@ class Language:
             format_seconds(moment) if self._zone.key == "UTC" else local.isoformat(" ", "seconds")
         )
 
-    def listed(self, names: Iterable[str]) -> str:
+    def listed(self, names: Iterable[object]) -> str:
         """Join names."""
-        return (LIST if self._is_default else self._catalogue.marks[LIST]).join(names)
+        return (LIST if self._is_default else self._catalogue.marks[LIST]).join(map(str, names))
 
     # These return None if no part of the text is in the catalogue. ``depth`` is in how many other
     # entries the text is.

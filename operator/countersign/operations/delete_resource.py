@@ -6,7 +6,6 @@ from typing import Annotated, Literal
 from pydantic import Field
 
 from countersign.cluster.interface import JsonObject
-from countersign.cluster.kinds import built_in
 from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import number, part
 from countersign.cluster.pods import NOT_ENDED
@@ -121,7 +120,7 @@ class DeleteResource(DeleteOperation):
     def affected_pods(self, changes: Sequence[Change], live: JsonObject) -> AffectedPods:
         kind, found = self.one.kind, NO_PODS
         orphans = self.parameters.cascade == "orphan"
-        if built_in(kind, self.one.api_version) is None:
+        if self.one.is_custom:
             found = NO_PODS if orphans else affected_pods.of_unknown_kind(self.one)
         elif kind in POD_CONTROLLERS | _BATCH:
             disruption = None if orphans else affected_pods.deleted(kind, live)

@@ -102,7 +102,7 @@ class Exec(Operation):
         return all(access.only_reads_files for access in node_access(part(draft.live, "spec")))
 
     def affected_pods(self, changes: Sequence[Change], live: JsonObject) -> AffectedPods:
-        return AffectedPods(workloads=(self.one.described,))
+        return AffectedPods(workloads=(self.one.key,))
 
     @classmethod
     def read_arguments(cls, words: Sequence[str]) -> dict[str, Any]:
@@ -219,7 +219,7 @@ def _changes(operation: Exec, container: str) -> tuple[Change, ...]:
 
 def _container(operation: Exec, live: JsonObject) -> str:
     """Return the chosen or default container. Raises ``RejectedError`` if it does not run."""
-    where, wanted = operation.one.described, operation.parameters.container
+    where, wanted = operation.one.key, operation.parameters.container
     names = [str(each.get("name")) for each in listed(part(live, "spec"), "containers")]
     name = wanted or strings(live, "metadata", "annotations").get(_DEFAULT_CONTAINER)
     if not name:

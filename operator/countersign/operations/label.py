@@ -19,6 +19,7 @@ from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.model.affected_pods import NO_PODS, AffectedPods, single_pod, that_use
 from countersign.operations.model.change import HIDDEN, Change
 from countersign.operations.model.command import Command
+from countersign.operations.model.field_path import entry_path
 from countersign.operations.model.operation import Operation, register
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.parameters import (
@@ -38,7 +39,7 @@ from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason, Risk, highest, of_labels, of_metadata
 from countersign.operations.model.roles import OBJECTS
 from countersign.operations.model.target import reserved
-from countersign.operations.objects.differences import LAST_APPLIED, entry_path
+from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.hiding import is_copy_of_manifest
 from countersign.operations.objects.secrets import contains_secret
 from countersign.schema.models import is_our_group, is_our_key

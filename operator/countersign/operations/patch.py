@@ -16,7 +16,7 @@ from countersign.errors import ApiError, RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.dry_run_operation import DryRunOperation, name_fields
 from countersign.operations.bases.stamp import STAMP
-from countersign.operations.model.change import HIDDEN, Change, keys_of
+from countersign.operations.model.change import HIDDEN, Change
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Operation, register
 from countersign.operations.model.parameters import CopyReference, Flag, Parameters
@@ -145,7 +145,7 @@ class Patch(DryRunOperation):
         return tuple(map(self._with_hidden_data, changes))
 
     def _with_hidden_data(self, change: Change) -> Change:
-        if not is_data(self.one.kind, keys_of(change.field)[0]):
+        if not is_data(self.one.kind, change.path[0]):
             return change
         before, after = (None if v is None else HIDDEN for v in (change.before, change.after))
         return Change(field=change.field, before=before, after=after)

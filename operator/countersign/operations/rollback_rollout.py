@@ -4,7 +4,6 @@ The earlier templates of a Deployment are stored in ReplicaSets, those of a Stat
 in ControllerRevisions. They are read first; the rest is one patch.
 """
 
-import re
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
@@ -19,8 +18,9 @@ from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.bases.stamp import is_stamped, path_of
 from countersign.operations.model import phrases
-from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.change import Change
 from countersign.operations.model.command import Command
+from countersign.operations.model.images import short_image
 from countersign.operations.model.operation import Draft, Operation, register
 from countersign.operations.model.outcome import Outcome, StepContext
 from countersign.operations.model.parameters import Flag, Parameters
@@ -32,7 +32,6 @@ from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.fields import is_time
 from countersign.operations.objects.gitops import TRACKING_ID
 from countersign.operations.objects.hiding import differences
-from countersign.operations.objects.images import short_image
 from countersign.operations.objects.revisions import Revision, kept_in, revisions, template_of
 from countersign.schema.models import is_our_key
 
@@ -49,7 +48,6 @@ _KEPT = frozenset(
 )
 """The annotations of a Deployment that kubectl does not change in a rollback."""
 _SHOWN = 32
-_IMAGE = re.compile(r"spec\.template\.spec\.containers\[[^\]]*\]\.image")
 
 
 class RollbackRolloutParameters(Parameters):
@@ -225,17 +223,17 @@ class RollbackRollout(PatchOperation):
         if revision := self.parameters.revision or planned.revision:
             # After a restart, the previous revision is the same release.
             text = Phrase("Return {name} to revision {revision}, with the same image")
-            if any(change.field.endswith(".image") for change in planned.changes):
+            if any(change.is_image for change in planned.changes):
                 text = Phrase("Return {name} to revision {revision}")
             return text.of(revision=revision)
         return self.headline
 
     def is_generated(self, change: Change) -> bool:
         """Whether a change is a timestamp in an annotation, which a later restart replaces."""
-        return is_time(change.after) and "annotations" in keys_of(change.field)
+        return is_time(change.after) and "annotations" in change.path
 
     def in_words(self, change: Change) -> bool:
-        return change.field == "spec.template"
+        return change.path.matches("spec.template")
 
     def effect(self, steps: Sequence[PlannedChange], pods: int) -> tuple[Phrase, ...]:
         return phrases.unless_zero(phrases.REPLACES, pods)
@@ -243,7 +241,7 @@ class RollbackRollout(PatchOperation):
 
 def new_image(changes: Sequence[Change]) -> Change | None:
     """Return the change to the image of the first container that stays, and gets another one."""
-    images = (change for change in changes if _IMAGE.fullmatch(change.field))
+    images = (change for change in changes if change.is_image and "containers" in change.path)
     return next((change for change in images if change.before and change.after), None)
 
 

@@ -24,6 +24,7 @@ from countersign.operations.model.parameters import Flag, Parameters
 from countersign.operations.model.risk import Reason, Risk, highest
 from countersign.operations.model.roles import OBJECTS
 from countersign.operations.scale import MAX_REPLICAS
+from countersign.schema.object_key import ObjectKey
 
 
 class SetBoundsParameters(Parameters):
@@ -84,9 +85,9 @@ class SetBounds(PatchOperation):
             return NO_PODS
         namespace = name_of(live)[0]
         scaled = part(live, "spec", "scaleTargetRef")
-        workload = f"{scaled.get('kind')} {namespace}/{scaled.get('name')}"
+        workload = ObjectKey(namespace, str(scaled.get("kind")), str(scaled.get("name")))
         return AffectedPods(
-            disruption=Disruption(workload, namespace, pods=surplus),
+            disruption=Disruption(workload, pods=surplus),
             unknown=f"Services and budgets of the pods that {self.one.described} removes",
         )
 

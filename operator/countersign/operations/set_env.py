@@ -23,7 +23,8 @@ from countersign.operations.bases.pod_template import (
 from countersign.operations.model import phrases
 from countersign.operations.model.change import HIDDEN, Change, compact
 from countersign.operations.model.command import Command
-from countersign.operations.model.operation import Operation, register
+from countersign.operations.model.field_path import FieldPath
+from countersign.operations.model.operation import Operation, Unmet, register
 from countersign.operations.model.parameters import (
     LONGEST_TEXT,
     MAX_ITEMS,
@@ -162,7 +163,7 @@ class SetEnv(TemplateOperation):
                 return None
         return _set(self, container.name, {edit.name: edit.value for edit in edits})
 
-    def unmet(self, planned: Sequence[Change], live: JsonObject) -> dict[str, str | None] | None:
+    def unmet(self, planned: Sequence[Change], live: JsonObject) -> Unmet | None:
         """Return each planned field that lacks its planned value, with its present value.
 
         The base method reports every hidden value, because it cannot compare those. This one leaves
@@ -170,7 +171,7 @@ class SetEnv(TemplateOperation):
         compare.
         """
         met = {
-            f"{container.field}.env[{edit.name}].value"
+            FieldPath.parse(f"{container.field}.env[{edit.name}].value")
             for container, edits in _edits(self, live)
             for edit in edits
             if edit.value == edit.after

@@ -20,6 +20,7 @@ from countersign.operations.bases.pod_template import (
 )
 from countersign.operations.model.change import Change
 from countersign.operations.model.command import Command
+from countersign.operations.model.images import split_image
 from countersign.operations.model.operation import Operation, register
 from countersign.operations.model.parameters import (
     CONTAINER_PATTERN,
@@ -30,7 +31,6 @@ from countersign.operations.model.parameters import (
 )
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.workloads import WORKLOADS
-from countersign.operations.objects.images import split_image
 from countersign.schema.models import LeanModel
 from countersign.text.untrusted import clip
 

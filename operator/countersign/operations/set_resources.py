@@ -24,11 +24,11 @@ from countersign.operations.bases.pod_template import (
 )
 from countersign.operations.model.change import Change
 from countersign.operations.model.command import Command
+from countersign.operations.model.field_path import field_path
 from countersign.operations.model.operation import Operation, register
 from countersign.operations.model.parameters import MAX_ITEMS, Flag, Parameters, strings
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.workloads import WORKLOADS
-from countersign.operations.objects.differences import field_path
 from countersign.operations.objects.quantities import LONGEST, amount, same
 from countersign.text.untrusted import clip
 

@@ -11,7 +11,7 @@ from typing import Any
 from pydantic import BaseModel
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.operations.model.change import HIDDEN, keys_of
+from countersign.operations.model.change import HIDDEN
 from countersign.operations.model.operation import Operation
 from countersign.operations.objects.secrets import (
     PRIVATE_KEY,
@@ -125,7 +125,7 @@ def public_action(request: ApprovalRequest) -> str:
     steps = request.status.plan.steps if request.status.plan else ()
     changes = (*step.in_full for step in steps if step.operation.is_free_form)
     is_private = request.spec.not_passwords or exposed_secret(request)
-    if is_private or any(contains_secret(c.after, keys_of(c.field)) for c in changes):
+    if is_private or any(contains_secret(c.after, c.path) for c in changes):
         return HIDDEN
     return action_text(request)
 

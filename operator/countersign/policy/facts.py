@@ -152,7 +152,7 @@ def _facts(request: ApprovalRequest, steps: Sequence[PlanStep], risk: Risk) -> R
         targets=tuple(_target(step, uid) for step in steps),
         steps=frozenset(digest_of(step.operation.as_proposed(uid).to_json()) for step in steps),
         undoes=request.spec.undoes,
-        size=len({step.target.key for step in steps if step.changes}) or 1,
+        size=len({step.target.identity for step in steps if step.changes}) or 1,
         reached=frozenset(
             name for step in steps for name in step.operation.reached_namespaces(step.in_full)
         ),

@@ -4,6 +4,7 @@ import json
 from collections.abc import Iterator
 
 from countersign.cluster.kinds import built_in
+from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.operation import OPERATIONS
 from countersign.policy.approval_policy import ParsedPolicy
 from countersign.policy.own_changes import can_have_entry
@@ -48,7 +49,7 @@ def _programs_with_spaces(policy: ParsedPolicy) -> Iterator[str]:
 def _useless_entries(policy: ParsedPolicy) -> Iterator[str]:
     for entry in policy.require.own_fields:
         for field in entry.fields:
-            if not field.startswith(("spec.", "metadata.")):  # Summaries leave that out.
+            if not FieldPath.parse(field).is_within("spec|metadata.*"):  # Summaries leave that out.
                 yield f"ownRequests.also: {field} may lack its start. Did you mean spec.{field}?"
         if not can_have_entry(entry.kind):
             yield f"ownRequests.also: no entry covers {entry.kind}, so this one has no effect."

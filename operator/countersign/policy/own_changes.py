@@ -8,48 +8,36 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 
-from countersign.cluster.kinds import built_in
 from countersign.operations.impact.changed_field import CONTAINERS
 from countersign.operations.impact.dangerous_changes import DangerousChange, dangers_of_step
-from countersign.operations.model.change import Change, is_path, keys_of
+from countersign.operations.model.change import Change, sets
+from countersign.operations.model.field_path import FieldPath
+from countersign.operations.model.images import may_choose_repository
 from countersign.operations.model.operation import OPERATIONS
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.template_version import TEMPLATE_GENERATION
-from countersign.operations.objects.differences import EMPTIED, LAST_APPLIED
+from countersign.operations.objects.differences import EMPTIED, LAST_APPLIED, unquoted
 from countersign.operations.objects.revisions import AUTOPILOT_RECORDS
-from countersign.policy.requirements.own_fields import MAX_ENTRIES, OwnFields, kind_of
+from countersign.policy.requirements.own_fields import MAX_ENTRIES, OwnFields
 from countersign.text.untrusted import clip
 
 _WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
 _FIELD_LIMIT = 256
-_OF_IMAGE = ("repository", "registry", "newName")
-"""The keys with which charts and Kustomize usually choose where an image comes from."""
 _GENERATED_NAME = re.compile(r"(.+)-[2456789bcdfghkmt]{4,10}")
 """A name that ends with a hash. Kustomize writes its hashes with these characters only."""
 
-# A field is matched as its keys, each followed by a line break, which no key of these kinds has.
-_ANY, _REST = ".*", r"(?s:.*)"
-_POD = ("spec", "template", "spec")
-_CONTAINER = (*_POD, "containers|initContainers", _ANY)
-_MARKS = r"app\.kubernetes\.io/version|helm\.sh/chart|checksum/.+|kubernetes\.io/change-cause"
-_PROBE = (*_CONTAINER, "livenessProbe|readinessProbe|startupProbe")
-
-
-def _field(*keys: str, with_subfields: bool = False) -> str:
-    """Return the pattern of a field. Each argument is the pattern of one key of its path."""
-    return "".join(f"(?:{key})\n" for key in keys) + (_REST if with_subfields else "")
-
-
-def _matches(pattern: str, change: Change) -> bool:
-    keys = keys_of(change.field) if is_path(change.field) else ()
-    is_plain = bool(keys) and not any("\n" in key for key in keys)
-    return is_plain and re.fullmatch(pattern, "".join(f"{key}\n" for key in keys)) is not None
+_POD = "spec.template.spec"
+_CONTAINER = f"{_POD}.containers|initContainers.*"
+_SOURCE_OF_VARIABLE = f"{_CONTAINER}.env.*.valueFrom"
+_MARKS = re.compile(
+    r"app\.kubernetes\.io/version|helm\.sh/chart|checksum/.+|kubernetes\.io/change-cause"
+)
 
 
 def _is_about_a_config_map(change: Change) -> bool:
     """SetEnv shows a removed ``valueFrom`` as one value, which has to be from a ConfigMap."""
-    if not _matches(_SOURCE_OF_VARIABLE, change):
+    if not change.path.matches(_SOURCE_OF_VARIABLE):
         return True
     return change.after is None and (change.before or "").startswith('{"configMapKeyRef":')
 
@@ -73,63 +61,66 @@ class Covered:
     near_node: bool = False
 
     def includes(self, change: Change) -> bool:
-        return any(_matches(field, change) for field in self.fields) and self.only_if(change)
+        return change.path.is_field and change.path.matches(*self.fields) and self.only_if(change)
 
 
-_RESTART = ("spec", "template", "metadata", "annotations", r"kubectl\.kubernetes\.io/restartedAt")
-_RESOURCES = (*_CONTAINER, "resources", "limits|requests", "cpu|memory|ephemeral-storage")
-_IMAGE = _field(*_CONTAINER, "image")
-_SOURCE_OF_VARIABLE = _field(*_CONTAINER, "env", _ANY, "valueFrom")
 COVERED = (
-    Covered(_WORKLOADS, "a restart", (_field(*_RESTART),), near_node=True),
-    Covered(_WORKLOADS, "replicas", (_field("spec", "replicas"),), near_node=True),
     Covered(
-        _WORKLOADS, "CPU, memory and ephemeral storage", (_field(*_RESOURCES),), near_node=True
+        _WORKLOADS,
+        "a restart",
+        ("spec.template.metadata.annotations.*",),
+        lambda change: change.path[-1] == "kubectl.kubernetes.io/restartedAt",
+        near_node=True,
     ),
-    Covered(_WORKLOADS, "the tag or digest of an image", (_IMAGE,)),
+    Covered(_WORKLOADS, "replicas", ("spec.replicas",), near_node=True),
+    Covered(
+        _WORKLOADS,
+        "CPU, memory and ephemeral storage",
+        (f"{_CONTAINER}.resources.limits|requests.cpu|memory|ephemeral-storage",),
+        near_node=True,
+    ),
+    Covered(_WORKLOADS, "the tag or digest of an image", (f"{_CONTAINER}.image",)),
     Covered(
         _WORKLOADS,
         "variables with literal values",
-        (_field(*_CONTAINER, "env", _ANY, "name|value"), _field(*_CONTAINER, "env", "order")),
+        (f"{_CONTAINER}.env.*.name|value", f"{_CONTAINER}.env.order"),
     ),
     Covered(
         _WORKLOADS,
         "references to ConfigMaps",
         (
             _SOURCE_OF_VARIABLE,
-            _field(*_CONTAINER, "env", _ANY, "valueFrom", "configMapKeyRef", _ANY),
-            _field(*_CONTAINER, "envFrom", _ANY, "configMapRef", _ANY),
-            _field(*_POD, "volumes", _ANY, "configMap", with_subfields=True),
-            _field(*_POD, "volumes", _ANY, "projected", "sources", _ANY, "configMap", _ANY),
+            f"{_SOURCE_OF_VARIABLE}.configMapKeyRef.*",
+            f"{_CONTAINER}.envFrom.*.configMapRef.*",
+            f"{_POD}.volumes.*.configMap.**",
+            f"{_POD}.volumes.*.projected.sources.*.configMap.*",
         ),
         _is_about_a_config_map,
     ),
-    Covered(_WORKLOADS, "command and arguments", (_field(*_CONTAINER, "command|args"),)),
+    Covered(_WORKLOADS, "command and arguments", (f"{_CONTAINER}.command|args",)),
     Covered(
         _WORKLOADS,
         "probes without a `host`",
-        (_field(*_PROBE, with_subfields=True),),
-        lambda change: keys_of(change.field)[-1] != "host",
+        (f"{_CONTAINER}.livenessProbe|readinessProbe|startupProbe.**",),
+        lambda change: change.path[-1] != "host",
     ),
     Covered(
         _WORKLOADS,
         "the labels and annotations `app.kubernetes.io/version`, `helm.sh/chart`, `checksum/*` and "
         "`kubernetes.io/change-cause`",
-        (
-            _field("metadata", "labels|annotations", _MARKS),
-            _field("spec", "template", "metadata", "labels|annotations", _MARKS),
-        ),
+        ("metadata.labels|annotations.*", "spec.template.metadata.labels|annotations.*"),
+        lambda change: _MARKS.fullmatch(change.path[-1]) is not None,
     ),
-    Covered(("ConfigMap",), "changing its data", (_field("data|binaryData", _ANY),)),
+    Covered(("ConfigMap",), "changing its data", ("data|binaryData.*",)),
     Covered(
         ("HorizontalPodAutoscaler",),
         "its bounds and targets",
         (
-            _field("spec", "minReplicas|maxReplicas|targetCPUUtilizationPercentage"),
-            _field("spec", "metrics", _ANY, _ANY, "target", _ANY),
+            "spec.minReplicas|maxReplicas|targetCPUUtilizationPercentage",
+            "spec.metrics.*.*.target.*",
         ),
     ),
-    Covered(("CronJob",), "suspending it", (_field("spec", "suspend"),), _is_turned_on),
+    Covered(("CronJob",), "suspending it", ("spec.suspend",), _is_turned_on),
 )
 """The covered changes of fields. ``why_not_covered`` adds revisions, pods and new ConfigMaps."""
 
@@ -167,7 +158,7 @@ def can_have_entry(kind: str) -> bool:
 
 def _objections(step: PlanStep, also: Sequence[OwnFields]) -> Iterator[str]:
     target = step.target
-    if built_in(target.kind, target.api_version) is None:
+    if target.is_custom:
         yield from _against_custom_kind(step, also)
     elif step.is_deletion and target.kind == "Pod":
         if step.workload is None:
@@ -183,7 +174,7 @@ def _objections(step: PlanStep, also: Sequence[OwnFields]) -> Iterator[str]:
     # Covered fields can still give access: an image has a repository, and a revision has it all.
     for danger in dangers_of_step(step):
         if danger.rule.gives_access and not _has_only_new_hash(step, danger):
-            field = _named(danger.field)
+            field = _named(danger.path)
             if danger.rule.raises == "image":
                 yield f"{field} names another image repository"
             else:
@@ -192,19 +183,19 @@ def _objections(step: PlanStep, also: Sequence[OwnFields]) -> Iterator[str]:
 
 def _against_custom_kind(step: PlanStep, also: Sequence[OwnFields]) -> Iterator[str]:
     is_edit = step.target.uid is not None and not step.is_deletion
-    if is_edit and any(entry.kind == kind_of(step.target) for entry in also):
+    if is_edit and any(entry.is_for(step.target) for entry in also):
         yield from _against_fields(step, also)
     else:
         yield f"it changes an object of the custom kind {step.target.kind}"
 
 
 def _against_fields(step: PlanStep, also: Sequence[OwnFields]) -> Iterator[str]:
-    if any(change.field == "spec.paused" and _is_turned_on(change) for change in step.in_full):
+    if sets(step.in_full, "spec.paused", "true"):
         yield "it pauses a rollout. To stop one alone, propose rollout undo"
     # All fields of a whole container can be on the list. It is recognized by its image.
     for change in step.in_full:
-        if None in (change.before, change.after) and _matches(_IMAGE, change):
-            yield f"it adds, removes or renames container {_named(keys_of(change.field)[-2])}"
+        if None in (change.before, change.after) and change.path.matches(f"{_CONTAINER}.image"):
+            yield f"it adds, removes or renames container {_named(change.path[-2])}"
     for change in step.in_full:
         if _is_bookkeeping(step, change):
             continue
@@ -223,7 +214,7 @@ def _against_fields(step: PlanStep, also: Sequence[OwnFields]) -> Iterator[str]:
 
 
 def _row_of(step: PlanStep, change: Change) -> Covered | None:
-    if built_in(step.target.kind, step.target.api_version) is None:
+    if step.target.is_custom:
         return None
     reverse = Change(field=change.field, before=change.after, after=change.before)
     forms = (change, reverse) if step.undone_operation else (change,)
@@ -233,16 +224,16 @@ def _row_of(step: PlanStep, change: Change) -> Covered | None:
 
 def _against_entry(step: PlanStep, change: Change) -> Iterator[str]:
     """Yield the objections that no entry of ``ownRequests.also`` lifts."""
-    target, keys = step.target, keys_of(change.field)
+    target, keys = step.target, change.path
     if target.namespace is None or not can_have_entry(target.kind):
         yield f"no policy can let a requester change the kind {target.kind} alone"
     if not step.operation.writes_fields:
         yield f"it changes {_named(change.field)}, which is not on the list for own requests"
-    if keys[-1] in _OF_IMAGE:
+    if may_choose_repository(keys, unquoted(change.before), unquoted(change.after)):
         yield f"{_named(change.field)} names another image repository"
     for danger in dangers_of_step(step):
         if danger.rule.floor is not Risk.LOW:  # Such as an annotation for an injector.
-            yield f"{_named(danger.field)} can give new privileges, Secrets or volumes"
+            yield f"{_named(danger.path)} can give new privileges, Secrets or volumes"
     if step.reaches_node is None and not CONTAINERS.isdisjoint(keys):
         yield "it can change what runs in pods, and its plan does not show if they reach their node"
     yield from _against_new_code(step)
@@ -259,7 +250,7 @@ def _against_new_code(step: PlanStep) -> Iterator[str]:
 
 def _is_bookkeeping(step: PlanStep, change: Change) -> bool:
     """Whether a change only records others: those of a file, a template or a map's content."""
-    keys = keys_of(change.field)
+    keys = change.path
     if keys == ("metadata", "annotations", LAST_APPLIED):
         return bool(step.operation.manifest or step.undone_operation)  # An undo restores it.
     if keys == ("metadata", "annotations", TEMPLATE_GENERATION):
@@ -280,10 +271,10 @@ def _has_only_new_hash(step: PlanStep, danger: DangerousChange) -> bool:
     operation = step.operation
     is_previous = operation.restores_revision and operation.depends_on_present
     is_previous = is_previous or _undoes_a_return(step)
-    is_name = keys_of(danger.field)[-1] in ("name", "secretName")
+    is_name = danger.path[-1] in ("name", "secretName")
     if not (is_previous and is_name and danger.rule.variant == "Secret"):
         return False
-    change = next((change for change in step.in_full if change.field == danger.field), None)
+    change = next((change for change in step.in_full if change.path == danger.path), None)
     if change is None:
         return False
     before, after = (
@@ -292,5 +283,5 @@ def _has_only_new_hash(step: PlanStep, danger: DangerousChange) -> bool:
     return before is not None and after is not None and before[1] == after[1]
 
 
-def _named(field: str) -> str:
-    return clip(field, _FIELD_LIMIT)
+def _named(field: FieldPath | str) -> str:
+    return clip(str(field), _FIELD_LIMIT)

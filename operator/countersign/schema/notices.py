@@ -5,6 +5,7 @@ from typing import Self
 from pydantic import Field
 
 from countersign.schema.models import LeanModel
+from countersign.schema.object_key import ObjectKey
 from countersign.text.untrusted import MESSAGE_LIMIT, clip_words
 
 MAX_NOTICES, MAX_ADVICE = 16, 4
@@ -43,10 +44,8 @@ class Notice(LeanModel):
     """A warning or a piece of advice."""
 
     reason: str = Field(description="Its kind, for example Autoscaled.", max_length=63)
-    target: str = Field(
-        default="",
-        description="The object that it is about, for example Deployment shop/web.",
-        max_length=400,
+    target: ObjectKey | None = Field(
+        default=None, description="The object that it is about, for example Deployment shop/web."
     )
     text: str = Field(
         description="One or more sentences. If there is a command, the last one introduces it.",
@@ -57,10 +56,10 @@ class Notice(LeanModel):
     )
 
     @classmethod
-    def of(cls, reason: str, text: str, target: str = "", command: str = "") -> Self:
+    def of(cls, reason: str, text: str, target: ObjectKey | None = None, command: str = "") -> Self:
         """Create a notice within the limits of its fields. A command is never shortened."""
         command = command if len(command) <= MESSAGE_LIMIT else ""
-        return cls(reason=reason, text=clip_words(text), target=target[:400], command=command)
+        return cls(reason=reason, text=clip_words(text), target=target, command=command)
 
     def also_for(self, others: int) -> Self:
         """Return a warning that also stands for the same one about other objects."""

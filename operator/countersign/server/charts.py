@@ -81,7 +81,9 @@ def draw_charts(request: ApprovalRequest, now: datetime) -> Charts:
     start = min((progress.steps[0].started_at, *baselines))
     axis = TimeAxis(start, request.ended_at or now)
     charts = [
-        _chart(workload.name, _desired(workload), points, _gap_starts(workload, workloads), axis)
+        _chart(
+            str(workload.name), _desired(workload), points, _gap_starts(workload, workloads), axis
+        )
         for workload in workloads
         if (points := [point for point in _points(workload) if _is_within(point, axis)])
         if _has_lacked_pods(workload) and _falls_after_rising(points, _desired(workload))

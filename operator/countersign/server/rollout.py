@@ -35,7 +35,7 @@ async def rollout(client: Client, request: ApprovalRequest) -> tuple[Rollout, ..
         return ()
     started = (step.planned for step in request.steps if step.state not in ("Waiting", "NotRun"))
     targets = {
-        each.described: each.target for each in started if each.target.kind in _KINDS_WITH_REPLICAS
+        each.key: each.target for each in started if each.target.kind in _KINDS_WITH_REPLICAS
     }
     found = await gather(*(_read(client, each) for each in targets.values()))
     return tuple(each for each in found if each is not None)

@@ -8,17 +8,18 @@ from countersign.operations.impact.affected_workloads import all_affected
 from countersign.operations.model.change import touches
 from countersign.operations.model.plan import MAX_NAMES, Plan
 from countersign.operations.model.workloads import Endpoints
+from countersign.schema.object_key import ObjectKey
 from countersign.view.title import some
 
 _NAMED_SERVICES = 3
 
 
-def emptied_services(plan: Plan) -> dict[str, bool]:
+def emptied_services(plan: Plan) -> dict[ObjectKey, bool]:
     """Return the Services that lose all their ready pods, even if only between two steps.
 
     The value is True if pods that become ready during an earlier check would prevent that.
     """
-    emptied: dict[str, bool] = {}
+    emptied: dict[ObjectKey, bool] = {}
     for index, entry in all_affected(plan):
         if entry.endpoints and entry.endpoints.before and entry.endpoints.after == 0:
             emptied[entry.name] = emptied.get(entry.name, True) and _is_checked_switch(plan, index)
@@ -36,7 +37,7 @@ def _is_checked_switch(plan: Plan, index: int) -> bool:
     return is_switch and any(wait.targets for row in rows for wait in row or ())
 
 
-def _ends_with_checked_switch(plan: Plan, service: str) -> bool:
+def _ends_with_checked_switch(plan: Plan, service: ObjectKey) -> bool:
     return _is_checked_switch(plan, max(i for i, e in all_affected(plan) if e.name == service))
 
 
@@ -132,8 +133,8 @@ def affected_warnings(plan: Plan, language: Language) -> Iterator[Phrase]:
         yield text.of(limit=MAX_NAMES)
 
 
-def _services(plan: Plan) -> dict[str, list[Endpoints]]:
-    services: dict[str, list[Endpoints]] = {}
+def _services(plan: Plan) -> dict[ObjectKey, list[Endpoints]]:
+    services: dict[ObjectKey, list[Endpoints]] = {}
     for _, entry in all_affected(plan):
         if entry.endpoints is not None:
             services.setdefault(entry.name, []).append(entry.endpoints)

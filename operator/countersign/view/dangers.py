@@ -5,10 +5,12 @@ from collections.abc import Iterator, Sequence
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import dangers_of_step
-from countersign.operations.model.change import keys_of, words_of
+from countersign.operations.model.change import words_of
+from countersign.operations.model.field_path import Keys
 from countersign.operations.model.phrases import unless_zero
 from countersign.operations.model.plan import MAX_NAMES, MeasuredRadius, Plan, PlanStep
 from countersign.operations.objects.secrets import contains_secret
+from countersign.schema.object_key import ObjectKey
 from countersign.text.quoting import command_on_one_line
 from countersign.text.untrusted import clip
 from countersign.view.affected import emptied_services
@@ -57,12 +59,12 @@ def _dangers(plan: Plan, language: Language) -> Iterator[Phrase]:
 
 def outages(plan: Plan, language: Language) -> str:
     """Name what loses all its pods, unless the net change shows it as deleted or scaled to zero."""
-    evident = {step.described for step in plan.steps if step.scales_to_zero or step.is_deletion}
+    evident = {step.key for step in plan.steps if step.scales_to_zero or step.is_deletion}
     phrases = _outages(plan, language, evident) if plan.changes_anything else ()
     return language.sentences(map(language.word, phrases))
 
 
-def _outages(plan: Plan, language: Language, evident: set[str]) -> Iterator[Phrase]:
+def _outages(plan: Plan, language: Language, evident: set[ObjectKey]) -> Iterator[Phrase]:
     if (radius := plan.blast_radius) is not None and radius.all_replicas:
         names = {workload.name for workload in radius.affected if workload.all_replicas}
         if not names or names - evident:
@@ -80,10 +82,10 @@ def _commands(step: PlanStep) -> Iterator[Phrase]:
         yield _command(operation.argv, name)
     if step.target.uid is None and step.target.kind not in TASKS:
         return
-    containers: dict[str, dict[str, str]] = {}
+    containers: dict[Keys, dict[str, str]] = {}
     for change in step.in_full:
-        if change.after and (field := COMMAND.fullmatch(change.field)):
-            containers.setdefault(field[1], {})[field[2]] = change.after
+        if change.after and change.path.matches(COMMAND):
+            containers.setdefault(change.path[:-1], {})[change.path[-1]] = change.after
     for values in containers.values():
         parts = (values[part] for part in ("command", "args") if part in values)
         # The rest of a command can be in an unchanged field, or in the image.
@@ -113,9 +115,7 @@ def _headlines(plan: Plan, language: Language) -> Iterator[Phrase]:
     sentences: dict[tuple[str, str], tuple[Phrase, list[str]]] = {}
     for danger, name in sorted(dangers, key=lambda pair: -pair[0].severity):
         if (headline := danger.rule.headline) is not None:
-            key = (
-                clip("".join(keys_of(danger.field)[-1:]), 64) if "{field}" in headline.text else ""
-            )
+            key = clip("".join(danger.path[-1:]), 64) if "{field}" in headline.text else ""
             sentences.setdefault((headline.text, key), (headline.of(field=key), []))[1].append(name)
     for headline, names in sentences.values():
         yield headline.of(name=some(names, language))

@@ -9,8 +9,10 @@ from countersign.api.duration import format_duration
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.affected_pods import POD_CONTROLLERS
+from countersign.operations.model.change import sets
 from countersign.operations.model.phrases import REPLACES, unless_zero
 from countersign.operations.model.plan import Plan, PlanStep
+from countersign.schema.object_key import ObjectKey
 from countersign.view.affected import indirect_effects
 from countersign.view.changes.rows import leaves_its_pods
 
@@ -55,10 +57,10 @@ def _consequences(plan: Plan, language: Language) -> Iterator[Phrase]:
 
 def _direct_effects(plan: Plan, steps: list[PlanStep], pods: int) -> Iterator[Phrase]:
     """Yield what the steps do to their targets. ``pods`` is how many the whole plan affects."""
-    orphaned = [step.target.key for step in steps if leaves_its_pods(step)]
+    orphaned = [step.target.identity for step in steps if leaves_its_pods(step)]
     for step in filter(_starts_pods, steps):
         adopts = Phrase("Adopts the existing pods, and replaces those that differ.")
-        yield adopts if step.target.key in orphaned else Phrase("Starts new pods.")
+        yield adopts if step.target.identity in orphaned else Phrase("Starts new pods.")
     if plan.is_ordered and len(steps) > 1:
         yield from _ordered_effects(steps, pods)
     else:  # All steps have the same operation.
@@ -68,7 +70,7 @@ def _direct_effects(plan: Plan, steps: list[PlanStep], pods: int) -> Iterator[Ph
 def _starts_pods(step: PlanStep) -> bool:
     """Whether it creates a pod, or a workload that is not stopped."""
     is_new = step.target.uid is None and step.target.kind in _WITH_PODS
-    is_suspended = any((c.field, c.after) == ("spec.suspend", "true") for c in step.in_full)
+    is_suspended = sets(step.in_full, "spec.suspend", "true")
     return is_new and not (step.scales_to_zero or is_suspended)
 
 
@@ -79,14 +81,14 @@ def _ordered_effects(steps: list[PlanStep], total: int) -> tuple[Phrase, ...]:
     evicts, or that use a changed object.
     """
     phrases: dict[str, Phrase] = {}
-    counts: dict[str, Counter[str]] = {}
-    by_target: Counter[str] = Counter()
+    counts: dict[str, Counter[ObjectKey]] = {}
+    by_target: Counter[ObjectKey] = Counter()
     for step in steps:
         pods = 1 if step.operation.removes_pod else step.pods or 0
-        by_target |= Counter({step.described: pods})
+        by_target |= Counter({step.key: pods})
         for phrase in step.operation.effect([step.planned], pods):
             count = phrase.values.get("count")
-            own = Counter({step.described: count if isinstance(count, int) else 0})
+            own = Counter({step.key: count if isinstance(count, int) else 0})
             earlier = counts.get(phrase.text, Counter())
             counts[phrase.text] = earlier | own if phrase.text == REPLACES.text else earlier + own
             phrases[phrase.text] = phrase.of(count=counts[phrase.text].total())

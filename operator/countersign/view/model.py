@@ -118,6 +118,7 @@ class NetLine:
     field: str = ""
     is_removal: bool = False
     is_exact: bool = False
+    is_image: bool = False
     old: str = ""
     new: str = ""
     added: str = ""

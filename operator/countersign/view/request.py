@@ -13,6 +13,7 @@ from countersign.operations.model.plan import MeasuredRadius, Plan
 from countersign.operations.model.workloads import MOUNT_DELAY
 from countersign.operations.reverse.outlook import undo_outlook
 from countersign.schema.notices import MERGE_UNSEEN, URL_FAILING, VERIFIED_TOGETHER, Notice
+from countersign.schema.object_key import ObjectKey
 from countersign.view import approvals
 from countersign.view.affected import affected_warnings
 from countersign.view.changes.net import net_change
@@ -131,9 +132,9 @@ def _unhealthy(request: ApprovalRequest, plan: Plan, language: Language) -> Iter
     """Yield why workloads were unhealthy when planned, unless the request has started."""
     if not is_only_planned(request) or not (workloads := plan.unhealthy):
         return
-    untouched = {workload.described for workload in untouched_workloads(plan)}
+    untouched = untouched_workloads(plan)
     for workload in workloads[:_NAMED_WORKLOADS]:
-        state = language.translate(f"{workload.described}.")
+        state = language.translate(f"{workload}.")
         text = Phrase("Unhealthy when planned: {state}")
         if workload.name in untouched:
             text = Phrase("Unhealthy when planned: {state} The request does not change its pods.")
@@ -194,13 +195,13 @@ def _restart_warnings(plan: Plan, language: Language) -> Iterator[Phrase]:
         ).of(command=" && ".join(commands))
 
 
-def _observed_too_briefly(plan: Plan) -> list[str]:
+def _observed_too_briefly(plan: Plan) -> list[ObjectKey]:
     """Return the workloads that get a changed ConfigMap or Secret without a restart."""
     seconds = plan.safeguards.observe_seconds
     if seconds is None or seconds >= MOUNT_DELAY.total_seconds():
         return []
     starting = set(needing_restart(plan))
-    starting |= {step.described for step in plan.steps if step.changes_template}
+    starting |= {step.key for step in plan.steps if step.changes_template}
     users = (entry for _, entry in judged_workloads(plan) if entry.how == "Configuration")
     return list(dict.fromkeys(entry.name for entry in users if entry.name not in starting))
 
@@ -232,7 +233,7 @@ def _impact(radius: MeasuredRadius, language: Language) -> Iterator[ImpactRow]:
         elif each.needs_restart:
             note = Phrase("needs a restart")
         said = language.word(note) if note else ""
-        yield ImpactRow(each.name, each.pods or None, said, is_severe=each.all_replicas)
+        yield ImpactRow(str(each.name), each.pods or None, said, is_severe=each.all_replicas)
 
 
 def _undo(request: ApprovalRequest, plan: Plan) -> tuple[bool | None, Phrase | None]:

@@ -4,16 +4,16 @@ from datetime import datetime, timedelta
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.causes import CANCELLATIONS, Cause
-from countersign.cluster.metadata import Workload
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
-from countersign.operations.model.change import Change, is_hidden, keys_of
+from countersign.operations.model.change import Change, is_hidden
 from countersign.operations.model.first_format import NEW_OBJECT
+from countersign.operations.model.images import short_image
 from countersign.operations.model.setback import OtherRevision, Setback, SetbackReason
 from countersign.operations.objects.differences import unquoted
-from countersign.operations.objects.images import short_image
 from countersign.operations.objects.secrets import contains_secret
 from countersign.schema.notices import Notice
+from countersign.schema.object_key import ObjectKey
 from countersign.text.quoting import quoted
 from countersign.text.suggestions import suggested
 from countersign.view.changes.fields import field_name, short_value
@@ -90,19 +90,21 @@ def _cause(setback: Setback) -> Phrase | None:
     if setback.subject is None:
         return None if "{name}" in phrase.text else phrase
     is_check = setback.cause in (Cause.URL_WORSE, Cause.METRIC_FAILED)
-    return phrase.of(name=setback.subject if is_check else Workload.parse(setback.subject).name)
+    return phrase.of(
+        name=setback.subject if is_check else ObjectKey.from_stored(setback.subject).name
+    )
 
 
-def _value(change: Change, target: str, language: Language) -> Phrase | str:
+def _value(change: Change, target: ObjectKey, language: Language) -> Phrase | str:
     """Name what a change sets: ``image 1.2``, or ``the removal of memory limit``."""
     if change.field == NEW_OBJECT:
-        return target
-    field, text = field_name(change.field, language=language), unquoted(change.after)
+        return str(target)
+    field, text = field_name(change.path, language=language), unquoted(change.after)
     if text is None:
         return Phrase("the removal of {field}").of(field=field)
-    if change.field.endswith(".image"):
+    if change.is_image:
         return Phrase("image {image}").of(image=short_image(change.before, text))
-    is_secret = is_hidden(text) or contains_secret(text, keys_of(change.field))
+    is_secret = is_hidden(text) or contains_secret(text, change.path)
     if is_secret or len(text) > _LONGEST_VALUE or "\n" in text:
         return Phrase("the change to {field}").of(field=field)
     return f"{field} = {short_value(text, language)}"
@@ -123,8 +125,8 @@ def _offer(other: OtherRevision) -> Phrase:
     return Phrase("To return to image {image} instead").of(image=image)
 
 
-def _command(request: ApprovalRequest, target: str, revision: int) -> str:
-    (namespace, kind, name), own = Workload.parse(target), request.metadata.namespace
+def _command(request: ApprovalRequest, target: ObjectKey, revision: int) -> str:
+    (namespace, kind, name), own = target, request.metadata.namespace
     action = f"kubectl rollout undo {kind.lower()}/{name} --to-revision={revision}"
     action += "" if namespace == own else f" -n {namespace}"
     return suggested(f"propose {quoted(action)} -n {own}")

@@ -10,14 +10,14 @@ from countersign.api.step_states import Step, StepState
 from countersign.evidence.results.outcome import change_details_of
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
-from countersign.view.changes.rows import is_routine, step_view
+from countersign.view.changes.rows import HiddenValues, ValueKey, is_routine, step_view
 from countersign.view.changes.shown import makes_way, shown_step
 from countersign.view.model import ReportedStep, StepStatus, StepView
 from countersign.view.rollback import rollback_limits
 from countersign.view.title import step_title
 from countersign.view.waits import step_waits, waits_before
 
-type OldValues = Mapping[str, Mapping[str, str]]
+type OldValues = Mapping[str, HiddenValues]
 """Values that a plan hides, by the UID of the target and by field."""
 _LABEL = Phrase("Step {number}")
 _LABELS: dict[StepState, Phrase] = {
@@ -77,7 +77,7 @@ def step_views(
         if view.state:
             described.add(view.target)
         for change in step.planned.in_full:  # Later steps do not start from the present value.
-            values.pop(change.field, None)
+            values.pop(ValueKey(change.path), None)
 
 
 def _status_in(request: ApprovalRequest, step: Step, language: Language) -> StepStatus | None:
@@ -105,7 +105,7 @@ def _exit_code(request: ApprovalRequest, step: Step) -> int | None:
     """Return the exit code of the Job or the command of a step, if that has failed the request."""
     if (failure := request.progress.failure if request.progress else None) is None:
         return None
-    if failure.symptom and failure.symptom.workload == step.planned.described:
+    if failure.symptom and failure.symptom.workload == step.planned.key:
         return failure.symptom.exit_code if step.planned.runs_program else None
     output = request.command_output
     is_command = failure.step == step.index and step.planned.operation.argv

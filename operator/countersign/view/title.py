@@ -90,7 +90,7 @@ def beyond_title(changed: NetObject, plan: Plan, language: Language) -> Sequence
     if line.text == language.word(own) or (line.is_exact and not line.field):
         return ()
     marks = version_marks_of(step)
-    change = next((change for change in step.in_full if change.field not in marks), step.in_full[0])
+    change = next((change for change in step.in_full if change.path not in marks), step.in_full[0])
     stated = {str(own.values[key]) for key in _NEW_VALUE if key in own.values}
     if not line.is_exact or stated.isdisjoint({change.after, tag_of(change.after or "")}):
         return changed.lines
@@ -148,7 +148,7 @@ def _unstated_lines(step: PlanStep) -> int:
     """Count the changes of a step that has a new version, apart from the images with that tag."""
     version = new_version(step)
     lines = object_lines([step], ENGLISH, {})
-    images = (line for line in lines if line.field.partition(" (")[0] == "image")
+    images = (line for line in lines if line.is_image)
     stated = sum(version in (line.new, *re.split("[:@]", line.new)) for line in images)
     # Deleting stuck pods is a part of the rollout, and no change of its own.
     return len(lines) - stated - bool(step.replaces_stuck_pods)
@@ -161,7 +161,7 @@ def _with_more_changes(text: Phrase, count: int) -> Phrase:
 
 def _by_fields(steps: Sequence[PlanStep], language: Language) -> Phrase | None:
     """Name the most dangerous fields and count the others, if the steps only edit one object."""
-    if len({step.target.key for step in steps}) > 1:
+    if len({step.target.identity for step in steps}) > 1:
         return None
     lines = object_lines(steps, language, {})
     fields = list(dict.fromkeys(line.field for line in lines))
@@ -312,9 +312,9 @@ def _plan_title(plan: Plan, language: Language) -> str:
     return language.word(more.of(title=text, count=count)) if count else text
 
 
-def joined(names: Sequence[str], language: Language) -> str:
+def joined(names: Sequence[object], language: Language) -> str:
     """Join names as ``a, b and c``, with each name once."""
-    *others, last = dict.fromkeys(names)
+    *others, last = dict.fromkeys(map(str, names))
     both = Phrase("{names} and {last}").of(names=language.listed(others), last=last)
     return language.word(both) if others else last
 
@@ -323,7 +323,7 @@ def _lowered(text: str) -> str:
     return text[0].lower() + text[1:]
 
 
-def some(names: Sequence[str], language: Language, first: int = MOST_NAMES - 1) -> str:
+def some(names: Sequence[object], language: Language, first: int = MOST_NAMES - 1) -> str:
     """Join the ``first`` names and count the others, unless there is only one other."""
     names = list(dict.fromkeys(names))
     if len(names) <= first + 1:

@@ -6,7 +6,6 @@ import re
 
 import pytest
 
-from countersign.operations.model.change import keys_of
 from countersign.operations.objects.differences import compare
 from countersign.operations.objects.fields import managers, value_at
 from countersign.operations.objects.hiding import differences
@@ -104,7 +103,7 @@ def test_the_owners_of_each_field_of_generated_objects(cluster, generate):
             live = admin.apply(body, team.namespace, manager, force="true").accepted()
         content = {"metadata": {"labels": live["metadata"]["labels"]}, "spec": live["spec"]}
         for change, field in zip(differences({}, content), compare({}, content), strict=True):
-            keys = keys_of(change.field)
+            keys = change.path
             assert value_at(live, keys) == field.after, change.field
             is_key = keys[-1] in LIST_KEYS and isinstance(value_at(live, keys[:-2]), list)
             if is_key or field.after == {}:

@@ -1,6 +1,6 @@
 """Planned steps that patch the pod template of a workload."""
 
-from countersign.operations.model.change import HIDDEN, Change, keys_of
+from countersign.operations.model.change import HIDDEN, Change
 from countersign.operations.objects.hiding import differences
 from countersign.operations.objects.secrets import contains_secret
 from tests.support.objects.sequences import workload_step
@@ -16,7 +16,7 @@ def _as_read(change):
     if not (change.actual and change.field.startswith("spec.")):
         return change
     before, after = (
-        v and (HIDDEN if contains_secret(v, keys_of(change.field)) else v) for v in change.actual
+        v and (HIDDEN if contains_secret(v, change.path) else v) for v in change.actual
     )
     return Change(field=change.field, before=before, after=after)
 

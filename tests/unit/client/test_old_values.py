@@ -6,7 +6,9 @@ import pytest
 
 from countersign.client.targets import live_objects, old_values
 from countersign.errors import ApiError
+from countersign.operations.model.field_path import FieldPath
 from countersign.server import request_page
+from countersign.view.changes.rows import ValueKey
 from countersign.view.request import view_of
 from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
@@ -58,7 +60,7 @@ async def test_the_log_of_a_pipeline_gets_only_harmless_old_values(old, new, log
     for is_private, shown in ((True, old), (False, logged)):
         client = Server(BLUE | {"data": {"colour": old}}).client
         found = await old_values.read_for_requester(client, request, is_private=is_private)
-        assert [*found.values()] == [{"data.colour": shown}]
+        assert [*found.values()] == [{ValueKey(FieldPath(("data", "colour"))): shown}]
 
 
 def deletion(kind):

@@ -4,8 +4,9 @@ from typing import Any
 
 from countersign.cluster.interface import ServiceAccount
 from countersign.cluster.kinds import resource_name
-from countersign.cluster.metadata import Workload, owner_of
+from countersign.cluster.metadata import owner_of
 from countersign.cluster.objects import int_or_percent
+from countersign.schema.object_key import ObjectKey
 from tests.support.for_each import for_each
 
 
@@ -57,4 +58,4 @@ def test_a_pod_of_a_deployment_has_a_replica_set_in_between(
     owner = {"kind": kind, "name": name, "controller": True}
     metadata = {"namespace": "shop", "ownerReferences": [owner]}
     pod = {"metadata": metadata | {"labels": {"pod-template-hash": "7d1f"}}}
-    assert owner_of(pod) == Workload("shop", *workload)
+    assert owner_of(pod) == ObjectKey("shop", *workload)

@@ -6,6 +6,7 @@ import pytest
 
 from countersign.cluster.interface import JsonObject
 from countersign.evidence.changes.drift import UID, Drift, drift
+from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import PlanStep
 from tests.support.harnesses.operation import OperationHarness, node, pod
@@ -53,7 +54,7 @@ async def executed(
 async def test_a_change_has_no_drift_until_it_is_reverted(name: str) -> None:
     step, before, after = await executed(OPERATIONS[name])
     assert drift(step, after) == drift(step, after, after) == ()
-    reverted = (Drift(step.changes[0].field, "reverted"),)
+    reverted = (Drift(step.changes[0].path, "reverted"),)
     assert drift(step, before) == drift(step, before, after) == reverted
 
 
@@ -62,16 +63,16 @@ async def test_a_third_value_is_not_a_revert_and_other_fields_do_not_matter() ->
     live["spec"]["replicas"] = 9
     assert drift(step, live) == ()
     live["spec"]["template"]["spec"]["containers"][0]["image"] = "web:3"
-    assert drift(step, live) == (Drift(IMAGE, "changed"),)
+    assert drift(step, live) == (Drift(FieldPath.parse(IMAGE), "changed"),)
     live["spec"]["template"]["spec"]["containers"][0]["name"] = "other"
-    assert drift(step, live) == (Drift(IMAGE, "changed"),)
+    assert drift(step, live) == (Drift(FieldPath.parse(IMAGE), "changed"),)
 
 
 async def test_a_value_that_admission_has_rewritten_is_not_drift() -> None:
     step, before, written = await executed(SET_IMAGE)
     written["spec"]["template"]["spec"]["containers"][0]["image"] = "mirror/web:2"
     assert drift(step, written, written) == ()
-    assert [each.field for each in drift(step, before, written)] == [IMAGE]
+    assert [str(each.path) for each in drift(step, before, written)] == [IMAGE]
 
 
 async def test_a_later_restart_is_not_drift() -> None:
@@ -93,7 +94,7 @@ async def test_a_hidden_old_value_is_not_known_to_be_back() -> None:
     live = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"a": "old"}}
     step, before, after = await executed(patch('{"data": {"a": "new"}}', settings), live)
     assert drift(step, after) == ()
-    assert drift(step, before) == (Drift("data.a", "changed"),)
+    assert drift(step, before) == (Drift(FieldPath.parse("data.a"), "changed"),)
 
 
 async def test_a_deletion_has_no_drift() -> None:

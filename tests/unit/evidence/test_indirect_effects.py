@@ -31,7 +31,7 @@ def stuck(*commands, **spec):
 
 
 def affected(harness):
-    return [(entry.name, entry.how) for entry in harness.request.status.plan.steps[0].affects]
+    return [(str(entry.name), entry.how) for entry in harness.request.status.plan.steps[0].affects]
 
 
 @pytest.mark.parametrize("is_blocked", [True, False])

@@ -5,6 +5,7 @@ import pytest
 from countersign.api.phase import Phase
 from countersign.evidence.changes.drift import Drift, drift
 from countersign.i18n.language import Language, Locale
+from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.plan import PlanStep
 from countersign.view.request import view_of
 from tests.support.harnesses.reconciler import ReconcilerHarness
@@ -66,7 +67,7 @@ async def test_the_plan_has_the_value_of_the_dry_run_and_the_digest_of_the_reque
     live = harness.cluster.objects[harness.path]
     assert (harness.phase, drift(step, live)) == (Phase.SUCCEEDED, ())
     container(live)["image"] = f"web:2@sha256:{'b' * 64}"
-    assert drift(step, live) == (Drift(IMAGE, "changed"),)
+    assert drift(step, live) == (Drift(FieldPath.parse(IMAGE), "changed"),)
 
 
 async def test_a_plan_is_stale_if_admission_now_gives_another_value():

@@ -74,7 +74,7 @@ def test_the_replicas_above_the_new_maximum_are_affected() -> None:
     of = bounds(1, 3)
     affected = of.affected_pods(of.changes(live(now=4)), live(now=4))
     assert affected.disruption is not None
-    assert (affected.disruption.namespace, affected.disruption.pods) == ("shop", 1)
+    assert (affected.disruption.workload.namespace, affected.disruption.pods) == ("shop", 1)
     assert "Services and budgets" in affected.unknown
     fewer = of.affected_pods(of.changes(live(now=3)), live(now=3))
     assert fewer.disruption is None

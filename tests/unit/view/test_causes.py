@@ -10,7 +10,8 @@ from countersign.cli.plugin.output.details import brief, details
 from countersign.i18n.language import ENGLISH
 from countersign.lifecycle.planning import planner
 from countersign.lifecycle.planning.predecessors import changes_since
-from countersign.view.changes.rows import DELETED_CONTENT
+from countersign.operations.model.field_path import FieldPath
+from countersign.view.changes.rows import DELETED_CONTENT, ValueKey
 from countersign.view.dangers import dangers
 from countersign.view.request import view_of
 from tests.support.cases.objects import apply
@@ -197,7 +198,7 @@ def test_a_hook_whose_job_has_expired_is_compared_with_that_of_the_last_release(
     original = planner.with_shown_changes
 
     async def with_last_release(api, steps, drafted, *_):
-        return await original(api, steps, drafted, {steps[0].target.key: job()})
+        return await original(api, steps, drafted, {steps[0].target.identity: job()})
 
     monkeypatch.setattr(planner, "with_shown_changes", with_last_release)
     assert lines_of(planned(OLD, [job()], NEW))["migrate"] == [REPEATS]
@@ -264,7 +265,7 @@ def test_a_null_in_a_manifest_does_not_reveal_what_it_replaces():
 def test_the_old_data_of_a_config_map_is_shown_only_to_its_readers():
     request = planned([settings(MODE="prod")], "kubectl delete cm/app", [settings(MODE="test")])
     assert "prod" not in request.model_dump_json()
-    known = {"uid-of-app": {"data.MODE": "prod"}}
+    known = {"uid-of-app": {ValueKey(FieldPath(("data", "MODE"))): "prod"}}
     assert "MODE prod → test" in lines_of(request, old_values=known)["app"]
 
 

@@ -2,9 +2,10 @@
 
 from countersign.i18n.language import ENGLISH, Language, Locale
 from countersign.operations.model.change import Change
+from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.hiding import differences
-from countersign.view.changes.rows import step_view
+from countersign.view.changes.rows import ValueKey, step_view
 from countersign.view.model import DiffLine, Piece
 from tests.support.for_each import for_each
 from tests.support.objects.builders import plan_step
@@ -167,13 +168,16 @@ def test_a_json_text_of_several_lines_is_compared_line_by_line():
     lines = ["  {", '- "mode": "a"', '+ "mode": "b"', "  }"]
     assert edited("Widget", {"spec": old}, {"spec": new}) == lines
     files = ({"data": {"conf": text}} for text in (old, new))
-    assert edited("ConfigMap", *files, {"data.conf": old}) == lines
+    assert edited("ConfigMap", *files, {ValueKey(FieldPath(("data", "conf"))): old}) == lines
 
 
 @for_each("new", ["3", '{"a": 1}', '"a\\nb"'])
 def test_both_values_of_a_config_map_are_shown_as_they_are(new):
     files = ({"data": {"conf": text}} for text in ('"old"', new))
-    assert edited("ConfigMap", *files, {"data.conf": '"old"'}) == ['- "old"', f"+ {new}"]
+    assert edited("ConfigMap", *files, {ValueKey(FieldPath(("data", "conf"))): '"old"'}) == [
+        '- "old"',
+        f"+ {new}",
+    ]
 
 
 def test_a_string_is_still_distinguished_from_another_value():

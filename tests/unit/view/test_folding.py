@@ -96,7 +96,7 @@ def test_every_other_change_is_shown_and_the_wide_view_has_all(edits, sidecar):
 
     view = view_of(request)
     dangers = {
-        danger.field for step in request.status.plan.steps for danger in dangers_of_step(step)
+        str(danger.path) for step in request.status.plan.steps for danger in dangers_of_step(step)
     }
     assert dangers <= {row.field for step in view.steps for row in step.folded_rows if row.mark}
     first = view.net_change.objects[0].lines[0]

@@ -6,7 +6,9 @@ from countersign.cli.plugin.output.details import confirmation, details
 from countersign.mcp import answers
 from countersign.notifications.message import message_of
 from countersign.operations.model.change import HIDDEN
+from countersign.operations.model.field_path import FieldPath
 from countersign.view.changes.fields import field_name
+from countersign.view.changes.rows import ValueKey
 from countersign.view.request import view_of
 from tests.support.for_each import for_each
 from tests.support.harnesses.net_change import lines
@@ -69,7 +71,10 @@ def test_a_file_shows_its_changed_lines_only_with_the_old_text():
     old = "\n".join(f"option{number} on" for number in range(99))
     new = old.replace("option70 on", "option70 off")
     planned = patch({"data": {"conf": old}}, {"data": {"conf": new}}, "ConfigMap")
-    request, known = with_steps(planned), {planned["target"]["uid"]: {"data.conf": old}}
+    request, known = (
+        with_steps(planned),
+        {planned["target"]["uid"]: {ValueKey(FieldPath(("data", "conf"))): old}},
+    )
     assert lines(request, old_values=known) == ["conf: option70 on → off"]
     assert lines(request) == ["conf replaced (99 lines). The old text is hidden: read the new one."]
 
@@ -149,8 +154,8 @@ def test_the_heading_names_a_container_that_has_a_name_of_its_own(container, end
 
 
 def test_a_list_called_data_keeps_its_name() -> None:
-    assert field_name("spec.data[0].remoteRef.key") == "data[0].remoteRef.key"
-    assert field_name("data[app.yaml]") == "app.yaml"
+    assert field_name(FieldPath.parse("spec.data[0].remoteRef.key")) == "data[0].remoteRef.key"
+    assert field_name(FieldPath.parse("data[app.yaml]")) == "app.yaml"
 
 
 def test_a_new_container_is_an_addition_even_if_it_has_only_an_image():

@@ -10,7 +10,9 @@ from hypothesis import strategies as st
 
 from countersign.cli.plugin.output.details import brief, details
 from countersign.i18n.language import ENGLISH
+from countersign.operations.model.field_path import FieldPath
 from countersign.view.changes.net import net_change
+from countersign.view.changes.rows import ValueKey
 from countersign.view.dangers import worst_danger
 from countersign.view.request import view_of
 from tests.support.cases.objects import apply
@@ -179,7 +181,9 @@ def test_a_generated_config_map_is_compared_with_the_one_that_it_replaces():
     assert "prod" not in request.status.plan.model_dump_json()
     assert "OPTION_7" not in plain(brief(request, START))
     assert "OPTION_7" in plain(details(request, START, wide=True))
-    known = view_of(request, old_values={"uid-of-app-a1": {"data.HOST": "prod"}})
+    known = view_of(
+        request, old_values={"uid-of-app-a1": {ValueKey(FieldPath(("data", "HOST"))): "prod"}}
+    )
     assert "HOST prod → staging" in [line.text for line in known.net_change.objects[0].lines]
 
 

@@ -66,7 +66,7 @@ def resources(*changes):
             "Change node selector no of web",
         ),
         ([patch({"field": f"{WEB}.tty", "after": "true"})], "Change tty of web"),
-        ([patch({"field": "data[{name}]", "before": "1"})], "Remove {name} from web"),
+        ([patch({"field": "data[{name}]", "before": "1"})], 'Remove "{name}" from web'),
         ([image("registry.example/web:2")], "Update the image of web to 2"),
         (
             [image(f"registry.example/web@sha256:{'12' * 32}")],

@@ -13,7 +13,10 @@ from countersign.client.goal import Goal
 from countersign.client.records import audit
 from countersign.i18n.language import Language, Locale
 from countersign.notifications.message import message_of
+from countersign.operations.model.field_path import FieldPath
+from countersign.schema.object_key import ObjectKey
 from countersign.server import request_page
+from countersign.view.changes.rows import ValueKey
 from countersign.view.offers import UNDO, offers
 from countersign.view.request import view_of
 from countersign.view.state import label_of
@@ -112,7 +115,9 @@ def test_an_undo_of_steps_can_be_partial():
 
 def test_a_later_step_does_not_show_the_present_value_as_its_old_one():
     request = sequence(setting("(hidden)"), setting("(hidden)"))
-    first, second = view_of(request, old_values={"uid-of-app": {"data.mode": "now"}}).steps
+    first, second = view_of(
+        request, old_values={"uid-of-app": {ValueKey(FieldPath(("data", "mode"))): "now"}}
+    ).steps
     assert [each.rows[0].diff[0].text for each in (first, second)] == ["now", "(hidden)"]
 
 
@@ -238,7 +243,7 @@ async def test_the_page_explains_a_failed_step_and_offers_to_undo_the_rest():
 def test_a_failed_job_has_its_exit_code_and_still_counts_as_unknown(code, label):
     job = creation("migrate", kind="Job", pod={"containers": [{"name": "main", "image": "a:1"}]})
     request = failed([entry(0), entry(1, "Failed")], steps=(setting(), job), roll_back=False)
-    symptom = Symptom.model_construct(workload="Job shop/migrate", exit_code=code)
+    symptom = Symptom.model_construct(workload=ObjectKey("shop", "Job", "migrate"), exit_code=code)
     failure = request.progress.failure.model_copy(update={"symptom": symptom})
     progress = request.progress.model_copy(update={"failure": failure})
     request = with_status(request, request.status.model_copy(update={"progress": progress}))

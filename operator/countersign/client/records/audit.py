@@ -27,6 +27,7 @@ from countersign.incidents.status import incident_name
 from countersign.operations.objects.secrets import without_secrets
 from countersign.parsing.render import action_text, manifest_text, render
 from countersign.schema.models import format_seconds
+from countersign.schema.object_key import ObjectKey
 from countersign.schema.resources import DEFAULT_NAMESPACE, INDEX_CLUSTER_KEY, NAMESPACE_VARIABLE
 from countersign.text.untrusted import clip_words, escape
 from countersign.view.changes.net import object_lines
@@ -217,11 +218,11 @@ def _command(request: ApprovalRequest) -> str:
 
 def _changes(steps: Sequence[PlanStep]) -> tuple[list[str], list[str], list[str]]:
     """The values before and after each step, and the net change of each object."""
-    before, after, by_object = [], [], dict[str, list["PlanStep"]]()
+    before, after, by_object = [], [], dict[ObjectKey, list["PlanStep"]]()
     for step in (step for step in steps if step.in_full):
         before.append(f"{step.described} {_values((c.field, c.before) for c in step.in_full)}")
         after.append(f"{step.described} {_values((c.field, c.after) for c in step.in_full)}")
-        by_object.setdefault(step.described, []).append(step)
+        by_object.setdefault(step.key, []).append(step)
     net = [
         f"{name}: {', '.join(without_secrets(n.text) for n in object_lines(own, ENGLISH, {}))}"
         for name, own in by_object.items()

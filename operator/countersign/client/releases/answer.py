@@ -29,9 +29,11 @@ from countersign.client.releases.runs import (
 from countersign.client.waiting import has_reached, is_unseen
 from countersign.evidence.changes.change_state import change_state_of, step_state_of
 from countersign.operations.model.change import REPLICAS, Change, is_hidden
+from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.plan import Plan, PlanStep, PresentHealth
 from countersign.operations.reverse.dependencies import is_created
 from countersign.schema.notices import AUTOSCALED
+from countersign.schema.object_key import ObjectKey
 
 _MAY_BE_IN_PLACE = (ChangeState.APPLIED, ChangeState.PARTIAL, ChangeState.UNKNOWN)
 
@@ -50,7 +52,7 @@ class Situation:
     others: Sequence[ApprovalRequest] = ()
     own: Sequence[ApprovalRequest] = ()
     follows_helm: bool = False
-    to_delete: Collection[str] = ()
+    to_delete: Collection[ObjectKey] = ()
     """The workloads whose deletion the run will propose, as far as they need a restart."""
 
 
@@ -112,14 +114,14 @@ class Blocked:
 class ChangedSince:
     """Fail, because another writer has changed objects during the run's own request."""
 
-    objects: tuple[str, ...]
+    objects: tuple[ObjectKey, ...]
 
 
 @dataclass(frozen=True)
 class NotRestarted:
     """Fail, because workloads have old pods even after the run has restarted them."""
 
-    workloads: tuple[str, ...]
+    workloads: tuple[ObjectKey, ...]
 
 
 @dataclass(frozen=True)
@@ -133,7 +135,7 @@ class EndedBadly:
 class MaybeUnread:
     """Fail, because pods that were not restarted may not have read a mounted ConfigMap."""
 
-    workloads: tuple[str, ...]
+    workloads: tuple[ObjectKey, ...]
 
 
 @dataclass(frozen=True)
@@ -201,7 +203,7 @@ def _pending(situation: Situation) -> Iterator[ApprovalRequest]:
 
 
 def _changes_objects(situation: Situation, request: ApprovalRequest) -> bool:
-    objects = {*situation.run.content, *(step.target.key for step in situation.plan.steps)}
+    objects = {*situation.run.content, *(step.target.identity for step in situation.plan.steps)}
     return not request.spec.dry_run and not objects.isdisjoint(changed_objects(request))
 
 
@@ -224,7 +226,7 @@ def _supersedes(run: Run, request: ApprovalRequest) -> bool:
     steps = (step.planned for step in request.steps if step.planned.stays_applied)
     lasting = (step for step in steps if not (step.is_hook_job or step.operation.is_restart))
     existing = (step for step in lasting if not is_created(step))
-    return not has_approvals and all(step.target.key in run.content for step in existing)
+    return not has_approvals and all(step.target.identity in run.content for step in existing)
 
 
 # --- The objects ----------------------------------------------------------------------------------
@@ -284,30 +286,31 @@ def _has_whole_content(request: ApprovalRequest) -> bool:
     return bool(content_of(request)) and not is_cleanup(request)
 
 
-def _changed_since(situation: Situation) -> Iterator[str]:
+def _changed_since(situation: Situation) -> Iterator[ObjectKey]:
     """Yield the objects that differ from the files, although the run's request has succeeded.
 
     A value can differ on purpose: an autoscaler has taken it, or a later step has set it again.
     """
     notices = situation.plan.notices or ()
-    autoscaled = {(notice.target, REPLICAS) for notice in notices if notice.reason == AUTOSCALED}
+    autoscaled = {notice.target for notice in notices if notice.reason == AUTOSCALED}
     own = [step.planned for request in situation.own for step in request.steps]
-    first = {step.target.key: step for step in reversed(situation.plan.steps)}
+    first = {step.target.identity: step for step in reversed(situation.plan.steps)}
     for key, step in reversed(first.items()):
-        on_object = (other for other in own if other.target.key == key)
+        on_object = (other for other in own if other.target.identity == key)
         later = list(dropwhile(lambda other: not other.operation.manifest, on_object))[1:]
         if any(other.is_deletion for other in later):
             continue
-        values = {change.field: change.after for other in later for change in other.in_full}
-        differing = (c for c in step.in_full if (step.described, c.field) not in autoscaled)
+        values = {change.path: change.after for other in later for change in other.in_full}
+        is_autoscaled = step.key in autoscaled
+        differing = (c for c in step.in_full if not (is_autoscaled and c.path.matches(REPLICAS)))
         if not all(_has_value(change, values) for change in differing):
-            yield step.described
+            yield step.key
 
 
-def _has_value(change: Change, values: Mapping[str, str | None]) -> bool:
+def _has_value(change: Change, values: Mapping[FieldPath, str | None]) -> bool:
     """Whether a dry run has found the value of a later step. A hidden one cannot be compared."""
-    is_set = change.field in values
-    return is_set and (is_hidden(change.before) or change.before == values[change.field])
+    is_set = change.path in values
+    return is_set and (is_hidden(change.before) or change.before == values[change.path])
 
 
 # --- The health -----------------------------------------------------------------------------------
@@ -350,5 +353,5 @@ def _bad_result_on(key: Key, situation: Situation, goal: Goal) -> ApprovalReques
 
 
 def _has_left(request: ApprovalRequest, step: Step, key: Key) -> bool:
-    is_on_object = step.planned.target.key == key and step.planned.stays_applied
+    is_on_object = step.planned.target.identity == key and step.planned.stays_applied
     return is_on_object and step_state_of(request, step) in _MAY_BE_IN_PLACE

@@ -11,12 +11,12 @@ from countersign.client.proposing.manifests import ManifestFile, combined
 from countersign.client.releases.restarts import Restarts
 from countersign.client.releases.runs import FILES, LEAVING, STARTED, Run
 from countersign.cluster.interface import JsonObject
-from countersign.cluster.kinds import built_in
 from countersign.cluster.objects import part
 from countersign.operations.bases.manifest import read_manifest
 from countersign.operations.model.change import digest_of
 from countersign.operations.model.operation import MAX_TARGETS
 from countersign.operations.model.target import ObjectReference
+from countersign.schema.object_key import listing
 from countersign.schema.resources import ADDED_RESTARTS
 from countersign.text.untrusted import clip
 from countersign.view.restarts import restart_commands
@@ -76,7 +76,7 @@ def with_restarts(body: JsonObject, restarts: Restarts) -> JsonObject:
     """Return a copy that ends with the restarts. Raises ``ClientError`` if they do not fit."""
     copy = deepcopy(body)
     if restarts.leaving:
-        _annotate(copy, {LEAVING: ",".join(restarts.leaving)})
+        _annotate(copy, {LEAVING: listing(restarts.leaving, ",")})
     if not (commands := restart_commands(restarts.added)):
         return copy
     spec, steps = copy["spec"], _take_steps(copy)
@@ -86,12 +86,12 @@ def with_restarts(body: JsonObject, restarts: Restarts) -> JsonObject:
             "steps. Nothing was proposed."
         )
     spec["steps"] = [*steps, *({"action": command} for command in commands)]
-    _annotate(copy, {ADDED_RESTARTS: ",".join(restarts.added)})
+    _annotate(copy, {ADDED_RESTARTS: listing(restarts.added, ",")})
     if restarts.overdue:
         # If the pods fail with those settings, nothing brings the old ones back. With this field,
         # no policy approves the request.
         spec.setdefault("requiredSignatures", 1)
-        sentences = (spec.get("description"), _OVERDUE.format(names=", ".join(restarts.overdue)))
+        sentences = (spec.get("description"), _OVERDUE.format(names=listing(restarts.overdue)))
         spec["description"] = " ".join(filter(None, sentences))
     return copy
 
@@ -119,7 +119,7 @@ def cleanup(body: JsonObject, targets: Sequence[ObjectReference]) -> JsonObject:
 
 def resource_name(target: ObjectReference) -> str:
     """Name an object as kubectl's commands do: ``cronjob/cleanup``."""
-    group = "" if built_in(target.kind, target.api_version) else f".{target.key[0]}"
+    group = f".{target.group}" if target.is_custom else ""
     return f"{target.kind.lower()}{group}/{target.name}"
 
 

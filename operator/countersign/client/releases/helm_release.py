@@ -21,7 +21,7 @@ _KINDS_OF_CHARTS = [kind for kind in OBJECTS.kinds if kind not in ("Pod", "Repli
 async def objects_of_helm(client: Client, run: Run, plan: Plan) -> list[ObjectReference]:
     """Return the objects of the Helm release that has installed the run's workload, if any."""
     existing = (step.target for step in plan.steps if step.target.uid and not step.hook)
-    subject = next((target for target in existing if target.described in run.subjects), None)
+    subject = next((target for target in existing if target.key in run.subjects), None)
     release = subject and _helm_release(await live_objects.read(client, subject) or {})
     if subject is None or not release:
         return []

@@ -61,7 +61,7 @@ def lacking(
     run: Run, others: Sequence[ApprovalRequest], of_helm: Iterable[ObjectReference] = ()
 ) -> list[Leftover]:
     """Return what the pipeline's releases had and the files lack, by the requests alone."""
-    had = {target.key: Leftover(target) for target in of_helm}
+    had = {target.identity: Leftover(target) for target in of_helm}
     releases = releases_of(run, others)
     last = next((own for own in reversed(releases) if change_state_of(own) not in _REVERSED), None)
     cleanups = (own for own in others if is_cleanup(own) and not own.spec.dry_run)
@@ -81,18 +81,18 @@ def _add_release(
     """A release with other arguments may have been a part of the files, or a larger whole."""
     for target, manifest in _applied_by(request):
         if is_kept(manifest):
-            had.pop(target.key, None)
-        elif is_same or (is_last and target.key not in had):
-            had[target.key] = Leftover(target, request.ended_at, is_same, is_last)
+            had.pop(target.identity, None)
+        elif is_same or (is_last and target.identity not in had):
+            had[target.identity] = Leftover(target, request.ended_at, is_same, is_last)
 
 
 def _add_cleanup(had: dict[Key, Leftover], request: ApprovalRequest) -> None:
     """An approver's decision is final. Any other deletion is proposed again."""
     for target in (step.planned.target for step in request.steps):
         if request.phase is Phase.SUCCEEDED or is_denied(request):
-            had.pop(target.key, None)
+            had.pop(target.identity, None)
         else:
-            had.setdefault(target.key, Leftover(target, request.ended_at, is_to_delete=True))
+            had.setdefault(target.identity, Leftover(target, request.ended_at, is_to_delete=True))
 
 
 def _applied_by(request: ApprovalRequest) -> Iterator[tuple[ObjectReference, JsonObject]]:
@@ -166,7 +166,7 @@ def _unless_taken(leftover: Leftover, run: Run, requests: Iterable[ApprovalReque
 
     Those may have needed no change, so the dry runs of other pipelines count too.
     """
-    key, since = leftover.target.key, leftover.released_at
+    key, since = leftover.target.identity, leftover.released_at
     for request in requests:
         other = Run.of(request)
         is_own = run.has_files_of(request) or (other is not None and other.started == run.started)
@@ -175,7 +175,7 @@ def _unless_taken(leftover: Leftover, run: Run, requests: Iterable[ApprovalReque
             continue
         is_alive = request.progress is not None or not request.phase.terminal
         has_it = any(
-            s.planned.target.key == key and s.planned.operation.manifest for s in request.steps
+            s.planned.target.identity == key and s.planned.operation.manifest for s in request.steps
         )
         if has_it and (request.spec.dry_run or is_alive):
             return replace(leftover, is_to_delete=False, taken_by=request.key)

@@ -12,8 +12,10 @@ from typing import NamedTuple
 from countersign.api.approval_request import ApprovalRequest
 from countersign.client.goal import Goal
 from countersign.operations.model.plan import Plan
+from countersign.operations.model.target import Identity
 from countersign.operations.model.workloads import OF_RELEASES
 from countersign.schema.models import format_time
+from countersign.schema.object_key import ObjectKey, keys_in, listing
 from countersign.schema.resources import GROUP
 
 STARTED = f"{GROUP}/run-started"
@@ -27,7 +29,7 @@ LEAVING = f"{GROUP}/run-leaves"
 RECENT = timedelta(hours=1)
 """For so long, what a request has left unproven counts. It has seen more than a dry run can."""
 
-type Key = tuple[str, str]
+type Key = Identity
 """The ``key`` of a step's target."""
 
 
@@ -47,7 +49,7 @@ class Run:
 
     requester: str | None
     started: Start
-    subjects: frozenset[str]
+    subjects: frozenset[ObjectKey]
     content: Mapping[Key, object]
     files: str | None = None
 
@@ -78,7 +80,7 @@ class Run:
     def annotations(self) -> dict[str, str]:
         """The annotations of the run's further requests."""
         started = ",".join(map(format_time, self.started))
-        return {STARTED: started, RELEASES: ",".join(sorted(self.subjects))}
+        return {STARTED: started, RELEASES: listing(sorted(self.subjects, key=str), ",")}
 
     def is_of_same_pipeline(self, other: Run) -> bool:
         """Two pipelines can share a requester and a ConfigMap, but no workload."""
@@ -131,15 +133,15 @@ def releases_of(run: Run, requests: Iterable[ApprovalRequest]) -> list[ApprovalR
     return sorted(filter(is_release, requests), key=lambda each: each.status.approved_at or now)
 
 
-def subjects_of(plan: Plan) -> frozenset[str]:
+def subjects_of(plan: Plan) -> frozenset[ObjectKey]:
     """Name the workloads of a release, or all its objects if it has no workload."""
     targets = [step.target for step in plan.steps if not step.operation.is_restart]
     workloads = [target for target in targets if target.kind in OF_RELEASES]
-    return frozenset(target.described for target in workloads or targets)
+    return frozenset(target.key for target in workloads or targets)
 
 
-def subjects_in(annotations: Mapping[str, str]) -> frozenset[str]:
-    return frozenset(filter(None, annotations.get(RELEASES, "").split(",")))
+def subjects_in(annotations: Mapping[str, str]) -> frozenset[ObjectKey]:
+    return keys_in(annotations.get(RELEASES, ""))
 
 
 def content_of(request: ApprovalRequest) -> dict[Key, object]:
@@ -150,12 +152,12 @@ def content_of(request: ApprovalRequest) -> dict[Key, object]:
     have another name in each request.
     """
     steps = [step.planned for step in request.steps]
-    applied = {step.target.key for step in steps if step.operation.manifest}
+    applied = {step.target.identity for step in steps if step.operation.manifest}
     content: dict[Key, list[object]] = {}
     for step in steps:
-        is_replaced = step.is_deletion and step.target.key in applied
+        is_replaced = step.is_deletion and step.target.identity in applied
         if not (step.operation.is_restart or step.is_test or is_replaced):
-            content.setdefault(step.target.key, []).append(step.operation.written())
+            content.setdefault(step.target.identity, []).append(step.operation.written())
     return dict(content)
 
 
@@ -165,9 +167,9 @@ def is_recent(request: ApprovalRequest, plan: Plan) -> bool:
 
 
 def objects_of(request: ApprovalRequest) -> set[Key]:
-    return {step.planned.target.key for step in request.steps}
+    return {step.planned.target.identity for step in request.steps}
 
 
 def changed_objects(request: ApprovalRequest) -> set[Key]:
     """Return the objects that a request's plan changes, even in steps that have not begun."""
-    return {step.planned.target.key for step in request.steps if step.planned.stays_applied}
+    return {step.planned.target.identity for step in request.steps if step.planned.stays_applied}

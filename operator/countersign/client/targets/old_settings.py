@@ -9,7 +9,8 @@ from countersign.client.targets import live_objects
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.errors import RejectedError
-from countersign.operations.model.change import Change, is_hidden, keys_of
+from countersign.operations.model.change import Change, is_hidden
+from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.template_version import TemplateVersion
@@ -21,7 +22,7 @@ from countersign.operations.reverse.hidden_edits import keys_of_edit
 from countersign.operations.reverse.revision_values import RevisionValues
 from countersign.operations.reverse.saved_values import SavedValues
 
-type _Texts = dict[tuple[str, ...], str | None]
+type _Texts = dict[FieldPath, str | None]
 """Values as a plan would write them, by the keys of their fields."""
 
 
@@ -32,7 +33,7 @@ def has_hidden_settings(step: PlanStep) -> bool:
 
 async def read(
     client: Client, step: PlanStep, earlier: Sequence[PlanStep]
-) -> Iterator[tuple[str, str, str]]:
+) -> Iterator[tuple[FieldPath, str, str]]:
     """Return the field, the side (before or after) and the text of each value that can be read.
 
     ``earlier`` are the steps before it on the same object, whose results cannot be read yet.
@@ -45,18 +46,20 @@ async def read(
     return (*_revealed(change, before, after) for change in step.in_full)
 
 
-def _revealed(change: Change, before: _Texts, after: _Texts) -> Iterator[tuple[str, str, str]]:
+def _revealed(
+    change: Change, before: _Texts, after: _Texts
+) -> Iterator[tuple[FieldPath, str, str]]:
     """Yield the hidden sides of a change that are known.
 
     The old side alone would make each hidden word of the new one look like a change.
     """
-    old, new = (texts.get(keys_of(change.field)) for texts in (before, after))
+    old, new = (texts.get(change.path) for texts in (before, after))
     if is_hidden(change.after):
         if new is None:
             return
-        yield change.field, "after", new
+        yield change.path, "after", new
     if is_hidden(change.before) and old is not None:
-        yield change.field, "before", old
+        yield change.path, "before", old
 
 
 def _present(step: PlanStep, earlier: Sequence[PlanStep], live: JsonObject) -> _Texts:
@@ -64,8 +67,8 @@ def _present(step: PlanStep, earlier: Sequence[PlanStep], live: JsonObject) -> _
     version = step.template_version
     if version is None or not version.is_current(TemplateVersion.of(live)):
         return {}
-    written = {keys_of(change.field) for other in earlier for change in other.in_full}
-    paths = {keys_of(change.field) for change in step.in_full} - written
+    written = {change.path for other in earlier for change in other.in_full}
+    paths = {change.path for change in step.in_full} - written
     return {keys: _text(value_at(live, keys)) for keys in paths if keys[:1] == ("spec",)}
 
 
@@ -96,7 +99,7 @@ async def _taken(client: Client, step: PlanStep, live: JsonObject) -> _Texts:
     with suppress(RejectedError):
         changes = operation.changes_of(live, keepers or ())
         if step.planned.is_signed(changes):
-            return {keys_of(change.field): change.actual[1] for change in changes if change.actual}
+            return {change.path: change.actual[1] for change in changes if change.actual}
     return {}
 
 

@@ -13,21 +13,16 @@ from countersign.client.targets import live_objects, old_settings
 from countersign.client.transport.gather import gather
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings
-from countersign.operations.model.change import HIDDEN, compact, digest_of, keys_of, words_of
+from countersign.operations.model.change import HIDDEN, compact, digest_of, words_of
+from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import ObjectReference
-from countersign.operations.objects.differences import (
-    compare,
-    field_path,
-    path_text,
-    text_of,
-    unquoted,
-)
+from countersign.operations.objects.differences import compare, text_of, unquoted
 from countersign.operations.objects.fields import value_at
 from countersign.operations.objects.harmless import harmless_words, is_harmless, suggests_credential
 from countersign.operations.objects.secrets import contains_secret, without_secrets
 from countersign.operations.reverse.saved_values import SavedValues
-from countersign.view.changes.rows import DELETED_CONTENT, saved_key
+from countersign.view.changes.rows import DELETED_CONTENT, HiddenValues, ValueKey, saved_key
 from countersign.view.changes.shown import shown_step
 from countersign.view.request import OldValues
 
@@ -61,17 +56,17 @@ async def read_for_requester(
 
 
 async def _read(
-    client: Client, request: ApprovalRequest, shown_of: Callable[[str, str], str]
+    client: Client, request: ApprovalRequest, shown_of: Callable[[FieldPath, str], str]
 ) -> OldValues:
     plan = [shown_step(step.planned) for step in request.steps]
     steps = {at: step for at, step in enumerate(plan) if _hides_values(step)}
     reads = [_of_step(client, step, plan[:at]) for at, step in steps.items()]
     found = await gather(*reads) if reads else ()
-    values: dict[str, dict[str, str]] = {}
+    values: dict[str, dict[ValueKey, str]] = {}
     for step, each in zip(steps.values(), found, strict=True):
         if each:  # Of several steps on one object, the first has the value before the request.
             uid = step.target.uid or ""
-            shown = {key: shown_of(key, text) for key, text in each.items()}
+            shown = {key: shown_of(key.path, text) for key, text in each.items()}
             values[uid] = {**shown, **values.get(uid, {})}
     return values
 
@@ -81,21 +76,20 @@ def _hides_values(step: PlanStep) -> bool:
     return step.is_deletion or is_config_map or old_settings.has_hidden_settings(step)
 
 
-def _masked(key: str, text: str) -> str:
-    """Mask the passwords in the value of a field. ``key`` ends with that field's path."""
-    keys = keys_of(key)
+def _masked(path: FieldPath, text: str) -> str:
+    """Mask the passwords in the value of a field."""
     if "\n" in text.strip():
         return without_secrets(text)
     if words := words_of(text):
         return compact(harmless_words(words)) if contains_secret(words) else text
-    name = _name_of(key)
+    name = _name_of(path)
     is_credential = suggests_credential(name) and not is_harmless(name, text)
-    return HIDDEN if is_credential or contains_secret(text, keys) else without_secrets(text)
+    return HIDDEN if is_credential or contains_secret(text, path) else without_secrets(text)
 
 
-def _harmless(known_lines: Collection[str], key: str, text: str) -> str:
+def _harmless(known_lines: Collection[str], path: FieldPath, text: str) -> str:
     """Hide a value, or each line of a file, unless it is known or plainly harmless."""
-    if key == DELETED_CONTENT:
+    if not path:  # It is the content of a whole object.
         return ""
     if "\n" in text.strip():
         lines = text.splitlines()
@@ -104,7 +98,7 @@ def _harmless(known_lines: Collection[str], key: str, text: str) -> str:
         return "\n".join(line if line in known_lines else _harmless_line(line) for line in lines)
     if words := words_of(text):
         return compact(harmless_words(words))
-    return text if is_harmless(_name_of(key), text) else HIDDEN
+    return text if is_harmless(_name_of(path), text) else HIDDEN
 
 
 def _harmless_line(line: str) -> str:
@@ -112,25 +106,22 @@ def _harmless_line(line: str) -> str:
     return line if not line.strip() or (setting and is_harmless(*setting.groups())) else HIDDEN
 
 
-def _name_of(key: str) -> str:
-    """Return the name of the variable or the key with whose path ``key`` ends."""
-    keys = keys_of(key)
-    return keys[-2] if keys[-1:] == ("value",) else "".join(keys[-1:])
+def _name_of(path: FieldPath) -> str:
+    """Return the name of the variable or the key at a path."""
+    return path[-2] if path.matches("**.*.value") else "".join(path[-1:])
 
 
-async def _of_step(
-    client: Client, step: PlanStep, earlier: Sequence[PlanStep]
-) -> Mapping[str, str]:
+async def _of_step(client: Client, step: PlanStep, earlier: Sequence[PlanStep]) -> HiddenValues:
     if step.is_deletion:
         return {} if step.operation.removes_pod else await _of_deleted(client, step.target)
     if old_settings.has_hidden_settings(step):
-        same = [other for other in earlier if other.target.key == step.target.key]
+        same = [other for other in earlier if other.target.identity == step.target.identity]
         settings = await old_settings.read(client, step, same)
         return {saved_key(step, field, side): text for field, side, text in settings}
     return await _of_config_map(client, step)
 
 
-async def _of_config_map(client: Client, step: PlanStep) -> Mapping[str, str]:
+async def _of_config_map(client: Client, step: PlanStep) -> HiddenValues:
     if saved := SavedValues.of(step.operation):
         return {
             saved_key(step, field, side): text
@@ -138,10 +129,11 @@ async def _of_config_map(client: Client, step: PlanStep) -> Mapping[str, str]:
             for field, text in values.items()
         }
     if (saved := SavedValues.of(step.undo)) and saved.reference.uid:  # The step has run.
-        return (await _saved(client, step, saved))["after"]
+        restored = (await _saved(client, step, saved))["after"]
+        return {ValueKey(path): text for path, text in restored.items()}
     target, prefix = step.target, f"{HIDDEN} version "
     hidden = {
-        each.field: each.before for each in step.in_full if (each.before or "").startswith(prefix)
+        each.path: each.before for each in step.in_full if (each.before or "").startswith(prefix)
     }
     if not hidden:
         return {}
@@ -150,15 +142,21 @@ async def _of_config_map(client: Client, step: PlanStep) -> Mapping[str, str]:
     live = await live_objects.read(client, target)
     if set(hidden.values()) != {f"{prefix}{part(live, 'metadata').get('resourceVersion')}"}:
         return {}
-    values = {field_path("data", key): value for key, value in strings(live, "data").items()}
-    return {field: value for field, value in values.items() if field in hidden}
+    values = _by_path(strings(live, "data"))
+    return {ValueKey(path): text for path, text in values.items() if path in hidden}
 
 
-async def _saved(client: Client, step: PlanStep, saved: SavedValues) -> dict[str, dict[str, str]]:
+def _by_path(data: Mapping[str, str | None]) -> dict[FieldPath, str]:
+    return {FieldPath(("data", key)): text for key, text in data.items() if text is not None}
+
+
+async def _saved(
+    client: Client, step: PlanStep, saved: SavedValues
+) -> dict[str, dict[FieldPath, str]]:
     """The values of a ConfigMap ``before`` and ``after`` an undo that restores them from a copy."""
     reference = step.target.model_copy(update={"name": saved.reference.name})
     copy, live = await gather(*(live_objects.read(client, o) for o in (reference, step.target)))
-    values: dict[str, dict[str, str]] = {"before": {}, "after": {}}
+    values: dict[str, dict[FieldPath, str]] = {"before": {}, "after": {}}
     if copy is None or part(copy, "metadata").get("uid") != saved.reference.uid:
         return values
     for edit in (edit for edit in saved.with_values(copy) if edit["path"][0] == "data"):
@@ -166,11 +164,11 @@ async def _saved(client: Client, step: PlanStep, saved: SavedValues) -> dict[str
         was = present if edit.get("wasDigest") == digest_of(present) else edit.get("was")
         for side, value in (("before", was), ("after", edit.get("value"))):
             by_key = {edit["path"][1]: value} if edit["path"][1:] else value or {}
-            values[side] |= {field_path("data", k): v for k, v in by_key.items() if v is not None}
+            values[side] |= _by_path(by_key)
     return values
 
 
-async def _of_deleted(client: Client, target: ObjectReference) -> Mapping[str, str]:
+async def _of_deleted(client: Client, target: ObjectReference) -> HiddenValues:
     live = None if target.kind == "Secret" else await live_objects.read(client, target)
     if not live or part(live, "metadata").get("uid") != target.uid:
         return {}
@@ -181,7 +179,7 @@ def _content(live: JsonObject) -> Iterator[str]:
     """The fields of an object as lines, named as in a plan and without passwords."""
     content = {key: value for key, value in live.items() if key not in _NOT_CONTENT}
     for leaf in compare({}, content):
-        field, lines = path_text(leaf.path), (text_of(leaf.after) or "").splitlines()
+        field, lines = leaf.path, (text_of(leaf.after) or "").splitlines()
         if contains_secret(leaf.after, leaf.path):
             yield f"{field}: {HIDDEN}"
         elif len(lines) > 1:

@@ -160,8 +160,8 @@ def _has_lost_hold(request: ApprovalRequest, step: Step) -> bool:
     """Whether the hold on a step's target has ended before Git had the change."""
     if (hold := request.status.hold) is None:
         return False
-    target = step.planned.target.key
-    indexes = {other.index for other in request.steps if other.planned.target.key == target}
+    target = step.planned.target.identity
+    indexes = {other.index for other in request.steps if other.planned.target.identity == target}
     own = [held for held in hold.objects if held.step in indexes]
     if not hold.objects:
         return hold.state not in ("Held", "Persisted")

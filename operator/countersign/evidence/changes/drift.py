@@ -1,33 +1,24 @@
 """Compares a live object with the plan that changed it: its UID and the planned values."""
 
 import json
-import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any, Literal
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.errors import RejectedError
-from countersign.operations.model.change import (
-    APPROVAL_TIME,
-    HIDDEN,
-    Change,
-    compact,
-    is_hidden,
-    is_path,
-    keys_of,
-)
+from countersign.operations.model.change import APPROVAL_TIME, HIDDEN, Change, compact, is_hidden
+from countersign.operations.model.field_path import Element, FieldPath
 from countersign.operations.model.first_format import NEW_OBJECT, is_shortened
-from countersign.operations.model.operation import Operation
+from countersign.operations.model.operation import Operation, Unmet
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.differences import ABSENT, EMPTIED, text_of
 from countersign.operations.objects.fields import value_at
 from countersign.operations.objects.revisions import TEMPLATE_RECORDS
 from countersign.operations.objects.spelling import can_be_respelled, means_the_same
 
-UID = "metadata.uid"
-_CONTAINER = re.compile(r"spec\.[\w.]*[cC]ontainers\[[^\]]+\]")
+UID = FieldPath(("metadata", "uid"))
 
 How = Literal["replaced", "reverted", "changed"]
 
@@ -41,7 +32,7 @@ class Drift:
     ``changed``: it has a third value, or the plan hides the old one.
     """
 
-    field: str
+    path: FieldPath
     how: How
 
 
@@ -62,24 +53,24 @@ def drift(step: PlanStep, live: JsonObject, written: JsonObject | None = None) -
     is_new = any(change.field == NEW_OBJECT for change in step.in_full)
     if written is None:
         return () if is_new else tuple(_differing(step, live))
-    drifts = {difference.field: difference for difference in _differing(step, live)}
+    drifts = {difference.path: difference for difference in _differing(step, live)}
     for stored in _differing(step, written):
         if is_new or stored.how == "changed":  # The API server has stored it differently.
-            drifts.pop(stored.field, None)
-            if not _has(live, stored.field, _value(written, stored.field)):
-                drifts[stored.field] = Drift(stored.field, "changed")
-    for field in (change.field for change in step.in_full if is_hidden(change.after)):
-        if not _has(live, field, _value(written, field)):
-            drifts.setdefault(field, Drift(field, "changed"))
+            drifts.pop(stored.path, None)
+            if not _has(live, stored.path, value_at(written, stored.path)):
+                drifts[stored.path] = Drift(stored.path, "changed")
+    for path in (change.path for change in step.in_full if is_hidden(change.after)):
+        if not _has(live, path, value_at(written, path)):
+            drifts.setdefault(path, Drift(path, "changed"))
     return tuple(drifts.values())
 
 
-def compared_fields(step: PlanStep) -> set[str]:
+def compared_fields(step: PlanStep) -> set[FieldPath]:
     """Return the fields of a step in which ``drift`` can find a difference."""
-    return {change.field for change in step.in_full if _is_compared(step.operation, change)}
+    return {change.path for change in step.in_full if _is_compared(step.operation, change)}
 
 
-def confirmed_fields(step: PlanStep, live: JsonObject) -> set[str]:
+def confirmed_fields(step: PlanStep, live: JsonObject) -> set[FieldPath]:
     """Return the fields that are known to have exactly the values that a step has planned.
 
     A value that the plan hides counts only if the operation itself can compare it.
@@ -87,12 +78,12 @@ def confirmed_fields(step: PlanStep, live: JsonObject) -> set[str]:
     operation = step.operation
     if not operation.writes_fields:
         return set()
-    drifted = {difference.field for difference in _differing(step, live)}
-    changes = [change for change in step.in_full if change.field not in drifted]
+    drifted = {difference.path for difference in _differing(step, live)}
+    changes = [change for change in step.in_full if change.path not in drifted]
     if not changes or operation.unmet(step.in_full, live) is not None:
-        return {change.field for change in changes}
+        return {change.path for change in changes}
     visible = (change for change in changes if _is_compared(operation, change))
-    return {change.field for change in visible if _has_new_value(live, change)}
+    return {change.path for change in visible if _has_new_value(live, change)}
 
 
 def _is_compared(operation: Operation, change: Change) -> bool:
@@ -107,7 +98,7 @@ def _differing(step: PlanStep, live: JsonObject) -> Iterator[Drift]:
     try:
         unmet = operation.unmet(planned, live)
     except RejectedError:  # The operation is no longer possible, so the object has changed.
-        yield from (Drift(change.field, "changed") for change in planned)
+        yield from (Drift(change.path, "changed") for change in planned)
         return
     for change in planned:
         if unmet is not None:
@@ -115,36 +106,36 @@ def _differing(step: PlanStep, live: JsonObject) -> Iterator[Drift]:
         else:
             how = _compare(operation, change, live) if _is_compared(operation, change) else None
         if how is not None:
-            yield Drift(change.field, how)
+            yield Drift(change.path, how)
 
 
-def _compare_unmet(change: Change, live: JsonObject, unmet: Mapping[str, str | None]) -> How | None:
+def _compare_unmet(change: Change, live: JsonObject, unmet: Unmet) -> How | None:
     """Return how a field differs from the plan, or None, by the operation's own comparison.
 
     ``unmet`` is the answer of ``Operation.unmet``, which knows, for example, that 1Gi is 1024Mi.
     """
-    container = _CONTAINER.match(change.field)
-    if container and _value(live, container[0]) is ABSENT:
+    container = change.path.container
+    if container and value_at(live, container) is ABSENT:
         return "changed"
     # If admission has rewritten the requested value, the plan has the result.
-    if change.field not in unmet or unmet[change.field] == change.after != HIDDEN:
+    if change.path not in unmet or unmet[change.path] == change.after != HIDDEN:
         return None
-    return "reverted" if unmet[change.field] == change.before != HIDDEN else "changed"
+    return "reverted" if unmet[change.path] == change.before != HIDDEN else "changed"
 
 
 def _is_comparable(change: Change) -> bool:
     """Whether a change names a field of the target and its whole value."""
-    field = change.field
-    if not is_path(field) or field.partition(".")[0] == "status":
+    path = change.path
+    if not path.is_field or path.is_within("status") or path[-1] in TEMPLATE_RECORDS:
         return False
-    if field.endswith(("[order]", *(f"[{key}]" for key in TEMPLATE_RECORDS))):
+    if isinstance(path[-1], Element) and path[-1] == "order":
         return False
     return change.before != EMPTIED and not is_shortened(change.after)
 
 
 def _compare(operation: Operation, change: Change, live: JsonObject) -> How | None:
     """Compare a field with the old and the new value of a change; None if it has the new one."""
-    value = _value(live, change.field)
+    value = value_at(live, change.path)
     if _has_new_value(live, change):
         return None
     if change.before in _texts(value):
@@ -156,21 +147,21 @@ def _compare(operation: Operation, change: Change, live: JsonObject) -> How | No
 
 def _has_new_value(live: JsonObject, change: Change) -> bool:
     """Whether a field has its planned value, in any form that a controller may have given it."""
-    if change.after in _texts(_value(live, change.field)):
+    if change.after in _texts(value_at(live, change.path)):
         return True
-    if change.after is None or not can_be_respelled(live, keys_of(change.field)):
+    if change.after is None or not can_be_respelled(live, change.path):
         return False
     try:
         planned = json.loads(change.after)
     except ValueError:  # A plan quotes only the strings that look like other values.
         planned = change.after
-    return _has(live, change.field, planned)
+    return _has(live, change.path, planned)
 
 
-def _has(live: JsonObject, field: str, written: Any) -> bool:
+def _has(live: JsonObject, path: FieldPath, written: Any) -> bool:
     """Whether a field has a value that was written, or one that means the same."""
-    value = _value(live, field)
-    if can_be_respelled(live, keys_of(field)):
+    value = value_at(live, path)
+    if can_be_respelled(live, path):
         return means_the_same(written, value)
     return bool(written == value)
 
@@ -182,8 +173,3 @@ def _texts(value: Any) -> set[str | None]:
     if isinstance(value, (dict, list)):
         return {compact(value)}
     return {text_of(value), value} if isinstance(value, str) else {text_of(value)}
-
-
-def _value(live: JsonObject, field: str) -> Any:
-    """Return the value of an object at a plan's field path, or ``ABSENT``."""
-    return value_at(live, keys_of(field))

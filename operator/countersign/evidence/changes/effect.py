@@ -11,13 +11,15 @@ from countersign.evidence.changes.drift import Drift, How, compared_fields, drif
 from countersign.operations.bases.stamp import stamps_on
 from countersign.operations.holds.exclusions import cannot_last
 from countersign.operations.holds.marks import record_on
-from countersign.operations.model.change import REPLICAS, Change, is_hidden, keys_of
+from countersign.operations.model.change import REPLICAS, Change, is_hidden
+from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.differences import ABSENT
 from countersign.operations.objects.fields import managers, value_at
 from countersign.operations.objects.gitops import gitops_managers, is_applied_by_helm
 from countersign.operations.objects.managed_fields import is_autoscaled
 
+_REPLICAS = FieldPath.parse(REPLICAS)
 _SHORT_LIVED = (("v1", "Pod"), ("batch/v1", "Job"))
 
 State = Literal[
@@ -63,7 +65,7 @@ class Effect:
     change: Change | None = None
     manager: str = ""
     replicas: int = 0
-    lost_fields: tuple[str, ...] = field(default=(), compare=False)
+    lost_fields: tuple[FieldPath, ...] = field(default=(), compare=False)
     is_partial: bool = field(default=False, compare=False)
 
 
@@ -122,7 +124,7 @@ def _effect(
         drifts += _taken_over(step, live)
     is_expected = hold in ("Superseded", "Ended")
     effect = _of_drifts(step, live, drifts, is_managed=is_managed, is_expected=is_expected)
-    lost = tuple(dict.fromkeys(difference.field for difference in drifts))
+    lost = tuple(dict.fromkeys(difference.path for difference in drifts))
     is_partial = bool(compared_fields(step).difference(lost))
     return (
         effect if effect == IN_EFFECT else replace(effect, lost_fields=lost, is_partial=is_partial)
@@ -131,7 +133,7 @@ def _effect(
 
 def _sets_annotation(change: Change) -> bool:
     """Whether a change sets an annotation, as opposed to removing one."""
-    return change.after is not None and keys_of(change.field)[:2] == ("metadata", "annotations")
+    return change.after is not None and change.path.is_within("metadata.annotations")
 
 
 def _is_consumed(step: PlanStep, difference: Drift, live: JsonObject) -> bool:
@@ -141,31 +143,31 @@ def _is_consumed(step: PlanStep, difference: Drift, live: JsonObject) -> bool:
     """
     if gitops_managers(live) and not any(stamps_on(live)):
         return False
-    is_set = any(c.field == difference.field and _sets_annotation(c) for c in step.in_full)
-    return is_set and value_at(live, keys_of(difference.field)) is ABSENT
+    is_set = any(c.path == difference.path and _sets_annotation(c) for c in step.in_full)
+    return is_set and value_at(live, difference.path) is ABSENT
 
 
 def _of_drifts(
     step: PlanStep, live: JsonObject, drifts: list[Drift], *, is_managed: bool, is_expected: bool
 ) -> Effect:
     """Judge a step whose target still exists, by the fields that lack their planned values."""
-    changes = {change.field: change for change in step.in_full}
-    excluded = {name for name in changes if cannot_last(keys_of(name), step.not_held or ())}
+    changes = {change.path: change for change in step.in_full}
+    excluded = {path for path in changes if cannot_last(path, step.not_held or ())}
     if drifts and excluded == changes.keys():
-        return Effect("not-held", changes[drifts[0].field])
-    drifts = [difference for difference in drifts if difference.field not in excluded]
-    drifted = {difference.field: difference.how for difference in drifts}
+        return Effect("not-held", changes[drifts[0].path])
+    drifts = [difference for difference in drifts if difference.path not in excluded]
+    drifted = {difference.path: difference.how for difference in drifts}
     effects = [
         _of_field(changes[name], how, live, is_managed=is_managed, is_expected=is_expected)
         for name, how in drifted.items()
-        if name != REPLICAS
+        if name != _REPLICAS
     ]
     if effects or not drifts:
         return max(effects, key=_weight, default=IN_EFFECT)
     effect = _of_field(
-        changes[REPLICAS], drifted[REPLICAS], live, is_managed=False, is_expected=is_expected
+        changes[_REPLICAS], drifted[_REPLICAS], live, is_managed=False, is_expected=is_expected
     )
-    return _of_replicas(step, changes[REPLICAS], live, effect)
+    return _of_replicas(step, changes[_REPLICAS], live, effect)
 
 
 def _weight(effect: Effect) -> int:
@@ -177,15 +179,15 @@ def _weight(effect: Effect) -> int:
     if effect.state != "changed":
         return 1
     change = effect.change
-    return 0 if change and change.field.startswith("spec.") and is_hidden(change.before) else 2
+    return 0 if change and change.is_spec and is_hidden(change.before) else 2
 
 
 def _taken_over(step: PlanStep, live: JsonObject) -> Iterator[Drift]:
     """Yield the fields with hidden values that another field manager has written since the step."""
     for change in step.in_full:
-        names = managers(live, keys_of(change.field)) if is_hidden(change.after) else []
+        names = managers(live, change.path) if is_hidden(change.after) else []
         if names and FIELD_MANAGER not in names:
-            yield Drift(change.field, "changed")
+            yield Drift(change.path, "changed")
 
 
 def _of_field(
@@ -195,7 +197,7 @@ def _of_field(
 
     If the plan hides the old value, a write by a managing controller counts as a revert.
     """
-    names = managers(live, keys_of(change.field))
+    names = managers(live, change.path)
     manager = names[-1] if names else ""
     is_unknown = is_hidden(change.before) or is_hidden(change.after)
     has_other_owner = bool(names) and FIELD_MANAGER not in names

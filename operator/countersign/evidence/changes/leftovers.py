@@ -4,6 +4,7 @@ from countersign.api.causes import Cause, Failure
 from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.reverse.dependencies import needed_steps
+from countersign.schema.object_key import ObjectKey
 
 _WITHOUT_AN_END = (
     Cause.COMMAND_UNKNOWN,
@@ -15,10 +16,10 @@ _WITHOUT_AN_END = (
 """The causes of a failed step that do not show that its command, test or Job has ended."""
 
 
-def stopped_workloads(plan: Plan, progress: ExecutionProgress) -> list[str]:
+def stopped_workloads(plan: Plan, progress: ExecutionProgress) -> list[ObjectKey]:
     """Return the targets that the steps in effect leave with zero replicas."""
     applied = (plan.steps[at] for at in progress.in_effect if at not in progress.overwritten)
-    last_scaled = {step.described: step for step in applied if step.replicas}
+    last_scaled = {step.key: step for step in applied if step.replicas}
     return [name for name, step in last_scaled.items() if step.scales_to_zero]
 
 
@@ -51,8 +52,7 @@ def staying_steps(plan: Plan, progress: ExecutionProgress) -> list[int]:
     return [*progress.spared_steps] + [
         entry.step
         for entry in progress.rollback
-        if (entry.state == "Failed" and not entry.changed)
-        or plan.steps[entry.step].described in broken
+        if (entry.state == "Failed" and not entry.changed) or plan.steps[entry.step].key in broken
     ]
 
 

@@ -2,7 +2,8 @@
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
-from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.change import Change
+from countersign.operations.model.field_path import FieldPath, Keys
 from countersign.operations.model.first_format import MORE_CHANGES
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.plan import Plan, PlanStep
@@ -32,7 +33,7 @@ def watched_steps(plan: Plan, applied: Collection[int]) -> dict[int, PlanStep]:
 def _net(step: PlanStep, earlier: Sequence[PlanStep], later: Sequence[PlanStep]) -> PlanStep:
     """Return a step without the changes that later steps replace, and with the first old values."""
     overriding = [other for other in later if other.changes and _reaches(other, step)]
-    preceding = [other for other in earlier if other.target.key == step.target.key]
+    preceding = [other for other in earlier if other.target.identity == step.target.identity]
     if not overriding and not preceding:
         return step
     replaced = [*other.in_full for other in overriding]
@@ -50,11 +51,10 @@ def _net(step: PlanStep, earlier: Sequence[PlanStep], later: Sequence[PlanStep])
 
 def _not_replaced(changes: Sequence[Change], later: Sequence[Change]) -> Iterator[Change]:
     """Yield the changes whose fields neither contain a later change nor are part of one."""
-    paths = {keys_of(change.field) for change in later}
+    paths = {change.path for change in later}
     parents = {*_prefixes(path) for path in paths}
     for change in changes:
-        path = keys_of(change.field)
-        if path not in parents and paths.isdisjoint(_prefixes(path)):
+        if change.path not in parents and paths.isdisjoint(_prefixes(change.path)):
             yield change
 
 
@@ -62,11 +62,11 @@ def _from_first_values(
     changes: Iterable[Change], earlier: Sequence[PlanStep]
 ) -> tuple[Change, ...]:
     """Return the changes with the old values from before the first step that changed the field."""
-    first = {keys_of(c.field): c.before for step in reversed(earlier) for c in step.in_full}
-    return tuple(_from(first.get(keys_of(c.field), c.before), c) for c in changes)
+    first = {c.path: c.before for step in reversed(earlier) for c in step.in_full}
+    return tuple(_from(first.get(c.path, c.before), c) for c in changes)
 
 
-def _prefixes(path: tuple[str, ...]) -> list[tuple[str, ...]]:
+def _prefixes(path: FieldPath) -> list[Keys]:
     """Return a field path and all its parents."""
     return [path[:length] for length in range(1, len(path) + 1)]
 
@@ -81,12 +81,19 @@ def _reaches(later: PlanStep, step: PlanStep) -> bool:
     if later.target.kind == "Namespace" and later.target.name == step.target.namespace:
         return later.is_deletion
     is_change = later.operation.writes_fields or later.is_deletion
-    return is_change and later.target.key == step.target.key and not is_terminating(later, step)
+    return (
+        is_change
+        and later.target.identity == step.target.identity
+        and not is_terminating(later, step)
+    )
 
 
 def is_terminating(step: PlanStep, earlier: PlanStep) -> bool:
     """Whether a step changes the very object that an earlier one has deleted."""
-    is_same = (step.target.key, step.target.uid) == (earlier.target.key, earlier.target.uid)
+    is_same = (step.target.identity, step.target.uid) == (
+        earlier.target.identity,
+        earlier.target.uid,
+    )
     return earlier.is_deletion and is_same and step.operation.writes_fields
 
 

@@ -15,7 +15,7 @@ from countersign.cluster.interface import FIELD_MANAGER, JsonObject
 from countersign.evidence.changes.drift import confirmed_fields
 from countersign.evidence.changes.effect import Effect, State
 from countersign.operations.bases.stamp import request_of, stamps_on
-from countersign.operations.model.change import keys_of
+from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.plan import PlanStep
 from countersign.text.untrusted import clip, one_line
 
@@ -69,15 +69,15 @@ def overwriting_request(
             if live is None and later.planned.is_deletion:
                 return other
             set_by_it = confirmed_fields(later.planned, live) if live else set()
-            if explained := {name for name in unexplained if _is_within(name, set_by_it)}:
+            if explained := {path for path in unexplained if any(map(path.starts_with, set_by_it))}:
                 unexplained, found = unexplained - explained, other
     return None if unexplained else found
 
 
-def changes_only(later: ApprovalRequest, step: PlanStep, fields: Iterable[str]) -> bool:
+def changes_only(later: ApprovalRequest, step: PlanStep, fields: Iterable[FieldPath]) -> bool:
     """Whether a later request changes nothing but these fields on the target of a step."""
     same = (other.planned for other in later.steps if other.planned.target.uid == step.target.uid)
-    return {change.field for other in same for change in other.in_full} <= set(fields)
+    return {change.path for other in same for change in other.in_full} <= set(fields)
 
 
 def _is_later(other: ApprovalRequest, own: ApprovalRequest) -> bool:
@@ -105,9 +105,3 @@ def _has_run(request: ApprovalRequest, step: Step, live: JsonObject | None) -> b
     return is_unrecorded and (
         live is None or request.metadata.uid in map(request_of, stamps_on(live))
     )
-
-
-def _is_within(name: str, fields: Iterable[str]) -> bool:
-    """Whether a field is one of these fields, or a part of one."""
-    keys = keys_of(name)
-    return any(keys[: len(parent)] == parent for parent in map(keys_of, fields))

@@ -7,6 +7,7 @@ from countersign.api.progress import ExecutionProgress
 from countersign.api.workloads import WorkloadRecord
 from countersign.evidence.changes.net_change import net_steps
 from countersign.operations.model.plan import Plan, PlanStep
+from countersign.schema.object_key import ObjectKey
 
 
 @dataclass(frozen=True)
@@ -20,7 +21,7 @@ class StepPosition:
     """The steps that have not started."""
     records: tuple[WorkloadRecord, ...] = ()
     is_last_on_target: bool = True
-    pod_specs: Mapping[str, str] = field(default_factory=dict)
+    pod_specs: Mapping[ObjectKey, str] = field(default_factory=dict)
 
 
 def position_of(
@@ -28,12 +29,14 @@ def position_of(
 ) -> StepPosition:
     """Collect what the verification of the step with this index must know of the other steps."""
     started = {entry.step for entry in progress.steps}
-    applied, own = tuple(sorted({*progress.in_effect, index})), plan.steps[index].target.key
+    applied, own = tuple(sorted({*progress.in_effect, index})), plan.steps[index].target.identity
     return StepPosition(
         net=net_steps(plan, applied)[index],
         index=index,
         records=tuple(records),
         following=tuple(step for at, step in enumerate(plan.steps) if at not in started),
-        is_last_on_target=all(plan.steps[at].target.key != own for at in applied if at > index),
+        is_last_on_target=all(
+            plan.steps[at].target.identity != own for at in applied if at > index
+        ),
         pod_specs=progress.pod_specs,
     )

@@ -14,7 +14,7 @@ from http import HTTPStatus
 from countersign.api.outcome import Health
 from countersign.api.progress import ExecutionProgress
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.metadata import Workload, is_leaving, name_of
+from countersign.cluster.metadata import is_leaving, name_of
 from countersign.cluster.objects import listed, number, part
 from countersign.cluster.pods import selected_pods
 from countersign.errors import ApiError, CountersignError
@@ -26,7 +26,6 @@ from countersign.operations.impact.controlled_objects import (
     APPLICATION,
     AUTOSCALER,
     ROLLOUT,
-    is_custom,
     needs_report,
 )
 from countersign.operations.model.change import compact
@@ -41,6 +40,7 @@ from countersign.operations.objects.conventions import (
     refusal_by_gateway,
 )
 from countersign.operations.reverse.dependencies import is_created
+from countersign.schema.object_key import ObjectKey
 
 _HEALTH = {"done": Health.HEALTHY, "degraded": Health.FAILING, "underway": Health.PROGRESSING}
 
@@ -56,7 +56,7 @@ def controlled_steps(
     removed = [at for at in progress.rolled_back if is_created(plan.steps[at])]
     ran = [e.step for e in progress.steps if e.may_have_changed or e.state == "Succeeded"]
     wanted = [at for at in ran if is_wanted(plan.steps[at]) and at not in removed]
-    return sorted({plan.steps[at].described: at for at in wanted}.values())
+    return sorted({plan.steps[at].key: at for at in wanted}.values())
 
 
 def health_of(report: Progress) -> Health:
@@ -77,7 +77,7 @@ async def read_report(api: Api, plan: Plan, step: PlanStep, now: datetime) -> Pr
     if is_leaving(live):  # A change can be meant to let the deletion finish, so it is no failure.
         return Progress("unverified", "it is being deleted")
     if kind == AUTOSCALER:
-        steps = (each for each in plan.steps if each.described == step.described)
+        steps = (each for each in plan.steps if each.key == step.key)
         return await _of_autoscaler(api, live, has_new_metrics=any(map(_sets_metrics, steps)))
     if kind == ROLLOUT:
         return await _with_fault_of_pods(api, _of_rollout(ArgoRollout(live)), live, now)
@@ -94,7 +94,7 @@ async def _bad_news(api: Api, plan: Plan, step: PlanStep, live: JsonObject) -> P
     if kind in ROUTES and (missing := await missing_backends(api, step.in_full, live)):
         # The controller of another custom resource can create the Service a little later.
         others = (other for other in plan.steps if other.operation.one.group_kind not in ROUTES)
-        may_appear = any(other.changes and is_custom(other) for other in others)
+        may_appear = any(other.changes and other.target.is_custom for other in others)
         message = f"it sends traffic to Service {missing[0]}, which does not exist"
         return Progress("underway" if may_appear else "degraded", message)
     if kind in ROUTES and (refusal := refusal_by_gateway(live)):
@@ -133,7 +133,7 @@ async def _of_autoscaler(api: Api, live: JsonObject, *, has_new_metrics: bool) -
 
 def _sets_metrics(step: PlanStep) -> bool:
     fields = ("spec.metrics", "spec.targetCPUUtilizationPercentage")
-    return is_created(step) or any(change.field.startswith(fields) for change in step.in_full)
+    return is_created(step) or any(change.path.is_within(*fields) for change in step.in_full)
 
 
 def _why_it_cannot_scale(live: JsonObject) -> str | None:
@@ -167,7 +167,7 @@ async def _with_fault_of_pods(
     if progress.state == "underway":
         with suppress(ApiError):
             pods = await selected_pods(api, rollout, "Rollout")
-            fault = Snapshot(Workload(namespace, "Rollout", name), None, pods, now).state.fault
+            fault = Snapshot(ObjectKey(namespace, "Rollout", name), None, pods, now).state.fault
     message = f"{progress.message}; pods are failing ({fault})"
     return replace(progress, message=message) if fault else progress
 

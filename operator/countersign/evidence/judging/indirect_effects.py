@@ -3,7 +3,6 @@
 from dataclasses import dataclass, field, replace
 
 from countersign.cluster.interface import Api, JsonObject
-from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import part
 from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, is_transient
@@ -27,6 +26,7 @@ from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.workloads import Affected
 from countersign.operations.reverse.dependencies import is_created
+from countersign.schema.object_key import ObjectKey
 
 _DONE = Progress("done", "")
 _WORST_FIRST = ("degraded", "underway", "unverified", "done")
@@ -40,9 +40,9 @@ class IndirectEffects:
     plan: Plan
     step: PlanStep
     position: StepPosition
-    snapshots: dict[Workload, Snapshot]
+    snapshots: dict[ObjectKey, Snapshot]
     """Receives the latest state of each workload that is read."""
-    _results: dict[str, Progress] = field(default_factory=dict)
+    _results: dict[ObjectKey, Progress] = field(default_factory=dict)
     """By workload. Only those that are underway are read again."""
 
     async def look(self, own: Progress, live: JsonObject | None, period: Period) -> Progress:
@@ -70,8 +70,8 @@ class IndirectEffects:
         )
         if not due or worst.state != "done":
             return worst
-        if self.step.described in due and _changes_only_routing(self.step):
-            return self._results[self.step.described]
+        if self.step.key in due and _changes_only_routing(self.step):
+            return self._results[self.step.key]
         if any(entry.how == "Eviction" for entry in due.values()):
             parts = (own.message, "the replacements are ready")
             return replace(own, message="; ".join(filter(None, parts)))
@@ -94,13 +94,13 @@ class IndirectEffects:
         index, operation = self.position.index, self.step.operation
         if index is None or operation.empties_node or operation.is_deletion:
             return None
-        evicted = {e.workload for e in affected_by(self.plan, index) if e.how == "Eviction"}
+        evicted = {e.name for e in affected_by(self.plan, index) if e.how == "Eviction"}
         left = await leaving_pods(self.api, self.step) if evicted else []
         if evicted.isdisjoint(pod.workload for pod in left):
             return None
         return Progress("underway", "its pods are being evicted", inconclusive=True)
 
-    async def _due(self) -> dict[str, Affected]:
+    async def _due(self) -> dict[ObjectKey, Affected]:
         """Return the workloads and Services that have to be ready after this step, by name."""
         plan, index = self.plan, self.position.index
         if index is None:
@@ -149,10 +149,8 @@ class IndirectEffects:
             return unobserved
         started = len(self.plan.steps) - len(self.position.following)
         own = {i: e for i, e in all_affected(self.plan) if e.name == entry.name and i < started}
-        snapshot = await evidence.snapshot(
-            entry.workload, list(own.values()), period.now, period.began
-        )
-        baseline = evidence.baseline(entry.workload)
+        snapshot = await evidence.snapshot(entry.name, list(own.values()), period.now, period.began)
+        baseline = evidence.baseline(entry.name)
         if snapshot is None:
             return _DONE if entry.removes_pods else unobserved
         if isinstance(snapshot, ServiceSnapshot):

@@ -9,7 +9,6 @@ from typing import NamedTuple
 from countersign.api.approval_request_spec import DEFAULT_TIMEOUT
 from countersign.api.workloads import Baseline, WorkloadRecord
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import part
 from countersign.cluster.pods import Pod, list_pods, selected_pods
 from countersign.errors import ApiError, RejectedError, is_transient
@@ -33,6 +32,7 @@ from countersign.operations.model.plan import MAX_NAMES, Plan, PlanStep
 from countersign.operations.model.target import Target
 from countersign.operations.model.workloads import WORKLOADS, Affected
 from countersign.operations.objects.rollout_status import rollout_progress
+from countersign.schema.object_key import ObjectKey
 
 _REST_PER_POD, _LONGEST_REST = timedelta(seconds=1), timedelta(minutes=1)
 """How long the pods of a quiet workload are not read. The time grows with the cost of reading them.
@@ -49,7 +49,7 @@ class Quiet(NamedTuple):
     until: datetime
 
 
-QuietWorkloads = dict[Workload, Quiet]
+QuietWorkloads = dict[ObjectKey, Quiet]
 
 
 @dataclass
@@ -61,7 +61,7 @@ class Evidence:
     """
 
     api: Api
-    records: dict[str, WorkloadRecord] = field(default_factory=dict)
+    records: dict[ObjectKey, WorkloadRecord] = field(default_factory=dict)
     """What is known of each workload, by its name. This look is added to them."""
     quiet: QuietWorkloads = field(default_factory=dict)
     """The workloads whose pods need not be read. A look that ends a period starts without any."""
@@ -69,8 +69,8 @@ class Evidence:
     targets: dict[int, JsonObject | None] = field(default_factory=dict)
     """The object behind each of the ``effects``; None if it does not exist."""
     comparisons: dict[ChangedWorkload, Comparison] = field(default_factory=dict)
-    snapshots: dict[Workload, Snapshot] = field(default_factory=dict)
-    pod_specs: dict[str, str] = field(default_factory=dict)
+    snapshots: dict[ObjectKey, Snapshot] = field(default_factory=dict)
+    pod_specs: dict[ObjectKey, str] = field(default_factory=dict)
     """The digests of the workloads that were read."""
     errors: list[ApiError] = field(default_factory=list)
     has_unread_steps: bool = False
@@ -93,13 +93,13 @@ class Evidence:
         """The first error after which a retry may help."""
         return next(filter(is_transient, self.errors), None)
 
-    def add_read(self, workload: Workload, live: JsonObject) -> None:
+    def add_read(self, workload: ObjectKey, live: JsonObject) -> None:
         """Use a workload that you have just read, instead of reading it again."""
         self._objects.setdefault(_path_of(workload), live)
 
-    def baseline(self, workload: Workload) -> Baseline | None:
+    def baseline(self, workload: ObjectKey) -> Baseline | None:
         """Return a workload's state before the first step; None if it was not recorded."""
-        record = self.records.get(workload.described)
+        record = self.records.get(workload)
         return record.baseline if record else None
 
     async def add_baselines(
@@ -132,9 +132,9 @@ class Evidence:
                 idle = idle_neighbors(self._neighbors[workload.namespace])
                 baseline = record.baseline.model_copy(update={"idle_neighbors": idle})
                 record = record.model_copy(update={"baseline": baseline})
-            self.records[workload.described] = record
+            self.records[workload] = record
 
-    async def _unfinished(self, workloads: Iterable[Workload]) -> dict[Workload, list[Affected]]:
+    async def _unfinished(self, workloads: Iterable[ObjectKey]) -> dict[ObjectKey, list[Affected]]:
         """Select the untouched workloads that need a baseline, because they lack pods or may."""
         unfinished = {}
         for workload in workloads:
@@ -144,13 +144,13 @@ class Evidence:
                 self.errors.append(error)
                 continue
             if live is not None and rollout_progress(workload.kind, live).state != "done":
-                unfinished[workload] = [Affected(name=workload.described, how="Spec")]
+                unfinished[workload] = [Affected(name=workload, how="Spec")]
         return unfinished
 
     async def first_record(
         self,
         plan: Plan,
-        workload: Workload,
+        workload: ObjectKey,
         entries: Sequence[Affected],
         now: datetime,
         limit: timedelta | None,
@@ -166,19 +166,19 @@ class Evidence:
         baseline = baseline_of(snapshot, limit or DEFAULT_TIMEOUT, is_required=is_required)
         neighbors = self._neighbors.get(workload.namespace)
         if neighbors is not None:  # No request writes the copy that Flagger manages.
-            written = {step.described for step in plan.steps}
-            neighbors = [other for other in neighbors if other.workload.described not in written]
+            written = {step.key for step in plan.steps}
+            neighbors = [other for other in neighbors if other.workload not in written]
         is_changed = any(entry.how == "Spec" for entry in entries)
         if limit and await is_template(self.api, snapshot, neighbors if is_changed else ()):
             baseline = baseline.model_copy(update={"has_canaries": True})
         return WorkloadRecord(**dict(snapshot.state), baseline=baseline)
 
-    async def workloads_to_evict(self, plan: Plan) -> list[str]:
+    async def workloads_to_evict(self, plan: Plan) -> list[ObjectKey]:
         """Return the workloads with pods on the nodes that a plan drains. Raises ``ApiError``."""
-        workloads: list[Workload | None] = []
+        workloads: list[ObjectKey | None] = []
         for step in filter(is_followed_drain, plan.steps):
             workloads += (pod.replacing_workload for pod in await leaving_pods(self.api, step))
-        return sorted({workload.described for workload in workloads if workload})
+        return sorted({workload for workload in workloads if workload})
 
     async def add_effects(
         self,
@@ -210,7 +210,7 @@ class Evidence:
             )
 
     async def add_comparisons(
-        self, changes: Iterable[ChangedWorkload], period: Period, pod_specs: Mapping[str, str]
+        self, changes: Iterable[ChangedWorkload], period: Period, pod_specs: Mapping[ObjectKey, str]
     ) -> None:
         """Read each workload with its pods, and compare it with its baseline."""
         for change in changes:
@@ -220,10 +220,10 @@ class Evidence:
                 self.errors.append(error)
 
     async def _compare(
-        self, change: ChangedWorkload, period: Period, pod_specs: Mapping[str, str]
+        self, change: ChangedWorkload, period: Period, pod_specs: Mapping[ObjectKey, str]
     ) -> Comparison:
         """Compare one workload with its baseline. A quiet workload's last comparison is reused."""
-        workload, name = change.workload, change.workload.described
+        workload, name = change.workload, change.workload
         if (quiet := self.quiet.pop(workload, None)) and period.now < quiet.until:
             live = await self._read(_path_of(workload))
             if part(live, "metadata").get("resourceVersion") == quiet.version:
@@ -249,7 +249,7 @@ class Evidence:
 
     async def snapshot(
         self,
-        workload: Workload,
+        workload: ObjectKey,
         entries: Sequence[Affected],
         now: datetime,
         began: datetime | None = None,
@@ -261,7 +261,7 @@ class Evidence:
         return snapshot
 
     async def _service(
-        self, service: Workload, entries: Sequence[Affected], now: datetime
+        self, service: ObjectKey, entries: Sequence[Affected], now: datetime
     ) -> Snapshot | None:
         """Read a Service and the pods that it selects; None if the Service does not exist."""
         target = Target(kind=service.kind, name=service.name, namespace=service.namespace)
@@ -273,7 +273,7 @@ class Evidence:
         return None
 
     async def _workload(
-        self, workload: Workload, entries: Sequence[Affected], now: datetime
+        self, workload: ObjectKey, entries: Sequence[Affected], now: datetime
     ) -> Snapshot | None:
         """Read a workload and its pods; None if the workload is gone.
 
@@ -295,11 +295,11 @@ class Evidence:
         if is_gone and not any(pod.is_active for pod in own_pods):
             return None
         if live is not None:
-            self.pod_specs[workload.described] = pod_spec_digest(live)
+            self.pod_specs[workload] = pod_spec_digest(live)
         return Snapshot(workload, live, await _with_causes(self.api, own_pods, now), now)
 
     async def _pods_by_owner(
-        self, workload: Workload, entries: Sequence[Affected], now: datetime
+        self, workload: ObjectKey, entries: Sequence[Affected], now: datetime
     ) -> list[Pod]:
         """Return the pods of a workload whose selector is unknown, by the labels that they had.
 
@@ -327,7 +327,7 @@ class Evidence:
         return self._objects[path]
 
 
-async def pods_of(api: Api, workload: Workload, live: JsonObject) -> list[Pod]:
+async def pods_of(api: Api, workload: ObjectKey, live: JsonObject) -> list[Pod]:
     """Return the pods of a workload, by the selector in ``live``. Raises ``ApiError``."""
     return _owned_by(workload, await selected_pods(api, live, workload.kind))
 
@@ -362,10 +362,10 @@ async def _with_causes(api: Api, pods: Sequence[Pod], now: datetime) -> list[Pod
     return [with_causes(pod, events[pod.name]) if pod.name in events else pod for pod in pods]
 
 
-def _owned_by(workload: Workload, pods: Iterable[Pod]) -> list[Pod]:
+def _owned_by(workload: ObjectKey, pods: Iterable[Pod]) -> list[Pod]:
     """Return those of the pods that belong to a workload."""
     return [pod for pod in pods if workload in (pod.workload, pod.controller)]
 
 
-def _path_of(workload: Workload) -> ObjectPath:
+def _path_of(workload: ObjectKey) -> ObjectPath:
     return ObjectPath("apps/v1", f"{workload.kind.lower()}s", workload.namespace, workload.name)

@@ -5,7 +5,6 @@ from dataclasses import dataclass
 
 from countersign.api.progress import Improvement
 from countersign.api.workloads import Gain
-from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import part
 from countersign.cluster.pod_spec import references
 from countersign.evidence.judging.reader import Evidence
@@ -16,6 +15,7 @@ from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.workloads import NOT_READY
 from countersign.operations.reverse.dependencies import with_needed
+from countersign.schema.object_key import ObjectKey
 
 
 @dataclass(frozen=True)
@@ -31,7 +31,7 @@ class SparedSteps:
     applied: tuple[int, ...]
     changes: Sequence[ChangedWorkload]
     evidence: Evidence
-    blamed: Workload | None
+    blamed: ObjectKey | None
     command_may_still_run: bool = False
     needs_earned_gain: bool = False
     """Whether only the steps of an earned gain can stay."""
@@ -149,7 +149,9 @@ class SparedSteps:
             starts = (
                 index
                 for index, step in enumerate(steps)
-                if index > stop and step.target.key == steps[stop].target.key and step.scales_up
+                if index > stop
+                and step.target.identity == steps[stop].target.identity
+                and step.scales_up
             )
             if (start := next(starts, None)) is None:
                 continue

@@ -9,7 +9,6 @@ from datetime import timedelta
 import structlog
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.metadata import Workload
 from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError
 from countersign.evidence.changes.effect import IN_EFFECT, Effect, effect_of
@@ -33,6 +32,7 @@ from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.objects.conventions import UNVERIFIED
 from countersign.operations.objects.rollout_status import has_only_updated_pods
 from countersign.schema.notices import Notice, sentence, with_period
+from countersign.schema.object_key import ObjectKey
 from countersign.text.untrusted import clip, clip_words
 from countersign.timing.clock import Clock
 
@@ -67,7 +67,7 @@ class Verifier:
     """Is called with each new maximum of those, which restarts the timeout."""
     effect: Effect = IN_EFFECT
     """What had become of the change when the target was last read."""
-    snapshots: dict[Workload, Snapshot] = field(default_factory=dict)
+    snapshots: dict[ObjectKey, Snapshot] = field(default_factory=dict)
     """The latest state of the workloads that the verification has waited for."""
     _deadline: float = 0.0
     _timeout: float = 0.0
@@ -102,7 +102,7 @@ class Verifier:
         continues = progress.state == "underway" or progress.continues
         return await self.explained(progress, outcome, continues=continues)
 
-    async def harmed(self, outcome: Outcome, workload: Workload, harm: str) -> Progress:
+    async def harmed(self, outcome: Outcome, workload: ObjectKey, harm: str) -> Progress:
         """Return the step's failure for a workload that got worse before the verification ended."""
         failure = Progress("degraded", harm, continues=True)
         if workload == workload_of(self.step):
@@ -149,7 +149,7 @@ class Verifier:
         is_in_rollout = not (step.is_deletion or self._is_target_done)
         if live is None or workload is None or not is_in_rollout:
             return failure
-        if is_released(live, self.position.pod_specs.get(step.described)):
+        if is_released(live, self.position.pod_specs.get(step.key)):
             message = (
                 f"a later release changed its pods before its rollout was complete: {self.seen}"
             )
@@ -161,7 +161,7 @@ class Verifier:
             snapshot = await evidence.snapshot(workload, (), now, began) if baseline else None
         if snapshot is None or baseline is None:
             return failure
-        counts = with_snapshot(evidence.records[step.described], snapshot).comparison_sentence
+        counts = with_snapshot(evidence.records[step.key], snapshot).comparison_sentence
         is_replaced = has_only_updated_pods(live) and len(snapshot.pods) >= snapshot.desired
         is_no_worse = 0 < baseline.ready <= snapshot.ready - baseline.starting
         resizes = step.replicas or selects_nodes(step)
@@ -248,7 +248,7 @@ class Verifier:
         if not self._is_unchanged or outcome.live is None:
             return None
         progress = self._judged(outcome, outcome.live)
-        record = next((r for r in self.position.records if r.name == self.step.described), None)
+        record = next((r for r in self.position.records if r.name == self.step.key), None)
         had_fault = record and (record.lacked_pods or (record.baseline and record.baseline.fault))
         is_broken = progress.state == "degraded" or (progress.state == "underway" and had_fault)
         if not is_broken or progress.overwritten:  # A rollout that is only slow is awaited.

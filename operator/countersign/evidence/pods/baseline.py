@@ -20,7 +20,6 @@ from countersign.api.workloads import (
     WorkloadRecord,
 )
 from countersign.cluster.interface import JsonObject
-from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import has_condition, listed, part
 from countersign.cluster.pods import Pod
 from countersign.evidence.pods import pod_state
@@ -35,6 +34,7 @@ from countersign.operations.objects.rollout_status import (
     partly_updated_pods,
     wanted_pods,
 )
+from countersign.schema.object_key import ObjectKey
 
 _OF_READINESS = ("name", "ports", "readinessProbe", "startupProbe", "livenessProbe")
 
@@ -46,7 +46,7 @@ class Snapshot:
     If a request ``began`` earlier, the crashes since then count however long a pod had run.
     """
 
-    workload: Workload
+    workload: ObjectKey
     live: JsonObject | None
     all_pods: Sequence[Pod]
     now: datetime
@@ -127,7 +127,7 @@ class Snapshot:
         fault = next(iter(common), CANNOT_CREATE if self.cannot_create_pods else None)
         crashed = sum(pod.is_ready and pod.name in self.faults for pod in self.pods)
         return PodCounts(
-            name=self.workload.described,
+            name=self.workload,
             ready=self.ready,
             crashed_recently=crashed or None,
             updated=partly_updated_pods(self.workload.kind, self.live) if self.live else None,

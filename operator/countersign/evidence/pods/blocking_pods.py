@@ -9,13 +9,14 @@ from collections.abc import Sequence
 import structlog
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.metadata import Workload, name_of
+from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import number, part
 from countersign.cluster.pods import Pod, selected_pods
 from countersign.errors import ApiError
 from countersign.operations.delete_pod import DeletePod
 from countersign.operations.model.operation import MAX_TARGETS, Operation
 from countersign.operations.model.target import Target
+from countersign.schema.object_key import ObjectKey
 
 log = structlog.get_logger()
 
@@ -70,7 +71,7 @@ def _blocks(pod: Pod, live: JsonObject) -> bool:
     # The status names the revision of an older template until the controller has seen the new one.
     if number(status, "observedGeneration") < number(part(live, "metadata"), "generation"):
         return False
-    if pod.workload != Workload(namespace, "StatefulSet", name) or pod.is_ready or pod.is_leaving:
+    if pod.workload != ObjectKey(namespace, "StatefulSet", name) or pod.is_ready or pod.is_leaving:
         return False
     is_outdated = pod.labels.get(_REVISION) != status.get("updateRevision")
     return is_outdated and gets_template(pod, live)

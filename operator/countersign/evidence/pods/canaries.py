@@ -9,7 +9,7 @@ from countersign.errors import ApiError, is_transient
 from countersign.evidence.pods.baseline import Snapshot
 from countersign.evidence.pods.neighbors import Neighbor
 from countersign.operations.impact.argo_rollout_pods import using_template
-from countersign.operations.objects.images import repository_of
+from countersign.operations.model.images import repository_of
 
 
 async def is_template(api: Api, snapshot: Snapshot, neighbors: Iterable[Neighbor] | None) -> bool:

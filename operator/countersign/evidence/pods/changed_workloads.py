@@ -7,7 +7,6 @@ from datetime import datetime, timedelta
 from functools import lru_cache
 
 from countersign.cluster.interface import JsonObject
-from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import listed, part
 from countersign.cluster.pods import Pod
 from countersign.evidence.changes.drift import drift
@@ -21,7 +20,8 @@ from countersign.operations.impact.affected_workloads import (
     workload_of,
 )
 from countersign.operations.model.affected_pods import USED_BY_PODS
-from countersign.operations.model.change import digest_of_changes, keys_of, touches
+from countersign.operations.model.change import digest_of_changes, touches
+from countersign.operations.model.field_path import FieldPath, Keys
 from countersign.operations.model.plan import MAX_NAMES, Plan, PlanStep
 from countersign.operations.model.workloads import Affected, How
 from countersign.operations.objects.fields import value_at
@@ -30,6 +30,7 @@ from countersign.operations.objects.rollout_status import (
     has_only_updated_pods,
     updated_and_total_pods,
 )
+from countersign.schema.object_key import ObjectKey
 
 _PLACEMENT = [f"spec.template.spec.{name}" for name in ("nodeSelector", "affinity", "tolerations")]
 _RELOADER = "STAKATER_"
@@ -40,7 +41,7 @@ _RELOADER = "STAKATER_"
 class ChangedWorkload:
     """A workload, and what the applied steps of a request have done to it."""
 
-    workload: Workload
+    workload: ObjectKey
     indexes: tuple[int, ...]
     """The steps that change its pods."""
     planned_at: datetime
@@ -137,16 +138,16 @@ def _updated_pods(steps: Sequence[PlanStep], snapshot: Snapshot, since: datetime
     return {pod.name for pod in new if newest and values[pod.name] == values[newest.name]}
 
 
-def _other_values(steps: Iterable[PlanStep], snapshot: Snapshot, pod: Pod) -> dict[str, object]:
+def _other_values(steps: Iterable[PlanStep], snapshot: Snapshot, pod: Pod) -> dict[Keys, object]:
     """Return the fields of the template in which a pod lacks a planned value, with its own."""
     live = snapshot.live or {}
     with_pod = {**live, "spec": {**part(live, "spec"), "template": pod.as_template()}}
-    return {field: value_at(with_pod, keys_of(field)) for field in _template_drift(steps, with_pod)}
+    return {path: value_at(with_pod, path) for path in _template_drift(steps, with_pod)}
 
 
-def _template_drift(steps: Iterable[PlanStep], live: JsonObject) -> list[str]:
-    fields = (other.field for step in steps for other in drift(step, live))
-    return [field for field in fields if field.startswith("spec.template")]
+def _template_drift(steps: Iterable[PlanStep], live: JsonObject) -> list[FieldPath]:
+    paths = (other.path for step in steps for other in drift(step, live))
+    return [path for path in paths if path.is_within("spec.template")]
 
 
 def pod_spec_digest(live: JsonObject) -> str:
@@ -188,20 +189,20 @@ def _digest_of_json(spec: str) -> str:
 
 def changed_workloads(plan: Plan, applied: Collection[int]) -> list[ChangedWorkload]:
     """Return the workloads whose pods the applied steps have changed, except deleted ones."""
-    net, entries = net_steps(plan, applied), dict[str, dict[int, Affected]]()
+    net, entries = net_steps(plan, applied), dict[ObjectKey, dict[int, Affected]]()
     for index, entry in judged_workloads(plan):
         if index in applied:
             entries.setdefault(entry.name, {})[index] = entry
     for step in net.values():
         if step.is_deletion and step.changes:
-            entries.pop(step.described, None)
+            entries.pop(step.key, None)
     affected = plan.blast_radius.affected if plan.blast_radius else ()
     outdated = {workload.name for workload in affected if workload.needs_restart}
 
-    def changed(name: str, by_step: dict[int, Affected]) -> ChangedWorkload:
+    def changed(name: ObjectKey, by_step: dict[int, Affected]) -> ChangedWorkload:
         writing = [index for index, entry in by_step.items() if entry.how == "Spec"]
         return ChangedWorkload(
-            workload=Workload.parse(name),
+            workload=name,
             indexes=tuple(by_step),
             planned_at=plan.planned_at,
             writes=tuple(net[index] for index in writing),
@@ -214,7 +215,7 @@ def changed_workloads(plan: Plan, applied: Collection[int]) -> list[ChangedWorkl
     return [changed(name, by_step) for name, by_step in entries.items()]
 
 
-def with_arrivals(plan: Plan, names: Iterable[str]) -> Plan:
+def with_arrivals(plan: Plan, names: Iterable[ObjectKey]) -> Plan:
     """Return a plan whose drains also affect the workloads that may have arrived on the node.
 
     Those are the ``names`` that the plan does not know, and the workloads whose pods earlier steps
@@ -229,12 +230,12 @@ def with_arrivals(plan: Plan, names: Iterable[str]) -> Plan:
         if is_followed_drain(step):
             steps[index] = step.model_copy(update={"affects": tuple((arrived | own).values())})
         for name, entry in own.items():
-            if (entry.removes_pods or entry.how == "Spec") and entry.workload.kind != "DaemonSet":
+            if (entry.removes_pods or entry.how == "Spec") and entry.name.kind != "DaemonSet":
                 arrived[name] = entry.model_copy(update={"how": "Eviction", "unready_pods": ()})
     return plan.model_copy(update={"steps": tuple(steps)})
 
 
-def has_outgrown(plan: Plan, names: Iterable[str]) -> bool:
+def has_outgrown(plan: Plan, names: Iterable[ObjectKey]) -> bool:
     """Whether the drained nodes now have more workloads than can be observed, without a warning."""
     entries = [entry for _, entry in all_affected(plan)]
     is_warned = any(entry.unobserved == "TooMany" for entry in entries)
@@ -276,7 +277,7 @@ def _may_run_first(step: PlanStep, affects: Sequence[Affected], removal: Affecte
         return False
     if step.target.kind == "Node":
         return not (step.operation.is_suspension or step.is_deletion)
-    return removal.name in (step.described, *(entry.name for entry in affects))
+    return removal.name in (step.key, *(entry.name for entry in affects))
 
 
 def selects_nodes(step: PlanStep) -> bool:

@@ -15,6 +15,7 @@ from typing import Literal
 from countersign.api.approval_request_spec import DEFAULT_TIMEOUT
 from countersign.api.duration import format_duration
 from countersign.api.workloads import Baseline, Gain, WorkloadRecord
+from countersign.cluster.pod_spec import keeps_files
 from countersign.cluster.pods import Pod
 from countersign.evidence.pods import pod_state
 from countersign.evidence.pods.baseline import (
@@ -115,7 +116,7 @@ def compare(
     """
     if _has_another_release(change, snapshot, period, pod_spec):
         state = "" if snapshot.ready >= snapshot.desired else f" {snapshot.state.described}."
-        message = f"{change.workload.described} was changed after this request.{state}"
+        message = f"{change.workload} was changed after this request.{state}"
         record = without_trouble(with_snapshot(record, snapshot))
         record = record if period.is_running else with_starting_pods(record)
         return Comparison("released", message, record)
@@ -271,8 +272,7 @@ class _Count:
             # Pulling an image or attaching a volume can take long without any fault.
             if pod.phase == "Pending":
                 return timedelta() if has_fault else limit
-            is_stateful = self.change.workload.kind == "StatefulSet"
-            has_own_data = is_stateful or pod.spec.references("PersistentVolumeClaim")
+            has_own_data = keeps_files(self.change.workload.kind, pod.spec.to_json())
             may_be_migrating = period.is_careful and not pod_state.crashes(pod)
             if not may_be_migrating:
                 limit = _LOADING if has_own_data else timedelta()

@@ -10,17 +10,17 @@ from typing import NamedTuple
 
 from countersign.api.workloads import IDLE_NEIGHBORS_LIMIT, WorkloadRecord
 from countersign.cluster.interface import Api, ObjectPath
-from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import part
 from countersign.errors import ApiError
 from countersign.operations.objects.rollout_status import wanted_pods
 from countersign.schema.models import format_seconds
+from countersign.schema.object_key import ObjectKey, listing
 
 
 class Neighbor(NamedTuple):
     """A workload of a namespace. ``created`` is as Kubernetes writes times."""
 
-    workload: Workload
+    workload: ObjectKey
     digest: str
     """It stands for the name in a status, whose readers may not be allowed to list workloads."""
     created: str
@@ -44,26 +44,26 @@ def idle_neighbors(neighbors: Iterable[Neighbor] | None) -> str | None:
     return digests if len(digests) <= IDLE_NEIGHBORS_LIMIT else None
 
 
-async def lost_neighbors(api: Api, records: Collection[WorkloadRecord]) -> list[str]:
+async def lost_neighbors(api: Api, records: Collection[WorkloadRecord]) -> list[ObjectKey]:
     """Return the other workloads that had a ready pod at the baseline, and have none now.
 
     Workloads that want no pods are left out. Raises ``ApiError``.
     """
-    lost: list[str] = []
+    lost: list[ObjectKey] = []
     for record in records:
         if (baseline := record.baseline) is None or baseline.idle_neighbors is None:
             continue
         since, were_idle = format_seconds(baseline.at), baseline.idle_neighbors.split()
-        for other in await _list(api, Workload.parse(record.name).namespace):
+        for other in await _list(api, record.name.namespace):
             is_down = other.wants_pods and not other.has_ready_pods
             if is_down and other.created < since and other.digest not in were_idle:
-                lost.append(other.workload.described)
+                lost.append(other.workload)
     return sorted({*lost} - {record.name for record in records})
 
 
-def outage_message(names: Iterable[str]) -> str:
+def outage_message(names: Iterable[ObjectKey]) -> str:
     """Return the sentence that names the other workloads that have lost all their ready pods."""
-    return f"Lost all ready pods during the request: {', '.join(names)}."
+    return f"Lost all ready pods during the request: {listing(names)}."
 
 
 async def _list(api: Api, namespace: str) -> list[Neighbor]:
@@ -73,7 +73,7 @@ async def _list(api: Api, namespace: str) -> list[Neighbor]:
         async for live in api.select(ObjectPath("apps/v1", f"{kind.lower()}s", namespace)):
             metadata, status = live["metadata"], part(live, "status")
             neighbor = Neighbor(
-                Workload(namespace, kind, metadata["name"]),
+                ObjectKey(namespace, kind, metadata["name"]),
                 digest=hashlib.sha256(str(metadata.get("uid")).encode()).hexdigest()[:7],
                 created=metadata.get("creationTimestamp", ""),
                 wants_pods=bool(wanted_pods(kind, live)),

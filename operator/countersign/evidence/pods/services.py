@@ -119,7 +119,7 @@ def service_progress(
     """Judge a Service at one time. It is ``degraded`` if it has lost all its ready pods."""
     state = snapshot.state.described
     if not has_selector(snapshot.live):
-        return Progress("unverified", f"{snapshot.workload.described} has no selector")
+        return Progress("unverified", f"{snapshot.workload} has no selector")
     if snapshot.ready and snapshot.doubt:
         return Progress("unverified", f"{state}; {snapshot.doubt}")
     if snapshot.ready:

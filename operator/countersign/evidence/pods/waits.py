@@ -6,7 +6,7 @@ from datetime import datetime
 from http import HTTPStatus
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.metadata import Workload, is_leaving, name_of, owner_of
+from countersign.cluster.metadata import is_leaving, name_of, owner_of
 from countersign.cluster.objects import listed, number, part
 from countersign.cluster.pods import Pod
 from countersign.errors import ApiError
@@ -19,6 +19,7 @@ from countersign.operations.model.target import Target
 from countersign.operations.model.wait import Wait, awaited
 from countersign.operations.objects.json_path import has_value
 from countersign.operations.objects.rollout_status import rollout_progress
+from countersign.schema.object_key import ObjectKey
 
 _READINESS = ("ready=true", "available=true", "containersready=true")
 _READY_PODS = (".status.readyReplicas", ".status.availableReplicas", ".status.numberReady")
@@ -57,21 +58,21 @@ async def _why_waiting_for(api: Api, wait: Wait, target: Target, steps: StartedS
     return None if has_match or wait.until == "deleted" else f"nothing matches {awaited(target)}"
 
 
-async def awaited_workloads(api: Api, wait: Wait) -> set[Workload | None]:
+async def awaited_workloads(api: Api, wait: Wait) -> set[ObjectKey | None]:
     """Return the workloads whose readiness a wait is for. None stands for anything else."""
     is_readiness = (wait.condition or "").lower() in _READINESS or wait.json_path in _READY_PODS
     if wait.until != "rolledOut" and not is_readiness:
         return {None}
-    workloads: set[Workload | None] = set()
+    workloads: set[ObjectKey | None] = set()
     for target in wait.targets:
         workloads |= {_workload(target, live) async for live in matching(api, target)} or {None}
     return workloads
 
 
-def _workload(target: Target, live: JsonObject) -> Workload | None:
+def _workload(target: Target, live: JsonObject) -> ObjectKey | None:
     """Return an object as a workload, or for a pod, the workload that owns it."""
     namespace, name = name_of(live)
-    return owner_of(live) if target.kind == "Pod" else Workload(namespace, target.kind, name)
+    return owner_of(live) if target.kind == "Pod" else ObjectKey(namespace, target.kind, name)
 
 
 async def matching(api: Api, target: Target) -> AsyncIterator[JsonObject]:
@@ -155,7 +156,7 @@ def is_replacement(steps: StartedSteps, target: Target, live: JsonObject) -> boo
         return False
     workload = owner_of(live) if target.kind == "Pod" else None
     for step, started in reversed(steps):
-        if step.described == target.described:
+        if step.key == target.key:
             return step.is_deletion and step.target.uid != live["metadata"]["uid"]
         if workload is not None and _removes_pods_of(step, workload):
             if is_created_since(Pod.of(live), started) and not scales_down(step):
@@ -165,10 +166,10 @@ def is_replacement(steps: StartedSteps, target: Target, live: JsonObject) -> boo
     return False
 
 
-def _removes_pods_of(step: PlanStep, workload: Workload) -> bool:
+def _removes_pods_of(step: PlanStep, workload: ObjectKey) -> bool:
     """Whether a step can make pods of a workload leave, by a deletion, a rollout or a drain."""
     if step.workload:
-        return step.workload == workload.described
+        return step.workload == workload
     if not (step.pods or step.operation.empties_node):
         return False
     if (target := workload_of(step)) is not None:

@@ -40,10 +40,10 @@ def _of_step(
     if symptom := symptom_of_pods(troubled):
         return symptom
     if is_harm and step.target.kind == "Service" and not step.is_deletion:
-        return Symptom(workload=step.described)  # Its verification fails before the first poll.
+        return Symptom(workload=step.key)  # Its verification fails before the first poll.
     is_rollout = workload_of(step) is not None and not step.is_deletion
     if is_rollout and problem.cause is Cause.TIMEOUT:
-        return symptom_of_pods(record for record in records if record.name == step.described)
+        return symptom_of_pods(record for record in records if record.name == step.key)
     return None
 
 

@@ -20,6 +20,7 @@ from countersign.evidence.results.readings import Readings, readings_of
 from countersign.evidence.setbacks import setback_period_of
 from countersign.operations.impact.stops import only_stops_workloads
 from countersign.schema.caching import once_per_model
+from countersign.schema.object_key import ObjectKey
 
 
 def outcome_of(request: ApprovalRequest, now: datetime | None = None) -> RequestOutcome:
@@ -72,7 +73,7 @@ class ChangeDetails:
     """What has become of each step of a request, and what the request has left behind."""
 
     step_states: tuple[ChangeState, ...] = ()
-    stopped_workloads: tuple[str, ...] = ()
+    stopped_workloads: tuple[ObjectKey, ...] = ()
     unverified_steps: tuple[int, ...] = ()
     steps_still_needed: tuple[int, ...] = ()
     """The steps that a rollback has left, because a step that stays needs them."""

@@ -189,7 +189,7 @@ class _Reader:
     def _signs_of_harm(self, worse: list[UrlReading]) -> Iterator[str]:
         if later := self.request.awaited_request:
             yield f"Request {later} has replaced values, and has not ended yet."
-        untouched = {workload.described for workload in untouched_workloads(self.plan)}
+        untouched = untouched_workloads(self.plan)
         for record in self.request.status.workloads:
             if record.trouble:
                 yield record.trouble

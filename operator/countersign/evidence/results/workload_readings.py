@@ -13,7 +13,6 @@ from countersign.api.outcome import Health
 from countersign.api.phase import Phase
 from countersign.api.progress import ExecutionProgress, Recovery
 from countersign.api.workloads import Baseline, FinalPodCounts, ReadyChange, WorkloadRecord
-from countersign.cluster.metadata import Workload
 from countersign.evidence.changes.leftovers import stopped_workloads
 from countersign.evidence.pods.baseline import stay_up_time, with_starting_pods
 from countersign.evidence.pods.changed_workloads import ChangedWorkload, changed_workloads
@@ -21,6 +20,7 @@ from countersign.evidence.pods.comparison import needed_pods
 from countersign.operations.impact.affected_workloads import existing_workloads, untouched_workloads
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.workloads import NOT_READY
+from countersign.schema.object_key import ObjectKey
 
 Pods = WorkloadRecord | FinalPodCounts
 """The pods of a workload, with the times in which some were missing."""
@@ -30,7 +30,7 @@ Pods = WorkloadRecord | FinalPodCounts
 class WorkloadReading:
     """The pods of a workload before the request, and at the latest count that still holds."""
 
-    name: str
+    name: ObjectKey
     health: Health | None
     """None if it does not count, for example because no step has changed it yet."""
     before: Baseline | None = None
@@ -65,7 +65,7 @@ def workload_readings(
     return _Workloads(request, plan, progress).readings()
 
 
-def present_healths(records: Sequence[WorkloadRecord], plan: Plan) -> dict[str, Health]:
+def present_healths(records: Sequence[WorkloadRecord], plan: Plan) -> dict[ObjectKey, Health]:
     """Judge workloads by one count of their pods, as in a dry run. Idle ones are left out."""
     counted = (with_starting_pods(record) for record in records if not _is_idle(record, records))
     return {record.name: _unless_canary(_of_count(record, plan), record) for record in counted}
@@ -109,7 +109,7 @@ class _Workloads:
         self._records = {record.name: record for record in request.status.workloads}
         self._recoveries = {recovery.workload: recovery for recovery in progress.recovery or ()}
         changes = changed_workloads(plan, progress.possibly_applied)
-        self._changes = {change.workload.described: change for change in changes}
+        self._changes = {change.workload: change for change in changes}
         self._has_ended = request.phase.terminal
         self._unmeasured = Health.UNKNOWN if self._has_ended else Health.PROGRESSING
         failure = progress.failure
@@ -119,7 +119,7 @@ class _Workloads:
         names = (*self._records, *self._recoveries, *self._changes, *self._left_stopped())
         return tuple(map(self._reading, dict.fromkeys(names)))
 
-    def _reading(self, name: str) -> WorkloadReading:
+    def _reading(self, name: ObjectKey) -> WorkloadReading:
         record, change = self._records.get(name), self._changes.get(name)
         health = self._health(name)
         health = health and _unless_canary(health, record)
@@ -151,7 +151,7 @@ class _Workloads:
             return False
         return record.starting is not None or self._was_failing_in_a_step(record)
 
-    def _is_reversed(self, name: str) -> bool:
+    def _is_reversed(self, name: ObjectKey) -> bool:
         """Whether a rollback has outdated the count of a workload's pods."""
         change = self._changes.get(name)
         if change is None or set(change.indexes).isdisjoint(self._progress.rolled_back):
@@ -174,25 +174,25 @@ class _Workloads:
         is_unfinished = record.name in self._changes and not self._is_verified(record.name)
         return self._has_ended and is_unfinished and record.fault is not None
 
-    def _is_verified(self, name: str) -> bool:
+    def _is_verified(self, name: ObjectKey) -> bool:
         entries = map(self._progress.of_step, self._changes[name].indexes)
         return all(entry and entry.verified for entry in entries)
 
-    def _is_idle(self, name: str) -> bool:
+    def _is_idle(self, name: ObjectKey) -> bool:
         """Whether a workload has had no pods all along, while another changed one has some."""
         changed = (self._records[other] for other in self._changes if other in self._records)
         return name in self._records and _is_idle(self._records[name], changed)
 
-    def _left_stopped(self) -> list[str]:
+    def _left_stopped(self) -> list[ObjectKey]:
         """Return the workloads that a failure has left stopped, although a step starts them."""
         if self._progress.failure is None:
             return []
         steps = self._plan.steps
         not_in_effect = (*range(len(self._progress.steps), len(steps)), *self._progress.rolled_back)
-        to_start = {steps[index].described for index in not_in_effect if steps[index].scales_up}
+        to_start = {steps[index].key for index in not_in_effect if steps[index].scales_up}
         return [name for name in stopped_workloads(self._plan, self._progress) if name in to_start]
 
-    def _health(self, name: str) -> Health | None:
+    def _health(self, name: ObjectKey) -> Health | None:
         record, change = self._records.get(name), self._changes.get(name)
         if name in self._left_stopped():
             return Health.FAILING
@@ -207,7 +207,7 @@ class _Workloads:
         return self._of_changed_workload(name, record)
 
     def _of_unchanged_workload(self, record: WorkloadRecord) -> Health | None:
-        if Workload.parse(record.name) not in untouched_workloads(self._plan):
+        if record.name not in untouched_workloads(self._plan):
             # Its steps have not run, so only its baseline is known.
             return Health.UNKNOWN if record.lacked_pods else None
         if record.starting is None:  # It lacked pods before, and is counted again at the end.
@@ -228,7 +228,7 @@ class _Workloads:
             return Health.UNKNOWN
         return Health.FAILING if record.ready < _needed(record, self._plan) else Health.HEALTHY
 
-    def _of_changed_workload(self, name: str, record: WorkloadRecord | None) -> Health:
+    def _of_changed_workload(self, name: ObjectKey, record: WorkloadRecord | None) -> Health:
         if record is not None and self._is_current(record):
             if record.starting is not None:
                 return self._of_counted_pods(record)

@@ -126,7 +126,7 @@ class OtherRequests:
         now: datetime,
     ) -> OtherRevision | None:
         """For a ``rollout undo``: find the latest other revision that would get no warning."""
-        step = next(step for step in plan.steps if step.described == setback.target)
+        step = next(step for step in plan.steps if step.key == setback.target)
         if not step.operation.restores_revision:
             return None
         api = self._cluster.acting_as(request.account_for(step))

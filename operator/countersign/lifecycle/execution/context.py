@@ -10,7 +10,6 @@ from functools import cached_property
 from countersign.api.progress import ExecutionProgress
 from countersign.api.url_progress import Doubts, Round
 from countersign.cluster.interface import Cluster
-from countersign.cluster.metadata import Workload
 from countersign.evidence.checks.urls import SERIES
 from countersign.evidence.pods.baseline import Snapshot
 from countersign.evidence.pods.blame import EarlyRound
@@ -24,6 +23,7 @@ from countersign.network.url_rounds import UrlRounds
 from countersign.operations.model.checks import PlannedUrlCheck
 from countersign.operations.model.outcome import Outcome
 from countersign.policy.facts import PastApproval, past_approval
+from countersign.schema.object_key import ObjectKey
 from countersign.timing.clock import Clock
 from countersign.timing.stopping import Stop
 
@@ -128,7 +128,7 @@ class Execution:
     """By the index of the URL check."""
     trailing_waits: TrailingWaits | None = None
     """Set when this attempt starts its first wait after the last change."""
-    verified_workloads: dict[Workload, Snapshot] = field(default_factory=dict)
+    verified_workloads: dict[ObjectKey, Snapshot] = field(default_factory=dict)
     """The workloads of the steps that have succeeded, as their verifications last saw them."""
 
     @cached_property

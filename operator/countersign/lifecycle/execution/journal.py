@@ -192,7 +192,7 @@ class Journal:
             self.note(StepRef(index), uid=live["metadata"].get("uid"))
             self.plan = self.plan.with_uids(self.progress.created)
         if (workload := workload_of(step)) is not None:
-            known, own = self.progress.pod_specs, {workload.described: pod_spec_digest(live)}
+            known, own = self.progress.pod_specs, {workload: pod_spec_digest(live)}
             # A step that leaves the pods alone, or was recorded before, adopts no later release.
             entry = self.progress.of_step(index)
             is_new = entry is None or entry.state == "Started"

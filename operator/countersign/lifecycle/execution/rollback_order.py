@@ -12,7 +12,6 @@ It first chooses the steps to spare because they have helped. For the other step
 from collections.abc import Iterator
 
 from countersign.api.progress import ExecutionProgress
-from countersign.cluster.metadata import Workload
 from countersign.evidence.changes.leftovers import staying_steps
 from countersign.evidence.pods.changed_workloads import changed_workloads
 from countersign.lifecycle.execution.actions import (
@@ -34,6 +33,7 @@ from countersign.operations.reverse.dependencies import (
     restarts,
     reversible,
 )
+from countersign.schema.object_key import ObjectKey
 
 
 def next_of_rollback(plan: Plan, progress: ExecutionProgress, *, is_stopped: bool) -> Action:
@@ -83,14 +83,16 @@ def _postponed(plan: Plan, progress: ExecutionProgress) -> Iterator[int]:
     """Yield the steps that a running request has replaced, and earlier ones with their fields."""
     for index in progress.awaited_steps:
         replaced = plan.steps[index]
-        fields = {change.field for change in replaced.in_full}
+        fields = {change.path for change in replaced.in_full}
         yield index
         for earlier, step in enumerate(plan.steps[:index]):
-            if step.target.key == replaced.target.key and fields & {c.field for c in step.in_full}:
+            if step.target.identity == replaced.target.identity and fields & {
+                c.path for c in step.in_full
+            }:
                 yield earlier
 
 
-def recovering(plan: Plan, progress: ExecutionProgress) -> list[Workload]:
+def recovering(plan: Plan, progress: ExecutionProgress) -> list[ObjectKey]:
     """Return the workloads whose recovery the operator waits for after a rollback.
 
     Those are the changed workloads that existed before the request, without those whose steps are
@@ -106,10 +108,10 @@ def recovering(plan: Plan, progress: ExecutionProgress) -> list[Workload]:
         return []
     spared = {state.workload for state in progress.improved or () if state.kept_steps}
     restarted = (plan.steps[entry.step] for entry in progress.restarts or ())
-    spared -= {step.workload or step.described for step in (*reversed_steps, *restarted)}
+    spared -= {step.workload or step.key for step in (*reversed_steps, *restarted)}
     existing = existing_workloads(plan)
     workloads = (change.workload for change in changed_workloads(plan, applied))
-    return [w for w in workloads if w in existing and w.described not in spared]
+    return [w for w in workloads if w in existing and w not in spared]
 
 
 def is_verified(plan: Plan, progress: ExecutionProgress, ref: StepRef) -> bool:
@@ -124,7 +126,9 @@ def is_verified(plan: Plan, progress: ExecutionProgress, ref: StepRef) -> bool:
     if is_created(step) or _is_awaited(plan, ref.index):
         return True
     earlier = (other for other in still_to_roll_back(plan, progress) if other.index < ref.index)
-    is_last = all(plan.steps[other.index].target.key != step.target.key for other in earlier)
+    is_last = all(
+        plan.steps[other.index].target.identity != step.target.identity for other in earlier
+    )
     return is_last and workload_of(step) not in recovering(plan, progress)
 
 
@@ -138,7 +142,9 @@ def _is_awaited(plan: Plan, index: int) -> bool:
     step = plan.steps[index]
     if is_created(step):
         return False
-    earlier = (other for other in plan.steps[:index] if other.target.key == step.target.key)
+    earlier = (
+        other for other in plan.steps[:index] if other.target.identity == step.target.identity
+    )
     if any(other.undo and other.undo.restores_revision for other in earlier):
         return True
     stops = step.replicas is not None and step.replicas.before == 0

@@ -21,6 +21,7 @@ from countersign.evidence.changes.change_state import change_state_of
 from countersign.evidence.pods.baseline import without_starting_pods
 from countersign.evidence.results.readings import readings_of
 from countersign.operations.model.plan import VALUE_LIMIT, Plan
+from countersign.schema.object_key import ObjectKey
 from countersign.text.untrusted import clip, clip_before
 
 _ATTEMPTS_KEPT = 16
@@ -42,7 +43,7 @@ class Ending:
     overwritten: bool = False
     output: str = ""
     command: CommandOutput | None = None
-    pod_specs: dict[str, str] = field(default_factory=dict)
+    pod_specs: dict[ObjectKey, str] = field(default_factory=dict)
     note: ResultNote | None = None
     interruption: Failure | None = None
     """Set if the execution has ended without its journal, so that it is unknown what it did."""

@@ -14,7 +14,7 @@ from countersign.evidence.pods.services import (
     target_ports,
     undeclared_ports,
 )
-from countersign.operations.model.change import keys_of, touches
+from countersign.operations.model.change import touches
 from countersign.operations.model.operation import Draft
 from countersign.operations.model.workloads import MAX_LISTED, Affected, Endpoints
 
@@ -28,7 +28,7 @@ async def affected_services(
 
     ``view`` is the cluster after all steps. Raises ``ApiError`` if a retry may help.
     """
-    draft, name = drafts[index], drafts[index].target.described
+    draft, name = drafts[index], drafts[index].target.key
     is_service = (draft.target.api_version, draft.target.kind) == ("v1", "Service")
     if draft.after is None or (is_service and not _changes_routing(draft)):
         return []
@@ -105,27 +105,25 @@ def _steps_on_pods(drafts: Sequence[Draft], index: int, required: Collection[str
         templates = (
             version or {} if is_pod else part(version, "spec", "template") for version in versions
         )
-        if draft.target.key == own.target.key:
+        if draft.target.identity == own.target.identity:
             is_related = at > index and _changes_routing(draft)
         else:
             is_related = any(reaches(own.after or {}, Pod.of(t), required) for t in templates)
-        if is_related and (
-            is_pod or any(keys_of(c.field)[:1] != ("metadata",) for c in draft.changes)
-        ):
+        if is_related and (is_pod or not all(change.is_metadata for change in draft.changes)):
             yield at
 
 
 async def _abandoned_services(api: Api, view: Api, draft: Draft) -> list[Affected]:
     """Return the Services that lose all their pods when a step changes pod labels or ports."""
     old, new = (Pod.of(part(v, "spec", "template")) for v in (draft.live, draft.after))
-    lost = (keys_of(change.field) for change in draft.changes if change.before is not None)
-    if not any("template" in keys and {"labels", "ports"} & {*keys} for keys in lost):
+    lost = (change.path for change in draft.changes if change.before is not None)
+    if not any(path.is_within("**.template.**.labels|ports") for path in lost):
         return []
     abandoned = []
     async for service in view.select(ObjectPath("v1", "services", draft.target.namespace)):
         if reaches(service, old) and not reaches(service, new):
             serving = serving_pods(service, await selected_pods(api, service))
-            if {pod.workload_name for pod in serving} == {draft.target.described}:
+            if {pod.workload_key for pod in serving} == {draft.target.key}:
                 name = f"Service {'/'.join(name_of(service))}"
                 endpoints = Endpoints(before=len(serving), after=0)
                 abandoned.append(Affected(name=name, how="Traffic", endpoints=endpoints))

@@ -6,7 +6,7 @@ The verification and the observation use this list.
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from countersign.cluster.interface import Api, ObjectPath
-from countersign.cluster.metadata import Workload, name_of
+from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import has_condition
 from countersign.cluster.pods import Pod, shared_selector
 from countersign.errors import ApiError, is_transient
@@ -32,6 +32,7 @@ from countersign.operations.model.workloads import (
 )
 from countersign.operations.objects.rollout_status import wanted_pods
 from countersign.operations.reverse.dependencies import is_created
+from countersign.schema.object_key import ObjectKey
 
 
 async def with_affected(
@@ -68,7 +69,10 @@ async def with_affected(
 
 
 async def _with_stuck_pods(
-    step: PlanStep, draft: Draft, snapshots: Mapping[Workload, Snapshot], rollbacks: RollbackPlanner
+    step: PlanStep,
+    draft: Draft,
+    snapshots: Mapping[ObjectKey, Snapshot],
+    rollbacks: RollbackPlanner,
 ) -> PlanStep:
     """Return a step with the pods that would block its rollout, and whether it deletes them."""
     entries = tuple(_with_pods(entry, step, draft, snapshots) for entry in step.affects or ())
@@ -87,31 +91,29 @@ def _affected_workloads(step: PlanStep, draft: Draft, found: FoundPods) -> Itera
     if not step.changes:
         return
     if changes_workload(step):
-        yield Affected(name=step.described, how="Spec")
+        yield Affected(name=step.key, how="Spec")
     elif step.is_deletion and step.target.kind == "Pod":
         yield from _workloads_of_pods(found.stopping, "Deletion")
     elif found.leave_node:  # A DaemonSet does not replace its pod on another node.
         yield from (
-            e
-            for e in _workloads_of_pods(found.stopping, "Eviction")
-            if e.workload.kind != "DaemonSet"
+            e for e in _workloads_of_pods(found.stopping, "Eviction") if e.name.kind != "DaemonSet"
         )
     else:
         using = _workloads_of_pods(
             affected_by(draft, found.using), "Unblocking" if is_created(step) else "Configuration"
         )
-        yield from (entry for entry in using if entry.workload.kind in WORKLOADS)
+        yield from (entry for entry in using if entry.name.kind in WORKLOADS)
 
 
 def _workloads_of_pods(affected: Iterable[Pod], how: How) -> Iterator[Affected]:
     """Group pods by the workload that would replace them, and yield an entry per workload."""
-    by_workload: dict[Workload, list[Pod]] = {}
+    by_workload: dict[ObjectKey, list[Pod]] = {}
     for pod in affected:
         if (workload := pod.replacing_workload) is not None:
             by_workload.setdefault(workload, []).append(pod)
     for workload, own in sorted(by_workload.items()):
         unready = tuple(pod.name for pod in own if how == "Deletion" and not pod.is_ready)
-        yield Affected(name=workload.described, how=how, unready_pods=unready)
+        yield Affected(name=workload, how=how, unready_pods=unready)
 
 
 async def _blocked_by_quota(api: Api, step: PlanStep) -> list[Affected]:
@@ -143,7 +145,7 @@ def _with_affected_entries(plan: Plan, lists: Sequence[list[Affected]]) -> Itera
     """
     names = dict.fromkeys(entry.name for entries in lists for entry in entries)
     worst = (w.name for w in (plan.blast_radius.affected if plan.blast_radius else ()))
-    ranked = dict.fromkeys((*(step.described for step in plan.steps), *worst, *names))
+    ranked = dict.fromkeys((*(step.key for step in plan.steps), *worst, *names))
     observed = [name for name in ranked if name in names][:MAX_NAMES]
     for step, entries in zip(plan.steps, lists, strict=True):
         kept = [entry for entry in entries if entry.name in observed]
@@ -156,14 +158,14 @@ def _with_affected_entries(plan: Plan, lists: Sequence[list[Affected]]) -> Itera
 
 
 def _with_pods(
-    entry: Affected, step: PlanStep, draft: Draft, snapshots: Mapping[Workload, Snapshot]
+    entry: Affected, step: PlanStep, draft: Draft, snapshots: Mapping[ObjectKey, Snapshot]
 ) -> Affected:
     """Return a workload's entry with its stuck pods, or with labels that select its pods.
 
     If the workload cannot be read, its selector is unknown. The labels that its pods share then
     take the selector's place.
     """
-    snapshot = snapshots.get(entry.workload)
+    snapshot = snapshots.get(entry.name)
     if snapshot is not None and snapshot.live is not None:
         stuck = _stuck_pods(step, draft, snapshot) if entry.how == "Spec" else entry.unready_pods
         return entry.model_copy(update={"unready_pods": stuck})

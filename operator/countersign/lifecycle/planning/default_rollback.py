@@ -7,23 +7,19 @@ Restoring half of a plan, or the old version of a database, can cause an outage.
 from collections.abc import Iterator, Sequence
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.cluster.interface import JsonObject
-from countersign.cluster.objects import listed, part
-from countersign.lifecycle.planning.dependencies import Drafted, pod_spec_of
+from countersign.cluster.pod_spec import keeps_files, pod_spec_of
+from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.operations.impact.affected_workloads import (
     all_affected,
     can_fail_after_a_change,
     has_something_to_observe,
 )
-from countersign.operations.impact.controlled_objects import is_custom
 from countersign.operations.model.no_rollback import DETAIL_LIMIT, NoRollback, Obstacle
 from countersign.operations.model.operation import Draft
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.reverse.outlook import steps_without_rollback
 from countersign.schema.notices import Notice
 from countersign.text.untrusted import clip
-
-_LASTING_VOLUMES = {"persistentVolumeClaim", "hostPath"}
 
 
 def obstacle_to_rollback(
@@ -43,7 +39,7 @@ def stored_data_warnings(request: ApprovalRequest, drafts: Sequence[Drafted]) ->
         goes_back = request.spec.undoes or operation.restores_revision
         if goes_back and _changes_image_with_data(draft):
             text = "The present image may have upgraded stored data, which the old one cannot read."
-            yield Notice.of("SideEffect", text, draft.target.described)
+            yield Notice.of("SideEffect", text, draft.target.key)
 
 
 def _obstacles(
@@ -83,7 +79,7 @@ def _against_step(step: PlanStep, draft: Draft, later: Sequence[PlanStep]) -> Ob
         Obstacle.PROGRAM: step.runs_program,
         Obstacle.NODE: step.target.kind == "Node",
         Obstacle.DELETION: is_deletion or step.operation.removes_pod,
-        Obstacle.CUSTOM_KIND: is_custom(step),
+        Obstacle.CUSTOM_KIND: step.target.is_custom,
         Obstacle.STORED_DATA: _changes_image_with_data(draft),
         Obstacle.STOP: _leaves_stopped(step, later),
     }
@@ -92,27 +88,15 @@ def _against_step(step: PlanStep, draft: Draft, later: Sequence[PlanStep]) -> Ob
 
 def _changes_image_with_data(draft: Draft) -> bool:
     """Whether a step gives another image to pods whose files outlast them."""
-    before, after = _pod_spec(draft.live), _pod_spec(draft.after or draft.live)
-    volumes = (*listed(spec, "volumes") for spec in (before, after))
-    has_data = draft.target.kind == "StatefulSet" or any(_LASTING_VOLUMES & {*v} for v in volumes)
-    # An operation without a dry run of the whole object only has its changes.
-    names_image = any(change.field.endswith(".image") for change in draft.changes)
-    return has_data and (names_image or _images(before) != _images(after))
-
-
-def _pod_spec(live: JsonObject | None) -> JsonObject:
-    return pod_spec_of(part(live, "spec", "jobTemplate") or live)
-
-
-def _images(spec: JsonObject) -> set[str]:
-    containers = (*listed(spec, "containers"), *listed(spec, "initContainers"))
-    return {container.get("image", "") for container in containers}
+    specs = (pod_spec_of(version) for version in (draft.live, draft.after))
+    has_data = any(keeps_files(draft.target.kind, spec) for spec in specs)
+    return has_data and any(change.is_image for change in draft.changes)
 
 
 def _leaves_stopped(step: PlanStep, later: Sequence[PlanStep]) -> bool:
     """Whether a step stops a workload or suspends a CronJob, and no later one reverses that."""
-    same = [other for other in later if other.target.key == step.target.key]
+    same = [other for other in later if other.target.identity == step.target.identity]
     if step.scales_to_zero:
         return not any(other.scales_up for other in same)
-    switches = [c.after for s in (step, *same) for c in s.in_full if c.field == "spec.suspend"]
+    switches = [c.after for s in (step, *same) for c in s.in_full if c.path.matches("spec.suspend")]
     return step.target.kind == "CronJob" and switches[-1:] == ["true"]

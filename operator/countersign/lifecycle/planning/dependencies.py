@@ -7,16 +7,16 @@ The order stays as proposed: a pod that is deleted first could be replaced, and 
 import re
 from collections.abc import Collection, Sequence
 
-from countersign.cluster.interface import JsonObject
 from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import listed, part
-from countersign.cluster.pod_spec import references
+from countersign.cluster.pod_spec import pod_spec_of, references
 from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.change import changes_template
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.workloads import WORKLOADS
 from countersign.operations.objects.conventions import NOT_SEEN
 from countersign.operations.objects.rollout_status import rollout_progress
+from countersign.schema.object_key import ObjectKey
 
 Drafted = tuple[Operation, Draft]
 _CLAIM = "PersistentVolumeClaim"
@@ -24,7 +24,7 @@ _CLAIM = "PersistentVolumeClaim"
 
 def verified_after(
     drafts: Sequence[Drafted],
-    repaired: Collection[str] = (),
+    repaired: Collection[ObjectKey] = (),
     manifests: Collection[range] = (),
     gates: Collection[int] = (),
 ) -> list[int | None]:
@@ -38,7 +38,7 @@ def verified_after(
     last: list[int | None] = [None] * len(drafts)
     for index in reversed(range(len(drafts))):
         step = drafts[index]
-        is_repair = step[1].target.described in repaired
+        is_repair = step[1].target.key in repaired
         # Kubernetes accepts no custom resource until its definition is established.
         is_definition = step[1].target.kind == "CustomResourceDefinition"
         manifest = next((own for own in manifests if index in own and not is_definition), ())
@@ -54,12 +54,12 @@ def verified_after(
     return last
 
 
-def unavailable_workloads(drafts: Sequence[Drafted]) -> set[str]:
+def unavailable_workloads(drafts: Sequence[Drafted]) -> set[ObjectKey]:
     """Return the targeted workloads whose rollout is incomplete before the first step.
 
     Repairing such a workload may take several steps.
     """
-    first = {draft.target.described: draft for _, draft in reversed(drafts)}
+    first = {draft.target.key: draft for _, draft in reversed(drafts)}
     return {
         name
         for name, draft in first.items()
@@ -78,15 +78,15 @@ def _is_part_of_repair(step: Drafted, later_step: Drafted) -> bool:
     """
     (operation, draft), (_, later) = step, later_step
     stops = draft.replicas is not None and draft.replicas.after == 0
-    changes_spec = any(change.field.startswith("spec.") for change in draft.changes)
+    changes_spec = any(change.is_spec for change in draft.changes)
     may_repair = changes_spec and not stops and not operation.is_deletion
     if not may_repair or not later.changes:
         return False
     target = later.target
     if target.namespace == draft.target.namespace and target.kind in USED_BY_PODS:
         return target.name in references(pod_spec_of(draft.after), target.kind)
-    return target.key == draft.target.key and not all(
-        change.field.startswith("metadata.") for change in later.changes
+    return target.identity == draft.target.identity and not all(
+        c.is_metadata for c in later.changes
     )
 
 
@@ -100,7 +100,11 @@ def _needs_later_step(step: Drafted, later_step: Drafted) -> bool:
     if not draft.changes or not later.changes:
         return False
     is_deleted, target = later_operation.is_deletion, draft.target
-    if operation.is_deletion and later.target.uid == target.uid and later.target.key == target.key:
+    if (
+        operation.is_deletion
+        and later.target.uid == target.uid
+        and later.target.identity == target.identity
+    ):
         return True  # The later step may remove its finalizers.
     if operation.is_deletion and target.kind == "PersistentVolume":
         return is_deleted and part(later.live, "spec").get("volumeName") == target.name
@@ -123,9 +127,3 @@ def _mounts(draft: Draft, claim: str) -> bool:
     prefixes = (f"{name_of(each)[1]}-{draft.target.name}-" for each in templates)
     is_own = any(re.fullmatch(f"{re.escape(each)}[0-9]+", claim) for each in prefixes)
     return is_own or claim in references(pod_spec_of(draft.live), _CLAIM)
-
-
-def pod_spec_of(live: JsonObject | None) -> JsonObject:
-    """Return the spec of a pod, or of a workload's pod template; empty if there is none."""
-    is_pod = (live or {}).get("kind") == "Pod"
-    return part(live, "spec") if is_pod else part(live, "spec", "template", "spec")

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 
-from countersign.cluster.metadata import Workload
 from countersign.cluster.pods import Pod
 from countersign.errors import RejectedError
 from countersign.evidence.pods.pod_state import exits
@@ -17,6 +16,7 @@ from countersign.operations.objects.differences import unquoted
 from countersign.parsing.rejection import TEST_FORM
 from countersign.schema.models import format_time
 from countersign.schema.notices import Notice
+from countersign.schema.object_key import ObjectKey
 
 _ONE_WAY = ("immutable", "spec.activeDeadlineSeconds", "spec.resources.requests.storage")
 """After a change of these fields, the API server rejects changes that it accepted before."""
@@ -25,7 +25,7 @@ _ONE_WAY = ("immutable", "spec.activeDeadlineSeconds", "spec.resources.requests.
 def changing(earlier: Sequence[Drafted], draft: Draft) -> list[Draft]:
     """Return the drafts of the earlier steps that change the same object as ``draft``."""
     lasting = (other for operation, other in earlier if other.changes and not operation.is_test)
-    return [other for other in lasting if other.target.key == draft.target.key]
+    return [other for other in lasting if other.target.identity == draft.target.identity]
 
 
 def check_operation(earlier: Sequence[Drafted], operation: Operation) -> None:
@@ -35,7 +35,7 @@ def check_operation(earlier: Sequence[Drafted], operation: Operation) -> None:
     if operation.restores_revision and starts_rollout(changes):
         raise unplannable("an earlier step creates a revision")
     is_service = operation.one.kind == "Service" and operation.is_free_form
-    if is_service and any(c.field == "spec.type" or c.field.endswith(".nodePort") for c in changes):
+    if is_service and any(change.path.matches("spec.type", "**.nodePort") for change in changes):
         raise unplannable("an earlier step allocates or releases ports")
 
 
@@ -65,7 +65,7 @@ def _reveals_moved_value(earlier: Sequence[Draft], draft: Draft) -> bool:
         word
         for other in earlier
         for change in other.changes
-        if change.actual and is_hidden(change.after) and change.field.startswith("spec.")
+        if change.actual and is_hidden(change.after) and change.is_spec
         for word in _words(change.actual[1]) - _words(change.after)
     }
     shown = (text for change in draft.changes for text in (change.before, change.after))
@@ -80,7 +80,7 @@ def _words(text: str | None) -> set[str | None]:
 def _check_pod(earlier: Sequence[Drafted], operation: Operation, pod: Pod) -> None:
     """Raise ``RejectedError`` if an earlier step replaces the pod that an operation needs."""
     targets = (step[1].target for step in earlier if replaced_pods(*step))
-    replaced = {Workload(t.namespace or "", t.kind, t.name) for t in targets}
+    replaced = {ObjectKey(t.namespace or "", t.kind, t.name) for t in targets}
     # Runbooks delete the broken pod of a StatefulSet after a repair, because Kubernetes does not.
     is_broken = not pod.is_ready or bool(exits(pod))
     is_stuck = pod.workload is not None and pod.workload.kind == "StatefulSet" and is_broken
@@ -101,7 +101,7 @@ def why_not_validated(earlier: Sequence[Drafted], draft: Draft) -> str | None:
     if draft.target.uid == FUTURE_UID:
         return "an earlier step creates the object"
     same = (other for _, other in earlier if other.target.uid == draft.target.uid is not None)
-    if any(change.field in _ONE_WAY for other in same for change in other.changes):
+    if any(change.path.matches(*_ONE_WAY) for other in same for change in other.changes):
         return "an earlier step restricts later changes"
     return None
 
@@ -119,10 +119,10 @@ def replica_warnings(drafts: Sequence[Drafted]) -> Iterator[Notice]:
 
     The number in a runbook may be from an earlier incident.
     """
-    counts: dict[str, list[int]] = {}
+    counts: dict[ObjectKey, list[int]] = {}
     for _, draft in drafts:
         if (replicas := draft.replicas) is not None and replicas.before is not None:
-            counts.setdefault(draft.target.described, [replicas.before]).append(replicas.after)
+            counts.setdefault(draft.target.key, [replicas.before]).append(replicas.after)
     for name, (first, *between, last) in counts.items():
         if first != last and min(between, default=first) < min(first, last):
             text = f"{name} has {first} replicas now, and the steps leave it with {last}."

@@ -2,7 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
-from countersign.lifecycle.planning.dependencies import Drafted, pod_spec_of
+from countersign.cluster.pod_spec import pod_spec_of
+from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.operations.impact.restarts import ChangedKeys
 from countersign.operations.model.plan import PlanStep, are_written_together
 from countersign.operations.objects.hooks import is_hook
@@ -17,11 +18,11 @@ def file_warnings(
     """Yield the warnings about when Jobs and hooks run."""
     yield from _jobs_beside_rollouts(steps)
     yield from _jobs_before_their_settings(steps, drafts)
-    if not is_verified and (job := next((s.described for s in steps if s.is_hook_job), None)):
+    if not is_verified and (job := next((s.key for s in steps if s.is_hook_job), None)):
         text = f"The hook {job} is not awaited, because the request turns verification off."
         yield Notice.of(HOOK, text, job)
     others = [
-        step.described
+        step.key
         for step, (_, draft) in zip(steps, drafts, strict=True)
         if step.operation.manifest and not step.hook and is_hook(draft.after or {})
     ]
@@ -39,7 +40,7 @@ def _jobs_beside_rollouts(steps: Sequence[PlanStep]) -> Iterator[Notice]:
     rollouts = [at for at, step in applied if _starts_pods(step) and not step.creates_job]
     pairs = ((job, at) for job in jobs for at in rollouts if are_written_together(steps, job, at))
     if pair := next(pairs, None):
-        job, workload = (steps[index].described for index in pair)
+        job, workload = (steps[index].key for index in pair)
         text = f"{job} runs at the same time as the rollout of {workload}. {_AS_HOOK}"
         yield Notice.of(RUNS_TOGETHER, text, job)
 
@@ -61,7 +62,7 @@ def _jobs_before_their_settings(
                     "the Job does not get the new values. If it needs them, give it a ConfigMap "
                     "that is an earlier hook or step."
                 )
-                yield Notice.of(HOOK, text, step.described)
+                yield Notice.of(HOOK, text, step.key)
 
 
 def _starts_pods(step: PlanStep) -> bool:

@@ -25,6 +25,7 @@ from countersign.operations.holds.selection import (
     select,
 )
 from countersign.operations.impact.overwriting import Caution
+from countersign.operations.model.field_path import Keys
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import FUTURE_UID, ObjectReference
 from countersign.operations.objects.differences import LAST_APPLIED
@@ -64,8 +65,8 @@ class ChangedObject:
 
     target: ObjectReference
     versions: list[tuple[JsonObject, Marks]]
-    gaps: dict[values.Keys, str] = field(default_factory=dict)
-    doubts: list[values.Keys] = field(default_factory=list)
+    gaps: dict[Keys, str] = field(default_factory=dict)
+    doubts: list[Keys] = field(default_factory=list)
     excluded: dict[int, tuple[str, ...]] = field(default_factory=dict)
 
     def held_paths(self, request: ApprovalRequest) -> list[str]:
@@ -100,7 +101,7 @@ def changed_objects(
             continue
         changed = objects.setdefault(target.uid, ChangedObject(target, [(live, Marks.on(live))]))
         taken = {line.path for _, marks in changed.versions for line in marks.fields}
-        has_autoscaler = any(caution.scales == target.described for caution in cautions)
+        has_autoscaler = any(caution.scales == target.key for caution in cautions)
         excluded = excluded_fields(live, after, has_autoscaler=has_autoscaler)
         present = changed.versions[-1][1]
         excluded += interim_fields(changed.versions[0][0], live, after, present)
@@ -162,7 +163,7 @@ def _without_revert_warnings(
 
     The ``Caution`` entries themselves stay, so that the operator still watches for a revert.
     """
-    names = {changed.target.described for changed in objects}
+    names = {changed.target.key for changed in objects}
     return [replace(c, notice=None, steps=None) if c.reverts in names else c for c in cautions]
 
 
@@ -172,7 +173,7 @@ def _unheld_field_warnings(objects: Sequence[ChangedObject]) -> Iterator[Notice]
         for keys, reason in changed.gaps.items():
             where = field_of(keys, changed.target)
             text = f"The hold cannot keep {where}, so a sync may revert it: {clip(reason, 200)}."
-            yield Notice.of(NOT_HELD, text, changed.target.described)
+            yield Notice.of(NOT_HELD, text, changed.target.key)
 
 
 def _git_value_warnings(
@@ -189,13 +190,13 @@ def _git_value_warnings(
             yield doubt_about(changed.target, doubts[0])
 
 
-def doubt_about(target: ObjectReference, keys: values.Keys) -> Notice:
+def doubt_about(target: ObjectReference, keys: Keys) -> Notice:
     """Return the warning that a field's present value may not be the one in Git."""
     text = (
         f"The hold works only if Git has the present value of {field_of(keys, target)}. Otherwise, "
         "the next sync reverts the change."
     )
-    return Notice.of(_DOUBT, text, target.described)
+    return Notice.of(_DOUBT, text, target.key)
 
 
 def is_sure_of_git(holding: ApprovalRequest | None, target: ObjectReference) -> bool:
@@ -210,7 +211,7 @@ def is_sure_of_git(holding: ApprovalRequest | None, target: ObjectReference) -> 
     has_only_text = any(notice.reason == "Unknown" for notice in plan.notices or ())
     if plan.more_notices or has_only_text:
         return False
-    return (_DOUBT, target.described) not in ((n.reason, n.target) for n in plan.notices or ())
+    return (_DOUBT, target.key) not in ((n.reason, n.target) for n in plan.notices or ())
 
 
 def _unseen_merge_warning(
@@ -244,7 +245,7 @@ def _shows_merges(live: JsonObject) -> bool:
     return bool(entries) and all(map(shows_merge, entries))
 
 
-def field_of(keys: values.Keys, target: ObjectReference) -> str:
+def field_of(keys: Keys, target: ObjectReference) -> str:
     """Name a field for messages, as in ``spec.replicas of Deployment shop/web``."""
     return f"{clip('.'.join(keys), _FIELD_LIMIT)} of {target.described}"
 
@@ -253,7 +254,7 @@ def _with_hold_suggestion(
     request: ApprovalRequest, cautions: list[Caution], holdable: Sequence[ChangedObject]
 ) -> list[Caution]:
     """Add the command with ``--hold`` to the first warning that a hold would remove."""
-    names = {changed.target.described for changed in holdable}
+    names = {changed.target.key for changed in holdable}
     for index, caution in enumerate(cautions):
         if caution.notice and caution.reverts in names:
             offered = replace(caution, notice=_suggest_hold(request, caution.notice))

@@ -14,7 +14,7 @@ from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.hook_phase import HookPhase
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.model.plan import PlanStep
-from countersign.operations.model.target import FUTURE_UID
+from countersign.operations.model.target import FUTURE_UID, Identity
 from countersign.operations.model.workloads import OF_RELEASES
 from countersign.operations.objects.hooks import is_for_installations, phases_of, weight_of
 
@@ -73,20 +73,20 @@ async def deletion_before(request: ApprovalRequest, placed: Placed, api: Api) ->
 
 async def last_runs(
     steps: Sequence[PlanStep], earlier: StampedRequests
-) -> dict[tuple[str, str], JsonObject]:
+) -> dict[Identity, JsonObject]:
     """Return the manifests with which hooks have last succeeded, for those whose Jobs are gone.
 
     They come from the latest request that has written each other object. Raises ``ApiError``.
     """
-    deleted = {step.target.key for step in steps if step.is_deletion}
-    gone = {step.target.key for step in steps if step.is_hook_job} - deleted
+    deleted = {step.target.identity for step in steps if step.is_deletion}
+    gone = {step.target.identity for step in steps if step.is_hook_job} - deleted
     latest = [await anext(earlier.on(step.target), None) for step in steps] if gone else []
     ended = [(request.ended_at, request) for request in latest if request and request.ended_at]
     return {
-        step.planned.target.key: cast("JsonObject", step.planned.operation.written())
+        step.planned.target.identity: cast("JsonObject", step.planned.operation.written())
         for _, request in sorted(ended, key=lambda pair: pair[0])
         for step in request.steps
-        if step.planned.target.key in gone and step.planned.creates_job
+        if step.planned.target.identity in gone and step.planned.creates_job
         if step.state == "Succeeded"
     }
 

@@ -4,11 +4,12 @@ import re
 from collections.abc import Iterable, Iterator
 
 from countersign.errors import RejectedError
-from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.change import Change
+from countersign.operations.model.images import may_choose_repository
 from countersign.parsing.characters import hosts_in, look_alike
 from countersign.text.untrusted import clip, code_point
 
-_NAMING_FIELD = re.compile(r"(?:image|repository|name|namespace|hosts?|hostnames)$", re.IGNORECASE)
+_NAMING_KEY = re.compile(r"(?:name|namespace|hosts?|hostnames)$", re.IGNORECASE)
 _ESCAPE = re.compile(r"\\[nrt]")
 """In a file's text, the letter of an escape is no part of the next word."""
 
@@ -30,7 +31,7 @@ def reject_look_alikes(changes: Iterable[Change]) -> None:
 def _names_in(change: Change) -> Iterator[str]:
     if change.after is None or change.after.isascii():
         return
-    keys = keys_of(change.field)
-    if keys[:1] != ("data",) and _NAMING_FIELD.search("".join(keys[-1:])):
+    is_name = not change.path.is_within("data") and _NAMING_KEY.search(change.path[-1])
+    if is_name or change.is_image or may_choose_repository(change.path, None, change.after):
         yield change.after
     yield from hosts_in(_ESCAPE.sub(" ", change.after))

@@ -8,12 +8,11 @@ from collections.abc import Sequence
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import part
-from countersign.cluster.pod_spec import required_keys
+from countersign.cluster.pod_spec import POD_SPECS, required_keys
 from countersign.errors import ApiError, is_transient
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.operations.model.operation import Draft
 from countersign.operations.model.plan import PlanStep
-from countersign.operations.model.risk import POD_SPECS
 from countersign.schema.notices import CONFIG_MAP_UNKNOWN, MISSING_CONFIG_MAP, Notice
 
 _IN_EVERY_NAMESPACE = "kube-root-ca.crt"
@@ -80,7 +79,7 @@ async def _read(api: Api, namespace: str | None, name: str) -> JsonObject | None
 
 def _warning(draft: Draft, name: str, *, is_known: bool, is_deleted: bool) -> Notice:
     """Return the warning that a workload will need a ConfigMap that is or may be missing."""
-    workload = draft.target.described
+    workload = draft.target.key
     needs = f"{workload} will need ConfigMap {draft.target.namespace}/{name}"
     if not is_known:
         text = f"{needs}. The operator could not check that it exists."
@@ -91,7 +90,7 @@ def _warning(draft: Draft, name: str, *, is_known: bool, is_deleted: bool) -> No
 
 
 def _warning_of_key(draft: Draft, name: str, key: str) -> Notice:
-    workload = draft.target.described
+    workload = draft.target.key
     text = (
         f"{workload} will need the key {key}, which ConfigMap {draft.target.namespace}/{name} "
         "lacks. Pods that use it cannot start until it is created."
@@ -101,7 +100,7 @@ def _warning_of_key(draft: Draft, name: str, key: str) -> Notice:
 
 def _warning_of_rollback(draft: Draft, name: str) -> Notice:
     """Return the warning that a rollback would need a ConfigMap that the request deletes."""
-    workload = draft.target.described
+    workload = draft.target.key
     text = (
         f"After a rollback, {workload} would need ConfigMap {draft.target.namespace}/{name}, which "
         "this request deletes."

@@ -23,7 +23,7 @@ async def missing_services(api: Api, drafts: Sequence[Drafted]) -> list[Notice]:
     for operation, draft in drafts:
         if operation.one.group_kind not in ROUTES or draft.after is None:
             continue
-        route = draft.target.described
+        route = draft.target.key
         for service in await missing_backends(api, draft.changes, draft.after):
             if service not in created:
                 text = f"{route} will send traffic to Service {service}"

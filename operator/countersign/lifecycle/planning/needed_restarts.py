@@ -28,6 +28,7 @@ from countersign.operations.model.config_map_user import ConfigMapUser, RestartR
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import MAX_NAMES, restart_of
 from countersign.operations.model.target import ObjectReference
+from countersign.schema.object_key import ObjectKey, keys_in
 from countersign.schema.resources import ADDED_RESTARTS
 from countersign.view.restarts import can_be_restarted
 
@@ -82,9 +83,9 @@ class NeededRestarts:
         """Whether it is a restart that a run of ``propose --if-changed`` has added."""
         if not operation.is_restart:
             return False
-        added = (self.request.metadata.annotations or {}).get(ADDED_RESTARTS, "").split(",")
+        added = keys_in((self.request.metadata.annotations or {}).get(ADDED_RESTARTS, ""))
         targets = operation.in_namespace(self.request.metadata.namespace).all_targets
-        return any(target.described in added for target in targets)
+        return any(target.key in added for target in targets)
 
     async def is_needless(self, operation: Operation, drafts: Sequence[Drafted]) -> bool:
         """Whether it is a restart that a run has added, and whose reason has gone since.
@@ -93,11 +94,11 @@ class NeededRestarts:
         """
         if not self.is_added(operation):
             return False
-        name = operation.one.described
+        name = operation.one.key
         return any(user.name == name and not user.is_restarted for user in await self.after(drafts))
 
     async def _overdue(
-        self, config_map: ObjectReference, pods: Sequence[Pod], restartable: Collection[str]
+        self, config_map: ObjectReference, pods: Sequence[Pod], restartable: Collection[ObjectKey]
     ) -> AsyncIterator[Unread]:
         """Yield the pods that are older than an earlier request's change to keys that they read.
 
@@ -110,24 +111,22 @@ class NeededRestarts:
             if not _older_than(other.ended_at or self.now, using):
                 return  # All further requests have written the ConfigMap before this one.
             is_recent = self.now - (other.ended_at or self.now) <= _RELOADED_AFTER
-            planned = {
-                own.planned.described for own in other.steps if own.planned.operation.is_restart
-            }
+            planned = {own.planned.key for own in other.steps if own.planned.operation.is_restart}
             for step in other.steps:
-                is_own = step.planned.target.key == config_map.key
+                is_own = step.planned.target.identity == config_map.identity
                 if not (
                     is_own and step.forward and step_state_of(other, step) is ChangeState.APPLIED
                 ):
                     continue
                 older = _older_than(step.forward.started_at, using)
                 for pod, only_at_start, _ in ChangedKeys.of_step(step.planned).readers_among(older):
-                    is_required = only_at_start or pod.workload_name in planned
-                    if is_required or is_recent or pod.workload_name in restartable:
+                    is_required = only_at_start or pod.workload_key in planned
+                    if is_required or is_recent or pod.workload_key in restartable:
                         yield Unread(pod, is_required, is_overdue=True)
 
 
 def _reason(
-    workload: str, unread: Sequence[Unread], restartable: Collection[str]
+    workload: ObjectKey, unread: Sequence[Unread], restartable: Collection[ObjectKey]
 ) -> RestartReason | None:
     if not (unread and can_be_restarted(workload)):
         return None
@@ -142,12 +141,12 @@ def _older_than(time: datetime, pods: Sequence[Pod]) -> list[Pod]:
     return [pod for pod in pods if pod.created is not None and pod.created < second]
 
 
-def _oldest_pods(pods: Sequence[Pod]) -> dict[str, datetime]:
+def _oldest_pods(pods: Sequence[Pod]) -> dict[ObjectKey, datetime]:
     """Return when the oldest pod of each workload was created."""
-    oldest: dict[str, datetime] = {}
+    oldest: dict[ObjectKey, datetime] = {}
     for pod in pods:
         if pod.workload is not None and pod.created is not None:
-            oldest[pod.workload_name] = min(pod.created, oldest.get(pod.workload_name, pod.created))
+            oldest[pod.workload_key] = min(pod.created, oldest.get(pod.workload_key, pod.created))
     return oldest
 
 
@@ -163,10 +162,10 @@ async def _pods_that_use(api: Api, namespace: str, names: Collection[str]) -> li
         return []  # The plan of a change to such a ConfigMap reports the missing permission.
 
 
-def _rolling_deployments(drafts: Sequence[Drafted]) -> set[str]:
+def _rolling_deployments(drafts: Sequence[Drafted]) -> set[ObjectKey]:
     """Return the Deployments of files that keep serving while their pods are replaced."""
     specs = {
-        draft.target.described: part(draft.after, "spec")
+        draft.target.key: part(draft.after, "spec")
         for operation, draft in drafts
         if operation.manifest and operation.one.group_kind == "Deployment"
     }
@@ -177,7 +176,7 @@ def _rolling_deployments(drafts: Sequence[Drafted]) -> set[str]:
     }
 
 
-async def _may_restart(cluster: Cluster, request: ApprovalRequest, workload: str) -> bool:
+async def _may_restart(cluster: Cluster, request: ApprovalRequest, workload: ObjectKey) -> bool:
     restart = restart_of(workload)
     api = cluster.acting_as(replace(request.service_account, operation=restart.type))
     try:

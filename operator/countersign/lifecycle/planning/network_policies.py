@@ -6,12 +6,12 @@ Labels look harmless in a plan, and summaries only count those that record a ver
 from collections.abc import Iterator, Mapping, Sequence
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.metadata import name_of
+from countersign.cluster.metadata import key_of
 from countersign.cluster.objects import listed, matches, part, strings
+from countersign.cluster.pod_spec import POD_SPECS
 from countersign.errors import ApiError, is_transient
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.operations.model.operation import Draft
-from countersign.operations.model.risk import POD_SPECS
 from countersign.schema.notices import NETWORK_POLICY, Notice
 
 type _Labels = Mapping[str, str]
@@ -23,16 +23,16 @@ async def network_policy_warnings(api: Api, drafts: Sequence[Drafted]) -> list[N
     It leaves out the policies that the plan changes, because each such change is a danger of its
     own. Raises ``ApiError`` if a retry may help.
     """
-    planned = {draft.target.described for _, draft in drafts if _changes_spec(draft)}
+    planned = {draft.target.key for _, draft in drafts if _changes_spec(draft)}
     policies: dict[str | None, list[JsonObject]] = {}
     warnings = []
     for _, draft in drafts:
-        namespace, workload = draft.target.namespace, draft.target.described
+        namespace, workload = draft.target.namespace, draft.target.key
         for before, after in _changed_labels(draft):
             if namespace not in policies:
                 policies[namespace] = await _policies(api, namespace)
             for policy in policies[namespace]:
-                name = f"NetworkPolicy {'/'.join(name_of(policy))}"
+                name = key_of("NetworkPolicy", policy)
                 differs = _selections(policy, before) != _selections(policy, after)
                 if differs and name not in planned:
                     text = f"The new labels of {workload} change which traffic {name} allows."

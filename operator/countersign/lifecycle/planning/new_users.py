@@ -5,16 +5,16 @@ from datetime import datetime
 from itertools import product
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.metadata import name_of
+from countersign.cluster.metadata import key_of, name_of
 from countersign.cluster.objects import part
-from countersign.cluster.pod_spec import references, required_config_maps
+from countersign.cluster.pod_spec import POD_SPECS, references, required_config_maps
 from countersign.cluster.pods import NOT_ENDED, Pod, list_pods
 from countersign.errors import ApiError, is_transient
 from countersign.evidence.pods.pod_state import is_created_since
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.risk import POD_SPECS
+from countersign.schema.object_key import ObjectKey
 
 _WITH_TEMPLATES = dict.fromkeys(("Deployment", "StatefulSet", "DaemonSet"), "apps/v1") | {
     "CronJob": "batch/v1"
@@ -30,8 +30,8 @@ class UsersOutsideUndo:
 
     def __init__(self, api: Api, operations: Iterable[Operation]) -> None:
         self._api = api
-        self._planned = {target.described for own in operations for target in own.all_targets}
-        self._needs: dict[str | None, dict[tuple[str, str], str]] = {}
+        self._planned = {target.key for own in operations for target in own.all_targets}
+        self._needs: dict[str | None, dict[tuple[str, str], ObjectKey]] = {}
         """For each namespace: a workload that needs an object, by the object's kind and name."""
 
     async def against(self, operation: Operation) -> str | None:
@@ -51,13 +51,13 @@ class UsersOutsideUndo:
         user = user or await new_user(self._api, live, self._planned)
         return user and f"{user} uses {target.described} now, so it is not deleted."
 
-    async def _needs_in(self, namespace: str | None) -> dict[tuple[str, str], str]:
-        needs: dict[tuple[str, str], str] = {}
+    async def _needs_in(self, namespace: str | None) -> dict[tuple[str, str], ObjectKey]:
+        needs: dict[tuple[str, str], ObjectKey] = {}
         for kind, api_version in _WITH_TEMPLATES.items():
             path = ObjectPath(api_version, f"{kind.lower()}s", namespace)
             try:
                 async for workload in self._api.select(path):
-                    name = f"{kind} {'/'.join(name_of(workload))}"
+                    name = key_of(kind, workload)
                     if name not in self._planned:
                         needs |= dict.fromkeys(_needed_by(workload), name)
             except ApiError as error:
@@ -72,7 +72,7 @@ def _needed_by(workload: JsonObject) -> Iterator[tuple[str, str]]:
         yield from ((kind, name) for name in names)
 
 
-async def new_user(api: Api, live: JsonObject, planned: Collection[str]) -> str | None:
+async def new_user(api: Api, live: JsonObject, planned: Collection[ObjectKey]) -> ObjectKey | None:
     """Name a workload or pod, other than the ``planned`` ones, that has begun to use an object.
 
     Returns None if there is none, or if the pods may not be listed.
@@ -84,7 +84,7 @@ async def new_user(api: Api, live: JsonObject, planned: Collection[str]) -> str 
 
     def is_new_user(pod: Pod) -> bool:
         is_new = pod.is_active and is_created_since(pod, created)
-        is_outside = pod.workload_name not in planned
+        is_outside = pod.workload_key not in planned
         return is_new and is_outside and name in pod.spec.references(kind)
 
     try:
@@ -93,4 +93,4 @@ async def new_user(api: Api, live: JsonObject, planned: Collection[str]) -> str 
         if is_transient(error):
             raise
         return None
-    return users[0].workload_name if users else None
+    return users[0].workload_key if users else None

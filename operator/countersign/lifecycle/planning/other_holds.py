@@ -94,7 +94,7 @@ class OtherHolds:
                 "HeldElsewhere",
                 f"Request {other.key} holds fields of {step.described}, so a sync does not change "
                 "them back. To end the hold",
-                step.described,
+                step.key,
                 suggested(f"release {other.key}"),
             )
             for other in await self._requests_with_holds(namespaces)
@@ -187,13 +187,11 @@ def _hold_warning(
     name: str, target: ObjectReference, path: str | None, *, is_taken: bool
 ) -> Notice:
     """Return the warning that a plan takes over, or ends, the hold of the request ``name``."""
-    where = field_of(keys_of(path), target) if path else target.described
+    where = field_of(keys_of(path), target) if path else target.key
     if is_taken:
         text = f"This takes over {where} from the hold of request {name}."
-        return Notice.of("TakesOverHold", text, target.described)
-    return Notice.of(
-        "EndsHold", f"This ends the hold of request {name} on {where}.", target.described
-    )
+        return Notice.of("TakesOverHold", text, target.key)
+    return Notice.of("EndsHold", f"This ends the hold of request {name} on {where}.", target.key)
 
 
 def _synced_by(operation: Operation, live: JsonObject | None) -> Iterator[_Identity]:

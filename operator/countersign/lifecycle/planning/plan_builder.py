@@ -34,7 +34,7 @@ from countersign.operations.impact.assessment import Assessor
 from countersign.operations.impact.duration import allowed_seconds
 from countersign.operations.impact.early_rounds import is_rolling_update
 from countersign.operations.model.affected_pods import POD_CONTROLLERS
-from countersign.operations.model.change import Change, is_hidden, keys_of
+from countersign.operations.model.change import Change, is_hidden
 from countersign.operations.model.hook_phase import HookPhase
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan import (
@@ -48,6 +48,7 @@ from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.model.template_version import TemplateVersion
 from countersign.operations.reverse.secret_owners import why_secret_could_be_deleted
 from countersign.schema.notices import VERIFIED_TOGETHER, Notice
+from countersign.schema.object_key import ObjectKey
 from countersign.text.untrusted import clip_before
 
 _SPLIT_ADVICE = "If an earlier step makes this change possible, propose it in a separate request."
@@ -92,9 +93,9 @@ class _DraftedStep:
         """Return the step's dangerous changes, including those that earlier steps make so."""
         dangers = assessor.dangers(self.operation, self.draft) if self.draft.changes else []
         if self.combined is not None:
-            own = {keys_of(change.field) for change in self.draft.changes}
+            own = {change.path for change in self.draft.changes}
             together = assessor.dangers(self.operation, self.combined)
-            dangers += (danger for danger in together if keys_of(danger.field) in own)
+            dangers += (danger for danger in together if danger.path in own)
         return tuple(dict.fromkeys(danger.stored for danger in dangers))
 
 
@@ -220,7 +221,7 @@ class PlanBuilder:
     def warnings(self) -> Iterator[Notice]:
         """The warnings about the steps, such as side effects and incomplete rollbacks."""
         for number, step in enumerate(self._steps, start=1):
-            target = step.draft.target.described
+            target = step.draft.target.key
             yield from (Notice.of("SideEffect", text, target) for text in step.draft.warnings)
             if step.not_validated:
                 text = f"Step {number} is not validated, because {step.not_validated}."
@@ -241,9 +242,7 @@ class PlanBuilder:
         drafts = self.drafts
         awaited = verified_after(drafts, unavailable_workloads(drafts))
         for name in sorted(unavailable_workloads(drafts)):
-            own = (
-                at for (_, d), at in zip(drafts, awaited, strict=True) if d.target.described == name
-            )
+            own = (at for (_, d), at in zip(drafts, awaited, strict=True) if d.target.key == name)
             if (last := max(filter(None, own), default=None)) is not None:
                 yield Notice.of(
                     VERIFIED_TOGETHER,
@@ -333,23 +332,23 @@ class PlanBuilder:
 
 def _changes_from_original(earlier: Sequence[Draft], draft: Draft) -> tuple[Change, ...]:
     """Return a step's changes, with the old values from before any step changed its target."""
-    first = {change.field: change.before for other in reversed(earlier) for change in other.changes}
+    first = {change.path: change.before for other in reversed(earlier) for change in other.changes}
     return tuple(
-        c.model_copy(update={"before": first.get(c.field, c.before)}) for c in draft.changes
+        c.model_copy(update={"before": first.get(c.path, c.before)}) for c in draft.changes
     )
 
 
 def _hides_old_setting(draft: Draft) -> bool:
     """Whether a step replaces a hidden value in the spec of an object that exists already."""
-    hidden = (change.field for change in draft.changes if is_hidden(change.before))
-    return draft.target.uid != FUTURE_UID and any(field.startswith("spec.") for field in hidden)
+    hides = any(change.is_spec and is_hidden(change.before) for change in draft.changes)
+    return hides and draft.target.uid != FUTURE_UID
 
 
-def _replacing_workload(operation: Operation, draft: Draft) -> str | None:
+def _replacing_workload(operation: Operation, draft: Draft) -> ObjectKey | None:
     """Return the workload that will replace the pod that a step deletes; otherwise None."""
     live = draft.live
     if not (operation.is_deletion and draft.changes and live):
         return None
     owner = owner_of(live) if draft.target.kind == "Pod" else None
     is_replaced = owner is not None and owner.kind in POD_CONTROLLERS and not Pod.of(live).has_ended
-    return owner.described if owner and is_replaced else None
+    return owner if owner and is_replaced else None

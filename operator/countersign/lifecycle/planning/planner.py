@@ -236,7 +236,7 @@ class Planner:
                     f"The rollout of {draft.target.described} takes at least "
                     f"{format_duration(needed)}, and fails after {format_duration(timeout)}. "
                     "Propose it with a longer --verify-timeout (spec.verify.timeout).",
-                    step.described,
+                    step.key,
                 )
 
     async def why_stale(self, request: ApprovalRequest, plan: Plan, now: datetime) -> str | None:
@@ -309,7 +309,7 @@ class Planner:
             raise StaleError(f"The risk is now critical for another reason: {'; '.join(reasons)}.")
         named = {*step.deletes for step in plan.steps}
         # A deletion names its target, also in plans of earlier releases.
-        named |= {step.operation.one.described for step in plan.steps if step.is_deletion}
+        named |= {step.described for step in plan.steps if step.is_deletion}
         deleted = (*draft.deletes for _, draft in builder.drafts)
         return (risk, "; ".join(reasons)), tuple(name for name in deleted if name not in named)
 

@@ -79,7 +79,7 @@ class ApiAfterEarlierSteps:
         run must pass without them, because their conflict can hide a denial.
         """
         for operation, draft in self.earlier if self._may_explain(error) else ():
-            name = draft.target.described
+            name = draft.target.key
             if _exceeds_changed_quota(
                 error, path, draft
             ):  # Admission checks quotas after everything else.

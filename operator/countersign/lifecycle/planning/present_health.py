@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from countersign.api.approval_request_spec import DEFAULT_TIMEOUT
 from countersign.api.outcome import Health
 from countersign.cluster.interface import Api, JsonObject
-from countersign.cluster.metadata import Workload, is_leaving
+from countersign.cluster.metadata import is_leaving
 from countersign.cluster.objects import part, selects, strings
 from countersign.cluster.pods import selected_pods
 from countersign.errors import ApiError, RejectedError, is_transient
@@ -21,7 +21,6 @@ from countersign.evidence.results.workload_readings import present_healths
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.operations.impact.affected_workloads import workload_of
 from countersign.operations.impact.controlled_objects import (
-    is_custom,
     is_meant_to_stay,
     reports_its_health,
 )
@@ -36,6 +35,7 @@ from countersign.operations.objects.rollout_status import (
 )
 from countersign.operations.reverse.dependencies import is_created
 from countersign.schema.notices import URL_FAILING
+from countersign.schema.object_key import ObjectKey
 from countersign.text.untrusted import clip_words
 
 _WORST_FIRST = (Health.FAILING, Health.PROGRESSING, Health.UNKNOWN, Health.HEALTHY)
@@ -80,7 +80,7 @@ def _existing_objects(plan: Plan, drafts: Sequence[Drafted]) -> list[tuple[PlanS
     """
     first: dict[object, tuple[PlanStep, JsonObject]] = {}
     for step, (_, draft) in zip(plan.steps, drafts, strict=True):
-        first.setdefault(step.target.key, (step, draft.live or {}))
+        first.setdefault(step.target.identity, (step, draft.live or {}))
     existing = ((step, live) for step, live in first.values() if live and not is_created(step))
     return [(step, live) for step, live in existing if not step.is_hook_job]
 
@@ -111,7 +111,7 @@ class _Reader:
 
     async def finding(self, step: PlanStep, live: JsonObject) -> _Finding | None:
         """Return what an object shows; None if that is nothing, or only the number of its pods."""
-        name, kind = step.described, step.operation.one.group_kind
+        name, kind = step.key, step.operation.one.group_kind
         if is_leaving(live) and is_meant_to_stay(step):
             return Health.UNKNOWN, f"{name} is being deleted."
         if workload := workload_of(step):
@@ -122,8 +122,8 @@ class _Reader:
             return Health.UNKNOWN, f"The selector of {name} matches no pod."
         return await self._of_controller(step) if reports_its_health(step) else None
 
-    async def _of_workload(self, workload: Workload, live: JsonObject) -> _Finding | None:
-        name, now = workload.described, self.plan.planned_at
+    async def _of_workload(self, workload: ObjectKey, live: JsonObject) -> _Finding | None:
+        name, now = workload, self.plan.planned_at
         self.evidence.add_read(workload, live)
         entries = [Affected(name=name, how="Spec")]
         record = await self.evidence.first_record(
@@ -149,7 +149,7 @@ class _Reader:
         if report is None:
             return None
         health = health_of(report)
-        if not is_custom(step):  # The message is our own.
+        if not step.target.is_custom:  # The message is our own.
             return health, f"{step.described}: {report.message}."
         if health is Health.HEALTHY:
             return health, f"The controller of {step.described} reports that it is healthy."

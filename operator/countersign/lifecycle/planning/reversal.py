@@ -13,6 +13,7 @@ from countersign.evidence.changes.drift import drift
 from countersign.lifecycle.planning.new_users import new_user
 from countersign.operations.bases.stamp import is_stamped
 from countersign.operations.impact.data_loss import with_data_loss
+from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.outcome import StepContext
 from countersign.operations.model.plan import Plan, PlanStep
@@ -43,14 +44,15 @@ async def plan_rollback(
         step.planned.check_same_object(live)
     if not draft.changes:
         return None
+    changed: FieldPath | str | None
     if is_deletion:
         is_own = step.target.uid is not None or is_stamped(live, context)
         changed = _set_by_others(live) if is_own else "metadata.uid"
     else:
         changed = _changed_since(plan, index, left, undo, draft)
     if changed is not None:
-        raise OverwrittenError(changed_since(changed, step.described))
-    planned = {other.workload or other.described for other in plan.steps if other.changes}
+        raise OverwrittenError(changed_since(str(changed), step.described))
+    planned = {other.workload or other.key for other in plan.steps if other.changes}
     if is_deletion and (user := await new_user(api, live, planned)):
         raise StaleError(f"{user} uses {step.described} now, so it was left as it is.")
     if is_deletion and (why := why_secret_could_be_deleted(step.target, live)):
@@ -84,7 +86,7 @@ async def _dry_run(api: Api, undo: Operation) -> Draft | None:
 
 def _changed_since(
     plan: Plan, index: int, left: Collection[int], undo: Operation, draft: Draft
-) -> str | None:
+) -> FieldPath | None:
     """Return a field that another writer has changed, and that the undo would overwrite.
 
     Returns None if there is no such field. If a field of a step in ``left`` has the value of this
@@ -92,22 +94,26 @@ def _changed_since(
     """
     step = plan.steps[index]
 
-    def fields(indexes: Iterable[int]) -> set[str]:
+    def fields(indexes: Iterable[int]) -> set[FieldPath]:
         """Return the fields that the steps at these indexes change on the same target."""
-        same = (plan.steps[at] for at in indexes if plan.steps[at].target.key == step.target.key)
-        return {change.field for other in same for change in other.in_full}
+        same = (
+            plan.steps[at]
+            for at in indexes
+            if plan.steps[at].target.identity == step.target.identity
+        )
+        return {change.path for other in same for change in other.in_full}
 
     restored = [c for c in draft.changes if not undo.in_words(c) and c.before != EMPTIED]
-    names, chosen = [change.field for change in restored], fields(left)
+    names, chosen = [change.path for change in restored], fields(left)
     if undo.edits:  # Each has the step's value as its condition.
         return next((name for name in names if name in chosen), None)
     own = fields(range(len(plan.steps))) - chosen
     if other := next((name for name in names if name not in own), None):
         return other
     if draft.after is None:  # The scale of a custom kind is not part of the object.
-        made = {change.field: change.after for change in step.in_full}
-        return next((c.field for c in restored if c.before != made.get(c.field)), None)
-    return next((d.field for d in drift(step, draft.live or {}) if d.how != "reverted"), None)
+        made = {change.path: change.after for change in step.in_full}
+        return next((c.path for c in restored if c.before != made.get(c.path)), None)
+    return next((d.path for d in drift(step, draft.live or {}) if d.how != "reverted"), None)
 
 
 def _set_by_others(live: JsonObject) -> str | None:

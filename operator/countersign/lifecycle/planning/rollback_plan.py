@@ -10,12 +10,11 @@ from http import HTTPStatus
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Api, Cluster, ObjectPath
-from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import part
-from countersign.cluster.pod_spec import references
+from countersign.cluster.pod_spec import pod_spec_of, references
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.pods.blocking_pods import waits_for_ready_pods
-from countersign.lifecycle.planning.dependencies import Drafted, pod_spec_of
+from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.lifecycle.planning.dry_runs import explained
 from countersign.lifecycle.planning.earlier_steps import changing, replaced_pods
 from countersign.operations.bases.stamp import path_of
@@ -35,6 +34,7 @@ from countersign.operations.reverse.revision_values import (
 )
 from countersign.operations.reverse.saved_values import SavedValues, copy_name
 from countersign.schema.notices import Notice
+from countersign.schema.object_key import ObjectKey
 
 _NEW = (None, FUTURE_UID)
 _SAFE_HISTORY = 3
@@ -58,7 +58,7 @@ class StepRollback:
 
     def warn(self, reason: str, text: str) -> None:
         """Add a warning about the rollback of this step's target."""
-        self.warnings.append(Notice.of(reason, text, self.draft.target.described))
+        self.warnings.append(Notice.of(reason, text, self.draft.target.key))
 
 
 @dataclass(frozen=True)
@@ -78,7 +78,7 @@ class RollbackPlanner:
         earlier: Sequence[Drafted],
         operation: Operation,
         draft: Draft,
-        workload: str | None,
+        workload: ObjectKey | None,
         index: int,
     ) -> StepRollback:
         """Plan how the step at ``index`` is reverted, with any restart and deletion of stuck pods.
@@ -108,7 +108,7 @@ class RollbackPlanner:
         await self._plan_restart(planned, earlier, operation, workload)
         is_rolled_out = planned.draft.undo and changes_template(draft.changes)
         if self.is_wanted and (is_rolled_out or planned.restart_after):
-            await self._plan_stuck_pods(planned, Workload.parse(workload or draft.target.described))
+            await self._plan_stuck_pods(planned, workload or draft.target.key)
         return planned
 
     async def may_delete(self, namespace: str, pod: str) -> bool:
@@ -261,7 +261,7 @@ class RollbackPlanner:
         planned: StepRollback,
         earlier: Sequence[Drafted],
         operation: Operation,
-        workload: str | None,
+        workload: ObjectKey | None,
     ) -> None:
         """Plan to restart a workload after the ConfigMaps that its pods read are rolled back.
 
@@ -269,9 +269,9 @@ class RollbackPlanner:
         ConfigMaps.
         """
         draft = planned.draft
-        name = workload or draft.target.described
+        name = workload or draft.target.key
         starts_pods = workload or draft.replicas or replaced_pods(operation, draft)
-        if not (starts_pods and name.startswith(RestartRollout.kinds) and _is_built_in(draft)):
+        if not (starts_pods and name.kind in RestartRollout.kinds and not draft.target.is_custom):
             return
         if not (changed := tuple(_changed_configuration(earlier, draft))):
             return
@@ -291,9 +291,9 @@ class RollbackPlanner:
         if self.is_wanted:
             planned.assessed.append((restart, restarted))
 
-    async def _plan_stuck_pods(self, planned: StepRollback, workload: Workload) -> None:
+    async def _plan_stuck_pods(self, planned: StepRollback, workload: ObjectKey) -> None:
         """Plan to delete the pods that would block a StatefulSet's rollback, or warn if unable."""
-        if workload.kind != "StatefulSet" or not _is_built_in(planned.draft):
+        if workload.kind != "StatefulSet" or planned.draft.target.is_custom:
             return
         path = ObjectPath("apps/v1", "statefulsets", workload.namespace, workload.name)
         if not waits_for_ready_pods(await self._api.get(path)):
@@ -303,7 +303,7 @@ class RollbackPlanner:
             why = "the service account may not delete pods"
             planned.warn(
                 "IncompleteRollback",
-                f"If a new pod of {workload.described} never becomes ready, a user with permission "
+                f"If a new pod of {workload} never becomes ready, a user with permission "
                 "has to delete it after the rollback, because "
                 f"{why if self.is_verified else 'verification is off'}.",
             )
@@ -327,11 +327,6 @@ def _changed_configuration(earlier: Sequence[Drafted], draft: Draft) -> list[int
         if is_used and is_restored and part(then.live, "spec").get("replicas") != 0:
             indexes.append(index)
     return indexes
-
-
-def _is_built_in(draft: Draft) -> bool:
-    """Whether a step's target has the API version ``v1`` or ``apps/v1``."""
-    return draft.target.api_version in ("v1", "apps/v1")
 
 
 def _opposite(draft: Draft) -> Draft:

@@ -3,9 +3,9 @@
 The results are only for display. docs/contributing/rules/risk.md says who gains what.
 """
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import chain
 from typing import Any
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
@@ -15,10 +15,11 @@ from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.lifecycle.planning.earlier_steps import changing
 from countersign.lifecycle.planning.predecessors import changes_since
 from countersign.operations.impact.dangerous_changes import dangers_of_step
-from countersign.operations.model.change import Change, compact, is_hidden, keys_of
-from countersign.operations.model.first_format import NEW_OBJECT
+from countersign.operations.model.change import Change, compact, is_hidden
+from countersign.operations.model.field_path import Element, FieldPath
+from countersign.operations.model.images import repository_of
 from countersign.operations.model.operation import Draft
-from countersign.operations.model.plan import VALUE_LIMIT, PlanStep
+from countersign.operations.model.plan import VALUE_LIMIT, Danger, PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.shown_changes import (
     MAX_SHOWN,
@@ -26,28 +27,27 @@ from countersign.operations.model.shown_changes import (
     is_in_lists,
     names_config_map,
 )
-from countersign.operations.model.target import FUTURE_UID
+from countersign.operations.model.target import FUTURE_UID, Identity
 from countersign.operations.model.workloads import WORKLOADS
 from countersign.operations.objects.differences import ABSENT, EMPTIED, LAST_APPLIED, is_same
 from countersign.operations.objects.fields import value_at
 from countersign.operations.objects.hiding import differences
-from countersign.operations.objects.images import repository_of
 from countersign.schema.models import is_our_key
 
-_INDEX = re.compile(r"\[\d+\]")
 _POD = ("spec", "template", "spec")
 _CONTAINERS = ("containers", "initContainers")
-_OF_EVERY_JOB = re.compile(
-    r"(?:metadata|kind|apiVersion)\b.*|spec\.(?:backoffLimit|ttlSecondsAfterFinished"
-    r"|activeDeadlineSeconds|template\.spec\.restartPolicy)"
+_OF_EVERY_JOB = (
+    "metadata|kind|apiVersion",
+    "spec.backoffLimit|ttlSecondsAfterFinished|activeDeadlineSeconds",
+    "spec.template.spec.restartPolicy",
 )
 _ALWAYS_SHOWN = ("image", "command", "args")
-_IN_CONTAINER = r"spec\.template\.spec\.\w+\[[^\]]*\]"
+_IN_CONTAINER = "spec.template.spec.*.*"
 _ONLY_NAMED = {
-    "labels": re.compile(r"spec\.template\.metadata\.(?:labels|name)\b"),
-    "mounts": re.compile(rf"{_IN_CONTAINER}\.volumeMounts|spec\.template\.spec\.volumes"),
-    "resources": re.compile(rf"{_IN_CONTAINER}\.resources\."),
-    "security": re.compile(rf"(?:{_IN_CONTAINER}|spec\.template\.spec)\.securityContext"),
+    "labels": ("spec.template.metadata.labels|name",),
+    "mounts": (f"{_IN_CONTAINER}.volumeMounts", "spec.template.spec.volumes"),
+    "resources": (f"{_IN_CONTAINER}.resources.*",),
+    "security": (f"{_IN_CONTAINER}.securityContext", "spec.template.spec.securityContext"),
 }
 """Most Jobs differ in these. Unless that is a danger, the summary only names the kind."""
 
@@ -56,16 +56,16 @@ async def with_shown_changes(
     api: Api,
     steps: Sequence[PlanStep],
     drafted: Sequence[Drafted],
-    last_release: Mapping[tuple[str, str], JsonObject] | None = None,
+    last_release: Mapping[Identity, JsonObject] | None = None,
 ) -> tuple[PlanStep, ...]:
     """Return the steps with ``shown`` wherever that helps. Raises a transient ``ApiError``.
 
-    ``last_release`` has the manifests of that release by ``target.key``, for hooks whose Jobs have
+    ``last_release`` has the manifests of that release by their objects, for hooks whose Jobs have
     expired. Summaries fold what a hook repeats, so these must not come from the requester.
     """
     drafts, result = [draft for _, draft in drafted], list[PlanStep]()
     for index, (step, draft) in enumerate(zip(steps, drafts, strict=True)):
-        released = (last_release or {}).get(step.target.key)
+        released = (last_release or {}).get(step.target.identity)
         shown = _like_its_namesake(step, draft, changing(drafted[:index], draft), released)
         if step.creates_job and step.hook and any(step.operation == s.operation for s in result):
             shown = _if_small((), again="Run")  # The second phase of a hook.
@@ -125,9 +125,9 @@ def _like_its_namesake(
 
 def _unless_in(step: PlanStep, changes: Sequence[Change]) -> list[Change]:
     """Leave out the new values that a step has anyway, which can be too long to store twice."""
-    own = {change.field for change in step.in_full}
+    own = {change.path for change in step.in_full}
     return [
-        Change(field=c.field, before=c.before, after=None if c.field in own else c.after)
+        Change(field=c.field, before=c.before, after=None if c.path in own else c.after)
         for c in changes
     ]
 
@@ -137,19 +137,25 @@ def _unless_in(step: PlanStep, changes: Sequence[Change]) -> list[Change]:
 
 def _by_content(draft: Draft, written: object) -> ShownChanges | None:
     """Match the entries of lists by their content, if that differs from their positions."""
-    found = (_INDEX.search(change.field) for change in draft.changes)
-    if not (lists := sorted({index.string[: index.start()] for index in found if index})):
+    if not (lists := sorted({*map(_list_without_names, draft.changes)} - {()}, key=str)):
         return None
 
     def changes(*, by_content: bool) -> list[Change]:
         found = differences(
             draft.live, draft.after, draft.target.kind, written=written, by_content=by_content
         )
-        return [change for change in found if is_in_lists(change.field, lists)]
+        return [change for change in found if is_in_lists(change.path, lists)]
 
     matched = changes(by_content=True)
     is_news = matched != changes(by_content=False) and len(lists) <= MAX_SHOWN
-    return _if_small(matched, lists=tuple(lists)) if is_news else None
+    return _if_small(matched, lists=tuple(map(str, lists))) if is_news else None
+
+
+def _list_without_names(change: Change) -> FieldPath:
+    """Return the outermost list in which a change's path has an index; empty if it has none."""
+    path = change.path
+    indexes = (at for at, key in enumerate(path) if isinstance(key, Element) and key.isdecimal())
+    return FieldPath(path[: next(indexes, 0)])
 
 
 # --- Generated ConfigMaps -------------------------------------------------------------------------
@@ -226,10 +232,10 @@ class _Pair:
         own = ((kind, str(each.get("name"))) for kind in _CONTAINERS for each in listed(pod, kind))
         return {key: other for key in own if (other := self.counterpart(*key))}
 
-    def shared(self, fields: Sequence[str]) -> set[str]:
+    def shared(self, paths: Sequence[FieldPath]) -> set[FieldPath]:
         """Return the fields of the Job's pod template that the workload has too."""
         containers = self.containers
-        return {field for field in fields if self._is_shared(keys_of(field), containers)}
+        return {path for path in paths if self._is_shared(path, containers)}
 
     def _is_shared(
         self, keys: tuple[str, ...], containers: dict[tuple[str, str], tuple[str, str]]
@@ -285,7 +291,7 @@ def _like_a_workload(
 ) -> ShownChanges | None:
     """Compare a new Job with the existing workload of the plan that it has most in common with."""
     dangers = step.dangers or ()
-    fields = [*(change.field for change in step.in_full), *(danger.field for danger in dangers)]
+    fields = {entry.path: entry.field for entry in chain[Change | Danger](step.in_full, dangers)}
     workloads = (
         draft.after
         for draft in drafts
@@ -295,17 +301,17 @@ def _like_a_workload(
     pairs = [pair for workload in workloads if (pair := _Pair(job, workload)).containers]
     if not pairs:
         return None
-    pair, shared = max(((p, p.shared(fields)) for p in pairs), key=lambda found: len(found[1]))
+    pair, shared = max(((p, p.shared([*fields])) for p in pairs), key=lambda found: len(found[1]))
     # Control of the node is never folded, because it is the reason for a critical risk.
-    shared -= {each.field for each in dangers_of_step(step) if each.rule.at_least is Risk.CRITICAL}
-    dangerous, own, kinds = {danger.field for danger in dangers}, [], {}
-    for field in (field for field in dict.fromkeys(fields) if field not in shared):
-        kind = next((kind for kind, pattern in _ONLY_NAMED.items() if pattern.match(field)), None)
-        if kind is not None and field not in dangerous:
+    shared -= {each.path for each in dangers_of_step(step) if each.rule.at_least is Risk.CRITICAL}
+    dangerous, own, kinds = {danger.path for danger in dangers}, [], {}
+    for path in (path for path in fields if path not in shared):
+        kind = next((kind for kind, within in _ONLY_NAMED.items() if path.is_within(*within)), None)
+        if kind is not None and path not in dangerous:
             kinds[kind] = True
-        elif field in dangerous or not (field == NEW_OBJECT or _OF_EVERY_JOB.fullmatch(field)):
-            own.append(Change(field=field))
-    variants = {danger.variant for danger in dangers if danger.field in shared}
+        elif path in dangerous or (path.is_field and not path.is_within(*_OF_EVERY_JOB)):
+            own.append(Change(field=fields[path]))
+    variants = {danger.variant for danger in dangers if danger.path in shared}
     return _if_small(
         [*own, *pair.lacking()],
         differs_in=(*kinds, *["variables"] * pair.lacks_variables),

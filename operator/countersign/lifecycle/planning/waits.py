@@ -119,7 +119,7 @@ class WaitPlanner:
             """Whether a wait follows this step's verification, or names its target or its pods."""
             if after_step == (step.verified_after or index):
                 return True
-            return any(t.described == step.described or _may_create(draft, t) for t in wait.targets)
+            return any(t.key == step.key or _may_create(draft, t) for t in wait.targets)
 
         named = (
             wait.seconds
@@ -180,12 +180,12 @@ class WaitPlanner:
     def _deleted_object_warnings(self, wait: Wait) -> Iterator[str]:
         """Yield a warning for each object of a wait that an earlier step deletes for good."""
         is_gone = {
-            draft.target.described: operation.is_deletion
+            draft.target.key: operation.is_deletion
             and part(draft.live, "metadata").keys().isdisjoint({"finalizers", "ownerReferences"})
             for operation, draft in self._builder.drafts
         }
         for target in wait.targets if wait.until != "deleted" else ():
-            if is_gone.get(target.described):
+            if is_gone.get(target.key):
                 yield (
                     f"An earlier step deletes {awaited(target)}. The request fails unless it "
                     "exists by the end of its check."
@@ -193,7 +193,7 @@ class WaitPlanner:
 
     def _failing_rollout_warnings(self, before: Sequence[Wait]) -> Iterator[str]:
         """Yield a warning if a repair starts by waiting for the workload that it should repair."""
-        names = {t.described for wait in before if wait.until == "rolledOut" for t in wait.targets}
+        names = {t.key for wait in before if wait.until == "rolledOut" for t in wait.targets}
         for name in sorted(names & unavailable_workloads(self._builder.drafts)):
             yield (
                 f"{name} is not rolled out, and no step runs until it is. To repair it, propose "

@@ -3,7 +3,7 @@
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.operations.bases.stamp import STAMP
-from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.change import Change
 from countersign.operations.model.risk import Reason, Risk
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.fields import SET_BY_SERVER, is_allocated, is_generated
@@ -29,12 +29,12 @@ def changes_between(
 
 def without_record(changes: tuple[Change, ...]) -> tuple[Change, ...]:
     """Leave out kubectl's copy of the manifest, because a plan shows the changes themselves."""
-    return tuple(change for change in changes if LAST_APPLIED not in keys_of(change.field))
+    return tuple(change for change in changes if LAST_APPLIED not in change.path)
 
 
 def is_autopilot_record(change: Change) -> bool:
     """Whether it is an annotation in which GKE Autopilot records what a write has asked for."""
-    return change.field in (f"metadata.annotations[{key}]" for key in AUTOPILOT_RECORDS)
+    return change.path.matches("metadata.annotations.*") and change.path[-1] in AUTOPILOT_RECORDS
 
 
 def is_only_record(changes: tuple[Change, ...]) -> bool:
@@ -49,7 +49,7 @@ def without_placeholders(changes: tuple[Change, ...], requested: str) -> tuple[C
     """
     return tuple(
         change.with_after(_ALLOCATED)
-        if is_allocated(keys_of(change.field)) and is_generated(change, requested)
+        if is_allocated(change.path) and is_generated(change, requested)
         else change
         for change in changes
     )

@@ -15,7 +15,6 @@ from collections.abc import Sequence
 from typing import ClassVar
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
-from countersign.cluster.kinds import built_in
 from countersign.cluster.metadata import name_of
 from countersign.errors import ApiError, RejectedError
 from countersign.i18n.phrase import Phrase
@@ -52,7 +51,6 @@ from countersign.operations.model.change import (
     REPLICAS,
     Change,
     changes_template,
-    keys_of,
     replica_change,
     touches,
 )
@@ -156,9 +154,9 @@ class DryRunOperation(Operation):
         kind, found = self.one.kind, NO_PODS
         if is_only_record(tuple(changes)) or (kind != "Pod" and _are_labels(changes)):
             return NO_PODS
-        if not changes or self.one.group_kind == "HorizontalPodAutoscaler.autoscaling":
+        if not changes:
             return NO_PODS
-        if built_in(kind, self.one.api_version) is None:
+        if self.one.is_custom:
             found = affected.of_unknown_kind(self.one)
         elif kind in POD_CONTROLLERS:
             found = AffectedPods(disruption=_disruption(kind, changes, live))
@@ -237,10 +235,10 @@ class DryRunOperation(Operation):
         def is_stamp(change: Change) -> bool:
             return is_time(change.after) and self.is_generated(change)
 
-        approved = {(c.field, c.before): c for c in planned.changes if is_stamp(c)}
+        approved = {(c.path, c.before): c for c in planned.changes if is_stamp(c)}
         compared = self.as_far_as_planned(planned, changes)
         planned.check_same_changes(
-            tuple(approved.get((c.field, c.before), c) if is_stamp(c) else c for c in compared)
+            tuple(approved.get((c.path, c.before), c) if is_stamp(c) else c for c in compared)
         )
 
     @property
@@ -309,8 +307,7 @@ class DryRunOperation(Operation):
 
 def _are_labels(changes: Sequence[Change]) -> bool:
     """Whether there are changes, and all are to the object's own labels."""
-    places = {keys_of(change.field)[:2] for change in changes}
-    return places == {("metadata", "labels")}
+    return bool(changes) and all(change.path.is_within("metadata.labels") for change in changes)
 
 
 async def _read(api: Api, path: ObjectPath, *, may_be_absent: bool) -> JsonObject | None:

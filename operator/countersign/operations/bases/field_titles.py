@@ -5,7 +5,7 @@ from typing import Literal
 
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.change import Change
-from countersign.operations.model.field_labels import label_of, short_path
+from countersign.operations.model.field_labels import label_of
 from countersign.operations.model.phrases import last_key
 from countersign.operations.objects.quantities import amount
 
@@ -26,9 +26,9 @@ _TITLES_WITH_VALUE: dict[_Verb, Phrase] = {
 
 def field_title(change: Change) -> Phrase:
     """Return the title for the change of one field, without its value."""
-    if change.field == "spec.suspend":
+    if change.path.matches("spec.suspend"):
         return Phrase("Suspend {name}") if change.after == "true" else Phrase("Resume {name}")
-    label, is_removal = label_of(change.field) or last_key(change), change.after is None
+    label, is_removal = label_of(change.path) or last_key(change), change.after is None
     if isinstance(label, Phrase) and not label.values["key"]:  # "env A" has no article.
         return _TITLES["remove" if is_removal else "change"].of(field=label)
     if is_removal:
@@ -38,8 +38,8 @@ def field_title(change: Change) -> Phrase:
 
 def quantities_title(changes: Sequence[Change]) -> Phrase | None:
     """Return the title for changes of limits and requests; None if anything else changes."""
-    labels = {short_path(change.field): label_of(change.field) for change in changes}
-    if not labels or not all(path.startswith("resources.") and labels[path] for path in labels):
+    labels = {change.path.local: label_of(change.path) for change in changes}
+    if not labels or not all(path.is_within("resources.*") and labels[path] for path in labels):
         return None
     verb, field = _common_verb(changes), _in_words(list(labels.values()))
     value, *others = {_quantity(change.after) for change in changes}

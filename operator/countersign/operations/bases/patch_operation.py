@@ -33,7 +33,7 @@ from countersign.operations.bases.stamp import (
 from countersign.operations.model import affected_pods, risk
 from countersign.operations.model.affected_pods import AffectedPods
 from countersign.operations.model.change import APPROVAL_TIME, HIDDEN, Change, texts
-from countersign.operations.model.operation import OPERATIONS, Draft, Operation
+from countersign.operations.model.operation import OPERATIONS, Draft, Operation, Unmet
 from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
@@ -144,8 +144,8 @@ class PatchOperation(Operation):
         admitted = self.unmet(requested, after) or {}
         return tuple(
             change
-            if admitted.get(change.field, HIDDEN) == HIDDEN
-            else change.with_after(admitted[change.field])
+            if admitted.get(change.path, HIDDEN) == HIDDEN
+            else change.with_after(admitted[change.path])
             for change in requested
         )
 
@@ -206,7 +206,7 @@ class PatchOperation(Operation):
             self.check(live)
         planned.check_same_changes(self.changes(live))
 
-    def unmet(self, planned: Sequence[Change], live: JsonObject) -> dict[str, str | None] | None:
+    def unmet(self, planned: Sequence[Change], live: JsonObject) -> Unmet | None:
         """Return each planned field that does not have its planned value, with its present value.
 
         Returns None if the plan has no values to compare, as for a restart.
@@ -214,7 +214,7 @@ class PatchOperation(Operation):
         if not planned or any(self.in_words(c) or c.after == APPROVAL_TIME for c in planned):
             return None
         changes = self.changes(live)
-        return {c.field: c.before for c in changes if c.before != c.after or c.after == HIDDEN}
+        return {c.path: c.before for c in changes if c.before != c.after or c.after == HIDDEN}
 
     def _is_already_so(self, planned: PlannedChange, live: JsonObject) -> bool:
         """Whether the target needs no change anymore, as when a controller made it for us."""

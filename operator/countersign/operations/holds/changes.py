@@ -7,7 +7,8 @@ from typing import Any
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import strings
-from countersign.operations.holds.values import MAX_DEPTH, UNNAMED, Keys, members, text_of
+from countersign.operations.holds.values import MAX_DEPTH, UNNAMED, members, text_of
+from countersign.operations.model.field_path import Keys
 from countersign.operations.objects.gitops import ARGO_CD_REPLACING, gitops_managers, is_bookkeeping
 
 _SAME_IF_EMPTY = ("labels", "annotations", "nodeSelector", "limits", "requests", "data")

@@ -10,9 +10,9 @@ from functools import reduce
 from countersign.cluster.interface import JsonObject
 from countersign.operations.holds.changes import field_changes
 from countersign.operations.holds.marks import Marks
-from countersign.operations.holds.values import Keys, path_of, text_at
-from countersign.operations.model.change import REPLICAS, keys_of
-from countersign.operations.objects.differences import entry_path, field_path
+from countersign.operations.holds.values import path_of, text_at
+from countersign.operations.model.change import REPLICAS
+from countersign.operations.model.field_path import FieldPath, Keys, entry_path, field_path
 
 _KUSTOMIZE_HASH = re.compile(r".+-[2456789bcdfghkmt]{10}")
 """Kustomize appends ten hexadecimal digits, with g, h, k, m and t in place of 0, 1, 3, a and e."""
@@ -67,5 +67,4 @@ def why_excluded(keys: Keys, excluded: Iterable[str]) -> str:
 
 
 def _is_in(keys: Keys, field: str) -> bool:
-    prefix = keys_of(field)
-    return keys[: len(prefix)] == prefix
+    return FieldPath(keys).starts_with(FieldPath.parse(field))

@@ -15,8 +15,9 @@ from countersign.cluster.objects import listed, part, strings
 from countersign.operations.holds.changes import FieldChange, field_changes
 from countersign.operations.holds.exclusions import why_excluded
 from countersign.operations.holds.marks import CONTROLLERS, HOLD_ENDED, HeldField, Marks, Partner
-from countersign.operations.holds.values import ABSENT, Keys, path_of, text_at
-from countersign.operations.objects.differences import LAST_APPLIED
+from countersign.operations.holds.values import ABSENT, keys_of, path_of, text_at
+from countersign.operations.model.field_path import Keys
+from countersign.operations.objects.differences import LAST_APPLIED, is_data
 from countersign.operations.objects.fields import managers, owners
 from countersign.operations.objects.gitops import ARGO_CD, gitops_managers, synced_manifest
 from countersign.operations.objects.managed_fields import entries_of
@@ -192,9 +193,10 @@ def _needed(
 
 
 def partners_of(field: HeldField) -> Iterator[Partner]:
-    if field.path.startswith(("data/", "binaryData/")):
+    outer, *inner = keys_of(field.path)
+    if inner and is_data("ConfigMap", outer):
         # Git's value could never be applied to a ConfigMap that has become immutable.
-        yield Partner("immutable", field.path.partition("/")[0], field.request)
+        yield Partner("immutable", outer, field.request)
     for one, other in (*_PAIRS, *(pair[::-1] for pair in _PAIRS)):
         key = "([^/]+)" if one.endswith("/") else "()"
         if match := re.fullmatch(f"(.*/){one}{key}", field.path):

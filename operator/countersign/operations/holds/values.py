@@ -5,9 +5,9 @@ from collections import Counter
 from typing import Any
 
 from countersign.cluster.interface import JsonObject
+from countersign.operations.model.field_path import Keys
 from countersign.operations.objects.fields import value_at
 
-Keys = tuple[str, ...]
 MAX_DEPTH = 10
 ABSENT = "none"
 UNNAMED = ""

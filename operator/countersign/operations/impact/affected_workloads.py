@@ -5,13 +5,13 @@ A Service counts as a workload whose pods are those that it sends traffic to.
 
 from collections.abc import Iterator
 
-from countersign.cluster.metadata import Workload
 from countersign.operations.model.affected_pods import ROLLOUT_SETTINGS
 from countersign.operations.model.change import REPLICAS, touches
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.model.workloads import WORKLOADS, Affected
 from countersign.operations.reverse.dependencies import is_created
+from countersign.schema.object_key import ObjectKey
 
 _OF_PODS = ("spec.template", "spec.ordinals", REPLICAS, *ROLLOUT_SETTINGS)
 
@@ -26,9 +26,9 @@ def all_affected(plan: Plan) -> Iterator[tuple[int, Affected]]:
     return ((i, entry) for i in range(len(plan.steps)) for entry in affected_by(plan, i))
 
 
-def workloads_of(plan: Plan) -> tuple[Workload, ...]:
+def workloads_of(plan: Plan) -> tuple[ObjectKey, ...]:
     """Return the workloads that are observed after the last step, and in the later check."""
-    return tuple(dict.fromkeys(e.workload for _, e in judged_workloads(plan) if not e.unobserved))
+    return tuple(dict.fromkeys(e.name for _, e in judged_workloads(plan) if not e.unobserved))
 
 
 def has_something_to_observe(plan: Plan) -> bool:
@@ -41,23 +41,23 @@ def can_fail_after_a_change(plan: Plan) -> bool:
     return has_something_to_observe(plan) or len(plan.steps) > 1 or bool(plan.steps[0].waits)
 
 
-def existing_workloads(plan: Plan) -> dict[Workload, list[Affected]]:
+def existing_workloads(plan: Plan) -> dict[ObjectKey, list[Affected]]:
     """Return the workloads that were there before the request, and how the steps affect them."""
     created = {workload_of(step) for step in plan.steps if is_created(step)}
-    existing: dict[Workload, list[Affected]] = {}
+    existing: dict[ObjectKey, list[Affected]] = {}
     for _, entry in judged_workloads(plan):
-        if entry.workload not in created:
-            existing.setdefault(entry.workload, []).append(entry)
+        if entry.name not in created:
+            existing.setdefault(entry.name, []).append(entry)
     return existing
 
 
-def untouched_workloads(plan: Plan) -> list[Workload]:
+def untouched_workloads(plan: Plan) -> list[ObjectKey]:
     """Return those of ``unchanged_workloads`` whose pods use nothing that the plan changes."""
-    touched = {entry.workload for _, entry in all_affected(plan) if entry.how != "Spec"}
+    touched = {entry.name for _, entry in all_affected(plan) if entry.how != "Spec"}
     return [workload for workload in unchanged_workloads(plan) if workload not in touched]
 
 
-def unchanged_workloads(plan: Plan) -> list[Workload]:
+def unchanged_workloads(plan: Plan) -> list[ObjectKey]:
     """Return the workloads that steps write or leave as they are, with the same pods.
 
     Most workloads of a file are such. A plan that changes nothing has none, because it is only
@@ -87,11 +87,11 @@ def changes_workload(step: PlanStep) -> bool:
     return workload_of(step) is not None and is_write and changes_content(step)
 
 
-def workload_of(step: PlanStep) -> Workload | None:
+def workload_of(step: PlanStep) -> ObjectKey | None:
     """Return the target of a step if it is a workload; otherwise None."""
     target = step.target
     is_workload = target.kind in WORKLOADS and target.api_version == "apps/v1"
-    return Workload(target.namespace or "", target.kind, target.name) if is_workload else None
+    return ObjectKey(target.namespace or "", target.kind, target.name) if is_workload else None
 
 
 def judged_workloads(plan: Plan) -> Iterator[tuple[int, Affected]]:
@@ -107,4 +107,4 @@ def judged_workloads(plan: Plan) -> Iterator[tuple[int, Affected]]:
 
 def changes_content(step: PlanStep) -> bool:
     """Whether a step changes anything besides its target's metadata."""
-    return any(not change.field.startswith("metadata.") for change in step.changes)
+    return any(not change.is_metadata for change in step.changes)

@@ -8,6 +8,7 @@ from countersign.cluster.objects import int_or_percent, number, part, strings
 from countersign.errors import ApiError
 from countersign.operations.model.affected_pods import Disruption
 from countersign.operations.objects.argo_rollout import API_VERSION, ArgoRollout
+from countersign.schema.object_key import ObjectKey
 
 
 def replaced(rollout: ArgoRollout, count: int) -> Disruption:
@@ -15,7 +16,7 @@ def replaced(rollout: ArgoRollout, count: int) -> Disruption:
     namespace, name = name_of(rollout.live)
     labels = strings(rollout.live, "spec", "selector", "matchLabels")
     labels = {**labels, **strings(rollout.live, "spec", "template", "metadata", "labels")}
-    return Disruption(f"Rollout {namespace}/{name}", namespace, labels, pods=count)
+    return Disruption(ObjectKey(namespace, "Rollout", name), labels, pods=count)
 
 
 def restarted(rollout: ArgoRollout) -> Disruption:

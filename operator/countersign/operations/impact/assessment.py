@@ -93,7 +93,7 @@ class Assessor:
         for operation, draft in changing or drafts:
             dangers = self.dangers(operation, draft)
             assessment = self._assess(operation, draft, dangers)
-            is_substantial = any(not c.field.startswith("metadata.") for c in draft.changes)
+            is_substantial = any(not c.is_metadata for c in draft.changes)
             order = (
                 not draft.is_reverse,
                 severity(dangers),

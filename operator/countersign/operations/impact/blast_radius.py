@@ -36,6 +36,7 @@ from countersign.operations.model.plan import (
     AffectedWorkload,
     MeasuredRadius,
 )
+from countersign.schema.object_key import ObjectKey
 from countersign.text.untrusted import clip
 
 log = structlog.get_logger()
@@ -186,7 +187,7 @@ def affected_pods_of(drafts: Iterable[tuple[Operation, Draft]]) -> list[Affected
 
 def _per_workload(wholes: list[Disruption], single_pods: list[Disruption]) -> list[Disruption]:
     """Merge disruptions to the worst for each workload, whose steps affect the same replicas."""
-    worst: dict[str, Disruption] = {}
+    worst: dict[ObjectKey, Disruption] = {}
     for whole in (disruption for disruption in wholes if disruption.pods):
         worst[whole.workload] = worst.get(whole.workload, whole).combined(whole)
     for name, whole in worst.items():
@@ -199,12 +200,12 @@ async def _rollouts_or_unknown(
     lists: _Lists, drafts: Sequence[tuple[Operation, Draft]]
 ) -> list[Disruption]:
     """The Argo Rollouts that use a changed template. Notes what is unknown of the other drafts."""
-    found: dict[str, Disruption] = {}
-    states = ((d.target.key, state) for _, d in drafts for state in (d.live, d.after))
+    found: dict[ObjectKey, Disruption] = {}
+    states = ((d.target.identity, state) for _, d in drafts for state in (d.live, d.after))
     with_replicas = {key for key, state in states if part(state, "spec").get("replicas")}
     for operation, draft in drafts:
         is_template = is_only_a_template(operation, draft)
-        if is_template and draft.target.key in with_replicas:
+        if is_template and draft.target.identity in with_replicas:
             continue  # It has none only between two steps.
         rollouts = await using_template(lists.api, draft.after or {}) if is_template else []
         found |= {each.workload: each for each in rollouts}
@@ -259,11 +260,10 @@ def _single_pods(found: Sequence[FoundPods]) -> list[Disruption]:
     stopping = {pod.key: pod for of_step in found for pod in of_step.stopping}
     groups: dict[object, list[Pod]] = {}
     for pod in (using | stopping).values():
-        groups.setdefault((pod.workload_name, *pod.labels.items()), []).append(pod)
+        groups.setdefault((pod.workload_key, *pod.labels.items()), []).append(pod)
     return [
         Disruption(
-            group[0].workload_name,
-            group[0].namespace,
+            group[0].workload_key,
             group[0].labels,
             pods=len(group),
             unavailable=sum(pod.key in stopping and pod.is_ready for pod in group),
@@ -282,9 +282,11 @@ def _ready_pods(found: Sequence[FoundPods]) -> list[Pod]:
 async def _read_namespaces(
     lists: _Lists, disruptions: Sequence[Disruption], stopping: Sequence[Pod]
 ) -> list[_Namespace]:
-    names = sorted({each.namespace for each in disruptions})
+    names = sorted({each.workload.namespace for each in disruptions})
     # A rollout that follows its strategy violates no budget, so none has to be read for it.
-    with_budgets = {each.namespace for each in disruptions if each.unavailable or each.scaled_down}
+    with_budgets = {
+        each.workload.namespace for each in disruptions if each.unavailable or each.scaled_down
+    }
     return await asyncio.gather(
         *(
             _read_namespace(lists, name, stopping, with_budgets=name in with_budgets)
@@ -319,13 +321,15 @@ async def _replicas(lists: _Lists, namespace: str, stopping: Sequence[Pod]) -> l
 
 
 def _count_pods(
-    disruptions: Iterable[Disruption], without_replicas: Collection[str], outdated: Collection[str]
+    disruptions: Iterable[Disruption],
+    without_replicas: Collection[ObjectKey],
+    outdated: Collection[ObjectKey],
 ) -> list[AffectedWorkload]:
     """Return each workload with its number of affected pods.
 
     Workloads that lose all replicas come first, and then those with the most affected pods.
     """
-    counts = Counter[str]()
+    counts = Counter[ObjectKey]()
     for each in disruptions:
         counts[each.workload] += each.pods
     order = sorted(counts, key=lambda name: (name not in without_replicas, -counts[name], name))
@@ -342,7 +346,7 @@ def _count_pods(
 
 def _describe(workload: AffectedWorkload) -> str:
     if not workload.pods:
-        return workload.name
+        return str(workload.name)
     count = f"{workload.pods} pod{'s' * (workload.pods != 1)}"
     return f"{workload.name}: {count}{', all ready replicas' * workload.all_replicas}"
 
@@ -350,7 +354,7 @@ def _describe(workload: AffectedWorkload) -> str:
 def _bound_volumes(found: Sequence[FoundPods]) -> list[str]:
     """Name the workloads whose volumes may be bound to the node that their pods leave."""
     return [
-        f"whether the volumes of {pod.workload_name} are available on another node"
+        f"whether the volumes of {pod.workload_key} are available on another node"
         for each in found
         if each.leave_node
         for pod in each.stopping
@@ -362,10 +366,10 @@ def _protected(
     drafts: Sequence[tuple[Operation, Draft]],
     of_steps: Sequence[FoundPods],
     namespaces: Iterable[_Namespace],
-) -> set[str]:
+) -> set[ObjectKey]:
     """Return the workloads that only drains take pods from, and of which a budget keeps some."""
     budgets = {namespace.name: namespace.budgets for namespace in namespaces}
-    protected, exposed = set[str](), set[str]()
+    protected, exposed = set[ObjectKey](), set[ObjectKey]()
     for (operation, _), own in zip(drafts, of_steps, strict=True):
         for pod in own.stopping:
             is_kept = operation.empties_node and any(
@@ -373,14 +377,16 @@ def _protected(
                 and matches(part(budget, "spec").get("selector"), pod.labels)
                 for budget in budgets.get(pod.namespace, ())
             )
-            (protected if is_kept else exposed).add(pod.workload_name)
+            (protected if is_kept else exposed).add(pod.workload_key)
     return protected - exposed
 
 
-def _stopped_workloads(found: Sequence[FoundPods], namespaces: Iterable[_Namespace]) -> set[str]:
+def _stopped_workloads(
+    found: Sequence[FoundPods], namespaces: Iterable[_Namespace]
+) -> set[ObjectKey]:
     """The workloads that have no ready replica left when the pods stop."""
     whole_namespaces = {
-        pod.workload_name
+        pod.workload_key
         for each in found
         if each.whole_namespace
         for pod in each.stopping
@@ -402,7 +408,7 @@ def _stopped_workloads(found: Sequence[FoundPods], namespaces: Iterable[_Namespa
         could_list = bool(replicas.get(pod.namespace))
         return could_list and pod.workload not in still_ready
 
-    return whole_namespaces | {pod.workload_name for pod in _ready_pods(found) if is_last(pod)}
+    return whole_namespaces | {pod.workload_key for pod in _ready_pods(found) if is_last(pod)}
 
 
 def _services(
@@ -412,7 +418,7 @@ def _services(
     yield from (*of_step.services for of_step in affected)
     for namespace in namespaces:
         with_label: dict[tuple[str, str], list[Disruption]] = {}
-        for loss in (loss for loss in losses if loss.namespace == namespace.name):
+        for loss in (loss for loss in losses if loss.workload.namespace == namespace.name):
             for label in loss.labels.items():
                 with_label.setdefault(label, []).append(loss)
         for service in namespace.services:  # It can select only the pods with its rarest label.
@@ -425,7 +431,7 @@ def _services(
 def _violated(namespaces: Iterable[_Namespace], losses: Sequence[Disruption]) -> Iterator[str]:
     """Yield the disruption budgets that would be violated."""
     for namespace in namespaces:
-        here = [loss for loss in losses if loss.namespace == namespace.name]
+        here = [loss for loss in losses if loss.workload.namespace == namespace.name]
         for budget in namespace.budgets:
             selector = part(budget, "spec").get("selector")
             selected = [loss for loss in here if matches(selector, loss.labels)]

@@ -7,9 +7,10 @@ from typing import Any
 
 from countersign.cluster.interface import JsonObject
 from countersign.operations.model.change import REPLICAS, SCALED_REPLICAS
-from countersign.operations.objects.differences import ABSENT, Element, Path, is_same
+from countersign.operations.model.field_path import Element, FieldPath, Keys
+from countersign.operations.model.images import is_image, repository_of
+from countersign.operations.objects.differences import ABSENT, is_same
 from countersign.operations.objects.fields import value_at
-from countersign.operations.objects.images import repository_of
 from countersign.operations.objects.quantities import amount
 
 CONTAINERS = frozenset({"containers", "initContainers", "ephemeralContainers"})
@@ -28,7 +29,7 @@ class ChangedField:
     the package ``pods`` finds the access that the field gives, so that its path does not decide.
     """
 
-    path: Path
+    path: FieldPath
     before: Any
     after: Any
     kind: str
@@ -105,7 +106,7 @@ class ChangedField:
 
         A new container is compared with all existing containers of its object.
         """
-        if self.path[-1] != "image" or not isinstance(self.after, str) or "metadata" in self.names:
+        if not (isinstance(self.after, str) and is_image(self.path, self.before, self.after)):
             return False
         if isinstance(self.before, str):
             return repository_of(self.after) != repository_of(self.before)
@@ -114,7 +115,7 @@ class ChangedField:
         return repository_of(self.after) not in self.repositories
 
     @property
-    def probe(self) -> Path:
+    def probe(self) -> Keys:
         """The path of the probe whose port or command this is; empty for other fields."""
         is_handler = self.path[-1] in ("port", "command") and "".join(self.path[-3:-2]).endswith(
             "Probe"
@@ -175,7 +176,7 @@ class ChangedField:
 
     @property
     def is_replicas(self) -> bool:
-        return ".".join(self.path) in (REPLICAS, SCALED_REPLICAS, "spec.maxReplicas")
+        return self.path.matches(REPLICAS, SCALED_REPLICAS, "spec.maxReplicas")
 
     @property
     def multiplies_replicas(self) -> bool:

@@ -1,6 +1,5 @@
 """The objects whose change only the report of another controller can judge."""
 
-from countersign.cluster.kinds import built_in
 from countersign.operations.flux import FLUX_KINDS
 from countersign.operations.model.change import touches
 from countersign.operations.model.plan import PlanStep
@@ -31,7 +30,7 @@ def only_reports_failure(step: PlanStep) -> bool:
 
 def can_have_report(step: PlanStep) -> bool:
     """Whether a step needs a report, or changes an object that can show a fault afterward."""
-    can_show_fault = is_custom(step) or step.operation.one.group_kind in ("CronJob", *ROUTES)
+    can_show_fault = step.target.is_custom or step.operation.one.group_kind in ("CronJob", *ROUTES)
     is_change = not (step.is_deletion or step.starts_job) and _gives_work(step)
     return needs_report(step) or (can_show_fault and is_change)
 
@@ -44,22 +43,13 @@ def is_meant_to_stay(step: PlanStep) -> bool:
 
 
 def reports_its_health(step: PlanStep) -> bool:
-    """Whether a controller may report on a step's object even if the step does not change it.
-
-    An autoscaler reports only on the pods of its workload, which are counted anyway.
-    """
-    kind = step.operation.one.group_kind
-    return kind == "CronJob" or (is_custom(step) and kind != AUTOSCALER)
-
-
-def is_custom(step: PlanStep) -> bool:
-    """Whether a step's object is a custom resource."""
-    return built_in(step.target.kind, step.target.api_version) is None
+    """Whether a controller may report on a step's object even if the step does not change it."""
+    return step.target.kind == "CronJob" or step.target.is_custom
 
 
 def _gives_work(step: PlanStep) -> bool:
     """Whether a step changes something that the controller of its target has to bring about."""
     changes = [change for change in step.in_full if change.before != change.after]
-    content = [change for change in changes if not change.field.startswith("metadata.")]
+    content = [change for change in changes if not change.is_metadata]
     # An abort or a suspension is meant to stop the controller.
-    return not all(change.field in _SWITCHES and change.after == "true" for change in content)
+    return not all(change.path.matches(*_SWITCHES) and change.after == "true" for change in content)

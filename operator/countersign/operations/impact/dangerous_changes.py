@@ -9,24 +9,17 @@ from countersign.cluster.interface import JsonObject
 from countersign.operations.impact.changed_field import CONTAINERS, ChangedField
 from countersign.operations.impact.dangers import RULES, Rule
 from countersign.operations.impact.pods.templates import PodTemplate
-from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.change import Change
+from countersign.operations.model.field_path import FieldPath, Keys
+from countersign.operations.model.images import is_image, repository_of
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan import VALUE_LIMIT, Danger, PlanStep
-from countersign.operations.objects.differences import (
-    ABSENT,
-    Difference,
-    Element,
-    Path,
-    compare,
-    is_data,
-    path_text,
-)
-from countersign.operations.objects.images import repository_of
+from countersign.operations.objects.differences import ABSENT, Difference, compare, is_data
 from countersign.text.untrusted import clip
 
 _BY_NAME = {(rule.reason, rule.variant): rule for rule in RULES}
 _SEVERITY = {name: len(RULES) - index for index, name in enumerate(_BY_NAME)}
-_DEFAULTS: dict[Path, object] = {
+_DEFAULTS: dict[Keys, object] = {
     ("Namespace", "spec", "finalizers"): ["kubernetes"],
     ("PersistentVolume", "metadata", "finalizers"): ["kubernetes.io/pv-protection"],
     ("PersistentVolumeClaim", "metadata", "finalizers"): ["kubernetes.io/pvc-protection"],
@@ -40,7 +33,7 @@ class DangerousChange:
     """A field to which a rule applies. ``clause`` is its reason for the risk."""
 
     rule: Rule
-    field: str
+    path: FieldPath
     clause: str = ""
 
     @property
@@ -50,7 +43,7 @@ class DangerousChange:
 
     @property
     def stored(self) -> Danger:
-        field = clip(self.field, VALUE_LIMIT)
+        field = clip(str(self.path), VALUE_LIMIT)
         return Danger(reason=self.rule.reason, variant=self.rule.variant, field=field)
 
 
@@ -70,7 +63,7 @@ def dangers_of_draft(
         live = template.with_new_names(live, draft.after)
     differences = list(compare(live or {}, draft.after))
     if live is None:
-        written = {keys_of(change.field) for change in draft.changes}
+        written = {change.path for change in draft.changes}
         differences = [d for d in differences if d.path in written or not _is_default(kind, d)]
     repositories = None if live is None else _repositories(live)
     used = {(field, key) for field in ("data", "binaryData") for key in used_keys}
@@ -95,7 +88,7 @@ def dangers_of_draft(
     )
     powers = template.new_powers(live, draft.after, differences) if template else ()
     compared = dict.fromkeys((power.danger, path, power.sentence) for power, path in powers)
-    named = (DangerousChange(_BY_NAME[name], path_text(at), text) for name, at, text in compared)
+    named = (DangerousChange(_BY_NAME[name], FieldPath(at), text) for name, at, text in compared)
     return _sorted((*named, *by_path))
 
 
@@ -107,8 +100,8 @@ def dangers_of_step(step: PlanStep) -> list[DangerousChange]:
     """
     if step.dangers is None:
         return _from_texts(step.operation, step.in_full, is_new=step.target.uid is None)
-    rules = ((_stored_rule(danger), danger.field) for danger in step.dangers)
-    return _sorted(DangerousChange(rule, field) for rule, field in rules if rule is not None)
+    rules = ((_stored_rule(danger), danger.path) for danger in step.dangers)
+    return _sorted(DangerousChange(rule, path) for rule, path in rules if rule is not None)
 
 
 def _stored_rule(danger: Danger) -> Rule | None:
@@ -144,7 +137,7 @@ def _applying_rules(field: ChangedField) -> Iterator[DangerousChange]:
             continue
         if (rule.raises or rule.reason) not in groups and rule.applies(field):
             groups.add(rule.raises or rule.reason)
-            yield DangerousChange(rule, path_text(field.path), rule.clause(field))
+            yield DangerousChange(rule, field.path, rule.clause(field))
 
 
 def _from_texts(
@@ -156,14 +149,8 @@ def _from_texts(
     return _matches(
         ChangedField(path, _value(change.before), _value(change.after), operation.one.kind, is_new)
         for change in changes
-        if not operation.in_words(change) and (path := _path(change.field))
+        if not operation.in_words(change) and (path := change.path)
     )
-
-
-def _path(field: str) -> Path:
-    """Read a path. A key in brackets is an element of a list, unless it has a prefix."""
-    keys = keys_of(field)
-    return (*keys[:1], *(Element(k) if f"[{k}]" in field and "/" not in k else k for k in keys[1:]))
 
 
 def _value(text: str | None) -> object:
@@ -178,7 +165,7 @@ def _repositories(live: JsonObject) -> set[str]:
     return {
         repository_of(str(field.after))
         for field in compare({}, live)
-        if field.path[-1] == "image" and not CONTAINERS.isdisjoint(field.path)
+        if is_image(field.path) and not CONTAINERS.isdisjoint(field.path)
     }
 
 

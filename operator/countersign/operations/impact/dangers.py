@@ -29,9 +29,9 @@ from countersign.operations.impact.privileges import (
     setting_of,
 )
 from countersign.operations.impact.secret_references import gives_secret, secret_reason
+from countersign.operations.model.images import repository_of
 from countersign.operations.model.risk import Risk
 from countersign.operations.objects.differences import ABSENT
-from countersign.operations.objects.images import repository_of
 from countersign.text.untrusted import clip
 
 _SHARES_NAMESPACE = Phrase("This shares a namespace of the node.")

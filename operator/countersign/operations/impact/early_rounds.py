@@ -48,5 +48,5 @@ def can_change_a_page(step: PlanStep) -> bool:
     """Whether a step changes more than an autoscaler, a CronJob, or a workload's own metadata."""
     if not step.stays_applied or step.target.kind in _WITHOUT_TRAFFIC:
         return False
-    is_only_metadata = all(change.field.startswith("metadata.") for change in step.in_full)
+    is_only_metadata = all(change.is_metadata for change in step.in_full)
     return step.is_deletion or not (step.target.kind in WORKLOADS and is_only_metadata)

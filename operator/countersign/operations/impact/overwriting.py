@@ -1,16 +1,15 @@
 """Warns about what may overwrite a change: autoscalers, GitOps tools, Helm and owners."""
 
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject, ObjectPath
-from countersign.cluster.metadata import Workload, controller_of, name_of, owner_of
+from countersign.cluster.metadata import controller_of, key_of, name_of, owner_of
 from countersign.cluster.objects import number, part, strings
 from countersign.errors import ApiError
 from countersign.operations.bases.stamp import stamps_on
 from countersign.operations.model.affected_pods import loses_label
-from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.version_marks import is_version_mark, without_version_marks
 from countersign.operations.objects.differences import LAST_APPLIED
@@ -26,10 +25,11 @@ from countersign.operations.objects.gitops import (
 from countersign.operations.objects.hooks import is_hook
 from countersign.operations.objects.managed_fields import entries_of
 from countersign.schema.notices import AUTOSCALED, Notice
+from countersign.schema.object_key import ObjectKey
 
 _REPLACED = ("Pod", "Job")
 """Kinds whose owners create new objects, but do not change existing ones."""
-_PORT_NUMBER = re.compile(r"ports\[[^\]]+\]\.(?:port|containerPort)$")
+_PORT_NUMBER = "**.ports.*.port|containerPort"
 _AUTOSCALERS = ("autoscaling/v2", "horizontalpodautoscalers")
 
 
@@ -44,12 +44,12 @@ class Caution:
 
     notice: Notice | None
     manager: str = ""
-    reverts: str = ""
-    owner: Workload | None = None
+    reverts: ObjectKey | None = None
+    owner: ObjectKey | None = None
     """The object that tells that controller what to do. Its namespace is empty if unknown."""
     steps: tuple[int, int] | None = None
     """The index of the step that it is about, and of a later one that changes the ``owner``."""
-    scales: str = ""
+    scales: ObjectKey | None = None
     """The object whose replicas an autoscaler still controls after the change."""
     subject: str = ""
     """Warnings with the same subject differ only in their object and field, so one is enough."""
@@ -71,7 +71,7 @@ def warnings_of(cautions: Iterable[Caution]) -> Iterator[Notice]:
 async def cautions(api: Api, drafts: Sequence[tuple[Operation, Draft]]) -> list[Caution]:
     """Return a warning for everything that may overwrite a change. Never raises ``ApiError``."""
     warnings: list[Caution] = []
-    changed = {draft.target.described for _, draft in drafts if draft.changes}
+    changed = {draft.target.key for _, draft in drafts if draft.changes}
     for index, (operation, draft) in enumerate(drafts):
         writes_target = bool(operation.verbs) and not operation.delegates
         if draft.live is None or not draft.changes or not writes_target:
@@ -107,13 +107,13 @@ def _with_owner_step(
                 f"{index + 1}. That does not fail the request."
             )
             return replace(
-                caution, notice=Notice.of("HandedBack", text, target.described), steps=(index, at)
+                caution, notice=Notice.of("HandedBack", text, target.key), steps=(index, at)
             )
     return caution
 
 
 async def _autoscalers(
-    api: Api, operation: Operation, wanted: int, changed: set[str]
+    api: Api, operation: Operation, wanted: int, changed: set[ObjectKey]
 ) -> list[Caution]:
     """The autoscalers of an object that gets this number of replicas."""
     target = operation.one
@@ -121,14 +121,14 @@ async def _autoscalers(
         found = [live async for live in api.select(ObjectPath(*_AUTOSCALERS, target.namespace))]
     except ApiError as error:
         text = f"It is not known whether an autoscaler changes {target.described}: {error}"
-        return [Caution(Notice.of("AutoscalerUnknown", text, target.described), "unknown")]
+        return [Caution(Notice.of("AutoscalerUnknown", text, target.key), "unknown")]
     return [
         Caution(
-            Notice.of(AUTOSCALED, _autoscaler(autoscaler, wanted, changed), target.described),
+            Notice.of(AUTOSCALED, _autoscaler(autoscaler, wanted, changed), target.key),
             f"HorizontalPodAutoscaler {name_of(autoscaler)[1]}",
             owner=owner_of(autoscaler)
-            or Workload(target.namespace or "", "HorizontalPodAutoscaler", name_of(autoscaler)[1]),
-            scales="" if _is_disabled(autoscaler, wanted) else target.described,
+            or ObjectKey(target.namespace or "", "HorizontalPodAutoscaler", name_of(autoscaler)[1]),
+            scales=None if _is_disabled(autoscaler, wanted) else target.key,
         )
         for autoscaler in found
         if _scales(part(autoscaler, "spec", "scaleTargetRef"), target.kind, target.name)
@@ -144,39 +144,36 @@ def _is_disabled(autoscaler: JsonObject, replicas: int) -> bool:
     return replicas == 0 and least > 0 and not controller_of(autoscaler)
 
 
-def _autoscaler(autoscaler: JsonObject, wanted: int, changed: set[str]) -> str:
+def _autoscaler(autoscaler: JsonObject, wanted: int, changed: set[ObjectKey]) -> str:
     """Warn of an autoscaler, without advice if the plan has ``changed`` its bounds to fit."""
-    spec, name = part(autoscaler, "spec"), "/".join(name_of(autoscaler))
+    spec, name = part(autoscaler, "spec"), key_of("HorizontalPodAutoscaler", autoscaler)
     least, most = number(spec, "minReplicas"), number(spec, "maxReplicas")
     owner = controller_of(autoscaler)  # A ScaledObject of KEDA, for example.
     if _is_disabled(autoscaler, wanted):
-        return (
-            f"Scaling to zero disables HorizontalPodAutoscaler {name} until the workload is "
-            "scaled up again."
-        )
+        return f"Scaling to zero disables {name} until the workload is scaled up again."
     instead = f"Change {owner.get('kind')} {owner.get('name')}" if owner else "Set its bounds"
     will = "may" if least <= wanted <= most else "will"
-    is_adjusted = will == "may" and not owner and f"HorizontalPodAutoscaler {name}" in changed
+    is_adjusted = will == "may" and not owner and name in changed
     advice = "" if is_adjusted else f" {instead} instead."
     return (
-        f"HorizontalPodAutoscaler {name} keeps {least} to {most} replicas and {will} change the "
+        f"{name} keeps {least} to {most} replicas and {will} change the "
         f"replica count again.{advice}"
     )
 
 
-def _overwritten(draft: Draft, manager: str) -> Iterator[str]:
-    """Yield the fields that a draft changes and a manager may write again, version marks last."""
+def _overwritten(draft: Draft, manager: str) -> Iterator[Change]:
+    """Yield the changes of a draft that a manager may write again, version marks last."""
     live = draft.live or {}
     for change in sorted(draft.changes, key=is_version_mark):
-        keys = keys_of(change.field)
-        if may_restore(manager, live, keys) and not is_only_moved(live, draft.after, keys):
-            yield change.field
+        path = change.path
+        if may_restore(manager, live, path) and not is_only_moved(live, draft.after, path):
+            yield change
 
 
 def _gitops(operation: Operation, draft: Draft) -> Iterator[Caution]:
     """Warn of each GitOps program that manages the deleted object or one of the changed fields."""
     live = draft.live or {}
-    source, where = _source(live), operation.one.described
+    source, where = _source(live), operation.one.key
     named = f" ({source.kind} {source.name})" if source else ""
     for manager in {GITOPS_MANAGERS[name]: name for name in gitops_managers(live)}.values():
         program, will = GITOPS_MANAGERS[manager]
@@ -186,36 +183,36 @@ def _gitops(operation: Operation, draft: Draft) -> Iterator[Caution]:
                 "instead."
             )
             yield Caution(Notice.of("GitOps", text, where), program, owner=source)
-        elif field := next(_overwritten(draft, manager), None):
+        elif change := next(_overwritten(draft, manager), None):
             text = (
-                f"{program} manages {field} of {where} and {will} change it back{named}. Change "
-                "it in Git instead."
+                f"{program} manages {change.field} of {where} and {will} change it back{named}. "
+                "Change it in Git instead."
             )
             yield Caution(
                 Notice.of("GitOps", text, where),
                 program,
-                draft.target.described,
+                draft.target.key,
                 source,
                 subject=f"{program}{named}",
                 is_minor=not without_version_marks(draft.changes),
             )
 
 
-def _source(live: JsonObject) -> Workload | None:
+def _source(live: JsonObject) -> ObjectKey | None:
     """The object that defines what the GitOps program applies, if the target names it."""
     application = strings(live, "metadata", "annotations").get(TRACKING_ID, "")
     labels = strings(live, "metadata", "labels")
     if application:
-        return Workload("", "Application", application.partition(":")[0])
+        return ObjectKey("", "Application", application.partition(":")[0])
     for group, kind in (("kustomize", "Kustomization"), ("helm", "HelmRelease")):
         if name := labels.get(f"{group}.toolkit.fluxcd.io/name"):
-            return Workload(labels.get(f"{group}.toolkit.fluxcd.io/namespace", ""), kind, name)
+            return ObjectKey(labels.get(f"{group}.toolkit.fluxcd.io/namespace", ""), kind, name)
     return None
 
 
 def _helm(operation: Operation, draft: Draft) -> Iterator[Caution]:
     """Yield a warning if the next ``helm upgrade`` may undo the change, or fail because of it."""
-    live, where = draft.live or {}, operation.one.described
+    live, where = draft.live or {}, operation.one.key
     if not any(entry.get("manager") == HELM for entry in entries_of(live)):
         return
     has_left_helm = operation.replaces_helm and LAST_APPLIED in part(
@@ -229,13 +226,11 @@ def _helm(operation: Operation, draft: Draft) -> Iterator[Caution]:
         return
     # A team that releases files has left Helm, so only the handover of a field is news to it.
     taken_before = () if operation.manifest else _taken_from_helm(draft)
-    fields = (*_overwritten(draft, HELM), *taken_before)
-    marks = {change.field for change in draft.changes if is_version_mark(change)}
-    fields = tuple(sorted(fields, key=marks.__contains__))
-    if not fields or draft.is_reverse:
+    changes = sorted((*_overwritten(draft, HELM), *taken_before), key=is_version_mark)
+    if not changes or draft.is_reverse:
         return
-    port = next((field for field in fields if _PORT_NUMBER.search(field)), None)
-    field = port or fields[0]
+    port = next((change for change in changes if change.path.matches(_PORT_NUMBER)), None)
+    field = (port or changes[0]).field
     text = f"Helm manages {where}, and the next helm upgrade may overwrite {field}."
     if port and is_applied_by_helm(live):  # Helm would add a second port with the same name.
         text = (
@@ -255,19 +250,19 @@ def _helm(operation: Operation, draft: Draft) -> Iterator[Caution]:
     )
 
 
-def _taken_from_helm(draft: Draft) -> Iterator[str]:
+def _taken_from_helm(draft: Draft) -> Iterator[Change]:
     """Yield the fields that an earlier request owns or has released. Annotations are its own."""
     live = draft.live or {}
-    changes = (change for change in draft.changes if "annotations" not in change.field)
+    changes = (change for change in draft.changes if "annotations" not in change.path)
     for change in changes if any(stamps_on(live)) else ():
-        owners = set(managers(live, keys_of(change.field)))
+        owners = set(managers(live, change.path))
         if change.before is not None and owners <= {FIELD_MANAGER}:
-            yield change.field
+            yield change
 
 
 def _owner(operation: Operation, changes: Sequence[Change], live: JsonObject) -> Iterator[Caution]:
     """The object whose controller has created the target."""
-    owner, where = controller_of(live), operation.one.described
+    owner, where = controller_of(live), operation.one.key
     if owner is None or operation.one.kind in _REPLACED:
         return
     name = f"{owner.get('kind')} {owner.get('name')}"

@@ -2,8 +2,8 @@
 
 from countersign.cluster.interface import JsonObject, ServiceAccount
 from countersign.cluster.objects import part
+from countersign.cluster.pod_spec import POD_SPECS
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.model.risk import POD_SPECS
 from countersign.operations.objects.differences import compare
 
 

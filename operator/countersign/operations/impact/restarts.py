@@ -13,10 +13,10 @@ from countersign.cluster.objects import listed, part
 from countersign.cluster.pod_spec import PodSpec, required_config_maps
 from countersign.cluster.pods import Pod
 from countersign.operations.model.affected_pods import AffectedPods
-from countersign.operations.model.change import keys_of
 from countersign.operations.model.operation import Draft
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import FUTURE_UID, ObjectReference
+from countersign.schema.object_key import ObjectKey
 
 _FIELDS = {"ConfigMap": "configMap", "Secret": "secret"}
 _DATA = ("data", "binaryData")
@@ -33,7 +33,7 @@ class Unread(NamedTuple):
 
 def outdated_workloads(
     drafts: Sequence[Draft], affected: Sequence[AffectedPods], using: Sequence[Pod]
-) -> set[str]:
+) -> set[ObjectKey]:
     """Name the workloads whose pods get a change of the steps only through a restart."""
     unread = unread_after(drafts, affected, using)
     return {name for name, own in unread.items() if any(each.only_at_start for each in own)}
@@ -44,18 +44,18 @@ def unread_after(
     affected: Sequence[AffectedPods],
     using: Sequence[Pod],
     before: Iterable[Unread] = (),
-) -> dict[str, list[Unread]]:
+) -> dict[ObjectKey, list[Unread]]:
     """Return the pods that are older than their settings after all steps, by their workloads.
 
     ``affected`` has one entry for each draft. ``using`` are the pods that use a changed object, and
     ``before`` those that are outdated already. A step that replaces pods ends that only for the
     changes before it.
     """
-    unread: dict[str, list[Unread]] = {}
+    unread: dict[ObjectKey, list[Unread]] = {}
 
     def add(found: Iterable[Unread]) -> None:
         for each in found:
-            unread.setdefault(each.pod.workload_name, []).append(each)
+            unread.setdefault(each.pod.workload_key, []).append(each)
 
     add(before)
     for index, (draft, of_draft) in enumerate(zip(drafts, affected, strict=True)):
@@ -70,7 +70,7 @@ def unread_after(
 
 def _with_deleted_version(draft: Draft, earlier: Sequence[Draft]) -> Draft:
     """Compare an object that is created again with the one that the pods have read."""
-    versions = (other.live for other in earlier if other.target.key == draft.target.key)
+    versions = (other.live for other in earlier if other.target.identity == draft.target.identity)
     return draft if draft.live else replace(draft, live=next(versions, None))
 
 
@@ -82,12 +82,12 @@ def affected_by(draft: Draft, using: Sequence[Pod]) -> Sequence[Pod]:
     return [each.pod for each in keys.readers_among(using)] if keys else using
 
 
-def mounting_workloads(draft: Draft, pods: Sequence[Pod]) -> set[str]:
+def mounting_workloads(draft: Draft, pods: Sequence[Pod]) -> set[ObjectKey]:
     """Name the workloads whose pods mount a draft's ConfigMap as a folder, which gets updates."""
     every_key = ChangedKeys("configMap", draft.target, frozenset(_data(draft.live)))
     groups = every_key.uses_by(pods)
     mounting = (group for group, uses in groups if not all(use.only_at_start for use in uses))
-    return {pod.workload_name for group in mounting for pod in group}
+    return {pod.workload_key for group in mounting for pod in group}
 
 
 def removed_keys(draft: Draft) -> frozenset[str]:
@@ -137,7 +137,7 @@ class ChangedKeys:
     @classmethod
     def of_step(cls, step: PlanStep) -> ChangedKeys:
         """Return the keys that a planned step changes in a ConfigMap."""
-        paths = (keys_of(change.field) for change in step.in_full)
+        paths = (change.path for change in step.in_full)
         keys = frozenset(path[1] for path in paths if path[1:] and path[0] in _DATA)
         return cls("configMap", step.target, keys, is_new=step.target.uid in (None, FUTURE_UID))
 

@@ -7,7 +7,8 @@ field counts if its name has the word "secret", unless it is known to give no ac
 import re
 
 from countersign.operations.impact.changed_field import CONTAINERS, ChangedField
-from countersign.operations.objects.differences import ITEMIZED, Element
+from countersign.operations.model.field_path import Element
+from countersign.operations.objects.differences import ITEMIZED
 from countersign.text.untrusted import clip
 
 _CERTIFICATE_FIELDS = {

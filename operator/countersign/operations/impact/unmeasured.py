@@ -5,7 +5,6 @@ this module lists the kind and the change as measured.
 """
 
 from countersign.cluster.interface import JsonObject
-from countersign.cluster.kinds import built_in
 from countersign.cluster.metadata import controller_of, custom_owner_of
 from countersign.cluster.objects import number, part
 from countersign.operations.model.affected_pods import POD_CONTROLLERS, loses_label, of_unknown_kind
@@ -33,7 +32,7 @@ def unmeasured(operation: Operation, draft: Draft) -> str:
         return f"whether another workload uses the pod template of {target.described}"
     if operation.kinds is not None or _is_measured(operation, draft):
         return ""
-    if built_in(target.kind, target.api_version) is None:
+    if target.is_custom:
         return of_unknown_kind(target).unknown
     return f"the effect of {target.described} on pods and their traffic"
 
@@ -59,17 +58,16 @@ def _is_measured(operation: Operation, draft: Draft) -> bool:
 
 
 def _is_measured_edit(kind: str, live: JsonObject, draft: Draft) -> bool:
-    fields = [each.field for each in draft.changes]
     may_be_command = custom_owner_of(live) and touches(draft.changes, "metadata.annotations")
-    if may_be_command or any(each.startswith("metadata.ownerReferences") for each in fields):
+    if may_be_command or touches(draft.changes, "metadata.ownerReferences"):
         return False  # Its owner's controller, or the garbage collector, may delete it.
     if kind == "Service":  # A load balancer's controller reads its annotations.
-        return all(c.field.startswith("spec.") for c in without_version_marks(draft.changes))
+        return all(change.is_spec for change in without_version_marks(draft.changes))
     if kind == "Pod":  # Services and network policies may select it by a new label.
-        return not any(each.startswith("metadata.labels") for each in fields)
+        return not touches(draft.changes, "metadata.labels")
     is_released = controller_of(live) is not None and loses_label(draft.changes)
     return kind in _MEASURED and not is_released
 
 
 def _is_own_version_mark(change: Change) -> bool:
-    return change.field.startswith("metadata.") and is_version_mark(change)
+    return change.is_metadata and is_version_mark(change)

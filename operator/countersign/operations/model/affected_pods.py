@@ -18,8 +18,9 @@ from countersign.cluster.objects import (
     strings,
 )
 from countersign.cluster.pods import NOT_ENDED, Pod
-from countersign.operations.model.change import Change, keys_of, touches
+from countersign.operations.model.change import Change, touches
 from countersign.operations.model.target import Target
+from countersign.schema.object_key import ObjectKey
 
 POD_CONTROLLERS = frozenset(
     {"Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController"}
@@ -41,9 +42,7 @@ class Disruption:
     ``all_replicas``: whether there is a time without any ready replica.
     """
 
-    workload: str
-    """For example ``Deployment shop/web``."""
-    namespace: str
+    workload: ObjectKey
     labels: Mapping[str, str] = field(default_factory=dict)
     pods: int = 0
     unavailable: int = 0
@@ -97,7 +96,7 @@ class AffectedPods:
     pod: Pod | None = None
     search: PodSearch | None = None
     services: tuple[str, ...] = ()
-    workloads: tuple[str, ...] = ()
+    workloads: tuple[ObjectKey, ...] = ()
     unknown: str = ""
 
 
@@ -119,12 +118,12 @@ def single_pod(live: JsonObject) -> AffectedPods:
 
 def loses_label(changes: Sequence[Change]) -> bool:
     """Whether a label is removed or gets another value, so that a selector may no longer match."""
-    return any(each.field.startswith(_LABELS) and each.before is not None for each in changes)
+    return any(each.path.is_within(_LABELS) and each.before is not None for each in changes)
 
 
 def of_unknown_kind(target: Target) -> AffectedPods:
     """Report the affected pods of a custom kind as unknown: its controller may do anything."""
-    what = target.described
+    what = target.key
     return AffectedPods(
         unknown=f"the effect on the pods of {what}, which depends on its controller"
     )
@@ -137,7 +136,7 @@ def that_use(target: Target, changes: Sequence[Change]) -> AffectedPods:
     grant a cloud role.
     """
     is_account = target.group_kind == "ServiceAccount"
-    matters = any(is_account or not each.field.startswith(_MARKS) for each in changes)
+    matters = any(is_account or not each.path.is_within(*_MARKS) for each in changes)
     return that_refer_to(target) if matters else NO_PODS
 
 
@@ -186,7 +185,7 @@ def continued_rollout(kind: str, changes: Sequence[Change], live: JsonObject) ->
     settings = [change for change in changes if touches([change], *ROLLOUT_SETTINGS)]
     status, after = part(live, "status"), live
     for change in settings:
-        after = _with_setting(after, keys_of(change.field), change.after)
+        after = _with_setting(after, change.path, change.after)
     whole = rollout(kind, after)
     updated = number(status, "updatedReplicas") or number(status, "updatedNumberScheduled")
     if not settings or whole.pods <= updated:
@@ -230,7 +229,7 @@ def _no_disruption(kind: str, live: JsonObject) -> Disruption:
     job = ("jobTemplate", "spec") if kind == "CronJob" else ()
     labels = strings(live, "spec", *job, "template", "metadata", "labels")
     namespace, name = name_of(live)
-    return Disruption(f"{kind} {namespace}/{name}", namespace, labels)
+    return Disruption(ObjectKey(namespace, kind, name), labels)
 
 
 def _count_replicas(kind: str, live: JsonObject) -> tuple[int, int]:

@@ -10,6 +10,8 @@ from pydantic import Field
 from pydantic.config import JsonDict
 from pydantic.json_schema import SkipJsonSchema
 
+from countersign.operations.model.field_path import FieldPath
+from countersign.operations.model.images import is_image
 from countersign.schema.models import Model
 
 MAX_PLAN_BYTES = 512 * 1024
@@ -26,9 +28,7 @@ HIDDEN = "(hidden)"
 REPLICAS = "spec.replicas"
 SCALED_REPLICAS = "replicas"
 """The field of the replicas that a custom kind has in its ``scale`` subresource."""
-_KEY = re.compile(r'\[("(?:[^"\\]|\\.)*"|[^\]]*)\]|\.?([A-Za-z0-9_-]+)')
 _ESCAPED_BY_GO = re.compile("[<>&\u2028\u2029]")
-_STRING = re.compile(r'"(?:[^"\\]|\\.)*"')
 
 
 class Change(Model):
@@ -54,6 +54,23 @@ class Change(Model):
         default=None, exclude=True, repr=False
     )
     """The old and the new value, if the texts above hide a part of them. Not stored."""
+
+    @property
+    def path(self) -> FieldPath:
+        return FieldPath.parse(self.field)
+
+    @property
+    def is_metadata(self) -> bool:
+        """Whether it is to the metadata of the object itself, and not of a template."""
+        return self.path[:1] == ("metadata",)
+
+    @property
+    def is_spec(self) -> bool:
+        return self.path[:1] == ("spec",)
+
+    @property
+    def is_image(self) -> bool:
+        return is_image(self.path, self.before, self.after)
 
     def hiding(self, before: str | None, after: str | None) -> Change:
         """Return the change with these texts in place of its values."""
@@ -86,22 +103,20 @@ def replica_change(changes: Sequence[Change]) -> Replicas | None:
         return None  # A deletion lists the replicas that are lost.
     for change in changes:
         before, after = change.before or "", change.after or "1"  # One is Kubernetes' default.
-        if change.field in (REPLICAS, SCALED_REPLICAS) and after.isdecimal():
+        if change.path.matches(REPLICAS, SCALED_REPLICAS) and after.isdecimal():
             return Replicas(int(before) if before.isdecimal() else None, int(after))
     return None
 
 
 def touches(changes: Sequence[Change], *fields: str) -> bool:
     """Whether one of the fields changes, or a field that contains it or is part of it."""
-    return any(
-        _is_within(change.field, field) or _is_within(field, change.field)
-        for change in changes
-        for field in fields
-    )
+    paths = [*map(FieldPath.parse, fields)]
+    return any(change.path.overlaps(path) for change in changes for path in paths)
 
 
-def _is_within(inner: str, outer: str) -> bool:
-    return inner == outer or inner.startswith((f"{outer}.", f"{outer}["))
+def sets(changes: Iterable[Change], field: str, value: str) -> bool:
+    """Whether one of the changes gives a field this value."""
+    return any(change.after == value and change.path.matches(field) for change in changes)
 
 
 def changes_template(changes: Sequence[Change]) -> bool:
@@ -115,7 +130,7 @@ def starts_rollout(changes: Sequence[Change]) -> bool:
 
 
 def resumes_rollout(changes: Sequence[Change]) -> bool:
-    return any(change.field == "spec.paused" and change.before == "true" for change in changes)
+    return any(change.before == "true" and change.path.matches("spec.paused") for change in changes)
 
 
 def texts(changes: Iterable[Change]) -> list[tuple[str, str | None, str | None]]:
@@ -130,19 +145,6 @@ def words_of(value: str | None) -> list[str]:
     except ValueError:
         return []
     return words if isinstance(words, list) and all(isinstance(w, str) for w in words) else []
-
-
-def keys_of(field: str) -> tuple[str, ...]:
-    """Split a change's path into keys: ``labels[app]`` and ``labels.app`` give the same two."""
-    return tuple(
-        json.loads(entry) if _STRING.fullmatch(entry) else entry or name
-        for entry, name in _KEY.findall(field)
-    )
-
-
-def is_path(field: str) -> bool:
-    """Whether the field of a change is a path, and not a description."""
-    return "".join(key[0] for key in _KEY.finditer(field)) == field
 
 
 def compact(value: Any) -> str:

@@ -6,6 +6,7 @@ from pydantic import Field
 
 from countersign.operations.model.workloads import Names
 from countersign.schema.models import Model, Time
+from countersign.schema.object_key import ObjectKey
 
 type RestartReason = Literal["Changed", "Overdue", "Unasked"]
 
@@ -13,7 +14,7 @@ type RestartReason = Literal["Changed", "Overdue", "Unasked"]
 class ConfigMapUser(Model):
     """A workload whose pods use a ConfigMap of a dry run."""
 
-    name: str = Field(description="For example, Deployment shop/web.", max_length=400)
+    name: ObjectKey = Field(description="For example, Deployment shop/web.")
     oldest_pod_at: Time = Field(description="When the oldest of those pods was created.")
     mounts: Names | None = Field(
         default=None, description="Those ConfigMaps that it mounts as folders."

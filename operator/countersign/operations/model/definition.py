@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from typing import Any, ClassVar
 
 from countersign.cluster.interface import JsonObject
-from countersign.cluster.kinds import built_in
 from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.change import Change
@@ -102,10 +101,9 @@ class Definition(LeanModel):
     @classmethod
     def works_on(cls, target: Target) -> bool:
         """Whether it supports the kind of the target."""
-        is_custom = built_in(target.kind, target.api_version) is None
-        return (
-            cls.kinds is None or target.group_kind in cls.kinds or (cls.custom_kinds and is_custom)
-        )
+        if cls.kinds is None or target.group_kind in cls.kinds:
+            return True
+        return cls.custom_kinds and target.is_custom
 
     @classmethod
     def reached_namespaces(cls, changes: Sequence[Change]) -> tuple[str, ...]:

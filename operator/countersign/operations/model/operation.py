@@ -40,6 +40,7 @@ from countersign.operations.model.affected_pods import (
 )
 from countersign.operations.model.change import Change, Replicas, replica_change, touches
 from countersign.operations.model.definition import Definition
+from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.parameters import CopyReference, Parameters
 from countersign.operations.model.planned_change import PlannedChange
@@ -51,6 +52,9 @@ from countersign.schema.models import Model
 lazy from countersign.operations.model.operation_schema import example, operation_schema
 
 MAX_TARGETS = 16
+
+type Unmet = dict[FieldPath, str | None]
+"""The fields that lack their requested values, with their present ones."""
 
 
 class Operation(Definition, ABC):
@@ -372,7 +376,7 @@ class Operation(Definition, ABC):
         """The progress after the watched object was deleted."""
         return Progress("deleted", "the target was deleted in the meantime", overwritten=True)
 
-    def unmet(self, planned: Sequence[Change], live: JsonObject) -> dict[str, str | None] | None:
+    def unmet(self, planned: Sequence[Change], live: JsonObject) -> Unmet | None:
         """Return the fields that do not have the requested values, with their present ones.
 
         Returns None if only a comparison with the plan can show that. Raises ``RejectedError``.

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.change import Change, replica_change
+from countersign.operations.model.field_path import Element, FieldPath, key_text
 
 REMOVES = Phrase("Removes {count} pod.", "Removes {count} pods.")
 REPLACES = Phrase("Replaces {count} pod.", "Replaces {count} pods.")
@@ -23,9 +24,10 @@ def added_pods(steps: Iterable[Sequence[Change]]) -> tuple[Phrase, ...]:
 
 def last_key(change: Change) -> str:
     """The name of a changed field: ``LOG_LEVEL``, ``nginx.conf`` or ``nodeSelector.pool``."""
-    field = change.field.removesuffix(".value").removesuffix(".valueFrom")
-    if field.endswith("]"):
-        return field[:-1].rpartition("[")[2]
-    *parents, key = field.rpartition("]")[2].removeprefix(".").split(".")
-    is_ambiguous = bool(parents) and parents[-1] not in ("spec", "data", "binaryData", "metadata")
-    return f"{parents[-1]}.{key}" if is_ambiguous else key
+    *parents, key = change.path[:-1] if change.path.matches("**.*.value|valueFrom") else change.path
+    if isinstance(key, Element) or "." in key or "/" in key:
+        return key_text(key)
+    is_alone = not parents or isinstance(parents[-1], Element)
+    if is_alone or parents[-1] in ("spec", "data", "binaryData", "metadata"):
+        return key_text(key)
+    return str(FieldPath((parents[-1], key)))

@@ -6,7 +6,6 @@ from typing import Any
 from pydantic import Field, SerializerFunctionWrapHandler, model_serializer
 from pydantic.json_schema import SkipJsonSchema
 
-from countersign.cluster.metadata import Workload
 from countersign.operations.model.change import (
     Change,
     Replicas,
@@ -15,10 +14,12 @@ from countersign.operations.model.change import (
     digest_of_changes,
     replica_change,
     resumes_rollout,
+    sets,
     starts_rollout,
     texts,
 )
 from countersign.operations.model.config_map_user import ConfigMapUser
+from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.first_format import MAX_CHANGES, first_format
 from countersign.operations.model.hook_phase import HookPhase
 from countersign.operations.model.no_rollback import NoRollback
@@ -28,12 +29,13 @@ from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import Safeguards
 from countersign.operations.model.setback import Setback
 from countersign.operations.model.shown_changes import ShownChanges
-from countersign.operations.model.target import FUTURE_UID, ObjectReference, Target
+from countersign.operations.model.target import FUTURE_UID, Identity, ObjectReference, Target
 from countersign.operations.model.template_version import TemplateVersion
 from countersign.operations.model.wait import MAX_WAITS, Wait
 from countersign.operations.model.workloads import Affected, Names, WorkloadState
 from countersign.schema.models import Model, Time
 from countersign.schema.notices import MAX_NOTICES, NOT_COMPARED, Notice, omission
+from countersign.schema.object_key import ObjectKey
 from countersign.text.untrusted import clip_before
 
 FORMAT = 2
@@ -68,6 +70,10 @@ class Danger(Model):
         max_length=63,
     )
     field: str = Field(description="Path of the changed field.", max_length=VALUE_LIMIT)
+
+    @property
+    def path(self) -> FieldPath:
+        return FieldPath.parse(self.field)
 
 
 class PlanStep(Model):
@@ -175,11 +181,10 @@ class PlanStep(Model):
         "is verified after that one. Not part of the digest.",
         ge=1,
     )
-    workload: str | None = Field(
+    workload: ObjectKey | None = Field(
         default=None,
         description="For the deletion of a pod: the workload that replaces it, for example "
         "StatefulSet shop/db. Not part of the digest.",
-        max_length=400,
     )
     restart_after: tuple[int, ...] | None = Field(
         default=None,
@@ -280,6 +285,10 @@ class PlanStep(Model):
         )
 
     @property
+    def key(self) -> ObjectKey:
+        return self.target.key
+
+    @property
     def described(self) -> str:
         """The target in a sentence: ``Deployment shop/web``."""
         return self.target.described
@@ -292,7 +301,7 @@ class PlanStep(Model):
     @property
     def restart(self) -> Operation:
         """The restart of the workload whose pods it changes."""
-        return restart_of(self.workload or self.described)
+        return restart_of(self.workload or self.key)
 
     @property
     def in_full(self) -> tuple[Change, ...]:
@@ -348,7 +357,7 @@ class PlanStep(Model):
     @property
     def starts_job(self) -> bool:
         """Whether it runs a Job, from a CronJob or from a manifest that does not suspend it."""
-        is_suspended = any((c.field, c.after) == ("spec.suspend", "true") for c in self.in_full)
+        is_suspended = sets(self.in_full, "spec.suspend", "true")
         return (self.creates_job and not is_suspended) or self.operation.type == "RunJob"
 
     @property
@@ -374,18 +383,16 @@ def are_written_together(steps: Sequence[PlanStep], *indexes: int) -> bool:
     return len({steps[index].verified_after or index for index in indexes}) == 1
 
 
-def restart_of(workload: str) -> Operation:
-    """The restart of a workload such as ``Deployment shop/web``."""
-    namespace, kind, name = Workload.parse(workload)
+def restart_of(workload: ObjectKey) -> Operation:
+    namespace, kind, name = workload
     return OPERATIONS["RestartRollout"](target=Target(kind=kind, name=name, namespace=namespace))
 
 
 class AffectedWorkload(Model):
     """A workload whose pods are affected."""
 
-    name: str = Field(
-        description="Kind, namespace and name of the workload, for example Deployment shop/web.",
-        max_length=400,
+    name: ObjectKey = Field(
+        description="Kind, namespace and name of the workload, for example Deployment shop/web."
     )
     pods: int = Field(
         default=0, description="The number of its affected pods; 0 if not counted.", ge=0
@@ -581,13 +588,13 @@ class Plan(Model):
 
     def with_uids(self, created: Mapping[int, str]) -> Plan:
         """The plan with the UIDs of the objects that its steps have created, by their indexes."""
-        uids: dict[tuple[str, str], str] = {}
+        uids: dict[Identity, str] = {}
         steps = list(self.steps)
         for index, step in enumerate(self.steps):
             if index in created:
-                uids[step.target.key] = created[index]
-            elif step.target.uid == FUTURE_UID and step.target.key in uids:
-                target = step.target.model_copy(update={"uid": uids[step.target.key]})
+                uids[step.target.identity] = created[index]
+            elif step.target.uid == FUTURE_UID and step.target.identity in uids:
+                target = step.target.model_copy(update={"uid": uids[step.target.identity]})
                 steps[index] = step.model_copy(update={"target": target})
         return self.model_copy(update={"steps": tuple(steps)}) if created else self
 
@@ -603,7 +610,7 @@ class Plan(Model):
             return False
         if len(self.steps) == 1 and not radius.affected:
             return radius.pods > 0
-        return any(each.pods for each in radius.affected if each.name == target.described)
+        return any(each.pods for each in radius.affected if each.name == target.key)
 
     def leaves_new_pods(self, step: PlanStep) -> bool:
         """Whether the pods that ``step`` starts outlast its reverse, which pauses their rollout."""
@@ -639,15 +646,15 @@ class Plan(Model):
         """All warnings for approvers, including those of the API server, but not ``setback``."""
         frequent = None if self.setback else self.flapping
         flapping = () if frequent is None else (Notice.of("Flapping", frequent),)
-        targets: dict[str, list[str]] = {}
+        targets: dict[str, list[ObjectKey]] = {}
         for step in self.steps:
             for text in step.server_warnings:
-                targets.setdefault(text, []).append(step.described)
+                targets.setdefault(text, []).append(step.key)
         from_server = (
             Notice.model_construct(  # It is not stored, and can be longer than those that are.
                 reason="ServerWarning",
                 target=names[0],
-                text=f"API server warning for {', '.join(dict.fromkeys(names))}: {text}",
+                text=f"API server warning for {', '.join(map(str, dict.fromkeys(names)))}: {text}",
             )
             for text, names in targets.items()
         )

@@ -4,10 +4,9 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from countersign.cluster.interface import JsonObject
-from countersign.cluster.kinds import built_in
+from countersign.cluster.kinds import is_cluster_scoped
 from countersign.cluster.metadata import controller_of
-from countersign.cluster.objects import part
-from countersign.cluster.pod_spec import references
+from countersign.cluster.pod_spec import CLAIM, lasting_volume, pod_spec_of
 from countersign.cluster.pods import Pod
 from countersign.operations.model.target import Target, with_article
 
@@ -33,12 +32,6 @@ def highest(*reasons: Reason) -> Reason:
     return max(reasons, key=lambda reason: reason[0].rank)
 
 
-_CLAIM = "PersistentVolumeClaim"
-POD_SPECS = (
-    ("spec",),
-    ("spec", "template", "spec"),
-    ("spec", "jobTemplate", "spec", "template", "spec"),
-)
 FORCED = "pods get no grace period"
 
 
@@ -51,8 +44,8 @@ def of_rollout(kind: str, live: JsonObject | None) -> Reason:
     """The risk of a rollout: high if the pods have state or run on every node."""
     if kind in ("StatefulSet", "DaemonSet"):
         return Risk.HIGH, f"it is a {kind}"
-    if any(references(part(live, *where), _CLAIM) for where in POD_SPECS):
-        return Risk.HIGH, "its pods mount a PersistentVolumeClaim"
+    if volume := lasting_volume(pod_spec_of(live)):
+        return Risk.HIGH, f"its pods mount {_named(volume)}"
     return Risk.MEDIUM, "pods may be replaced"
 
 
@@ -65,9 +58,13 @@ def of_pod(kind: str, live: JsonObject | None) -> Reason:
         return Risk.HIGH, "no controller replaces the pod"
     if pod.controller is not None and pod.controller.kind == "StatefulSet":
         return Risk.HIGH, "the pod belongs to a StatefulSet"
-    if pod.spec.references(_CLAIM):
-        return Risk.HIGH, "the pod mounts a PersistentVolumeClaim"
+    if volume := pod.spec.lasting_volume:
+        return Risk.HIGH, f"the pod mounts {_named(volume)}"
     return Risk.MEDIUM, "a pod is removed"
+
+
+def _named(volume: str) -> str:
+    return "a PersistentVolumeClaim" if volume == CLAIM else f"a volume of the type {volume}"
 
 
 class Sensitivity(NamedTuple):
@@ -117,16 +114,14 @@ _ACCESS_GROUPS = frozenset(
 
 def sensitivity(target: Target) -> Sensitivity:
     """The risks of changing a target; its namespace must be set unless it is cluster-scoped."""
-    resource = built_in(target.kind, target.api_version)
-    if resource is not None:
-        # The labels of a Namespace decide which admission rules apply in it.
-        if resource.group in _ACCESS_GROUPS or resource.kind == "Namespace":
-            return _ACCESS
-        return _BY_KIND.get(target.kind, _ORDINARY if resource.namespaced else _IMPORTANT)
-    if (target.api_version or "").rpartition("/")[0] in _ACCESS_GROUPS:
+    # The labels of a Namespace decide which admission rules apply in it.
+    if target.group in _ACCESS_GROUPS or target.group_kind == "Namespace":
         return _ACCESS
-    # It may be another version of a built-in kind, or a custom kind of the same name.
-    known = _BY_KIND.get(target.kind, _IMPORTANT)
+    if not target.is_custom:
+        return _BY_KIND.get(
+            target.kind, _IMPORTANT if is_cluster_scoped(target.kind) else _ORDINARY
+        )
+    known = _BY_KIND.get(target.kind, _IMPORTANT)  # It can have the name of a built-in kind.
     least = _IMPORTANT if target.namespace else _INFRASTRUCTURE
     return Sensitivity(*(effective(*pair) for pair in zip(known, least, strict=True)))
 

@@ -6,6 +6,7 @@ from pydantic import Field
 
 from countersign.operations.model.change import Change
 from countersign.schema.models import Model, Time
+from countersign.schema.object_key import ObjectKey
 
 TEXT_LIMIT = 256
 
@@ -41,7 +42,7 @@ class Setback(Model):
         max_length=253,
     )
     at: Time = Field(description="When the values were reversed, or the later request set them.")
-    target: str = Field(description="For example, Deployment shop/web.", max_length=400)
+    target: ObjectKey = Field(description="For example, Deployment shop/web.")
     change: Change = Field(
         description="One of the plan's changes that bring values back, or one of the later "
         "request's changes. Long values are cut."

@@ -6,6 +6,7 @@ from typing import Literal
 from pydantic import Field
 
 from countersign.operations.model.change import MAX_PLAN_BYTES, Change
+from countersign.operations.model.field_path import FieldPath
 from countersign.schema.models import Model
 
 MAX_SHOWN = 64
@@ -59,11 +60,15 @@ class ShownChanges(Model):
         default=None, description="True if that Job has other dangers of that workload."
     )
 
+    @property
+    def list_paths(self) -> list[FieldPath]:
+        return [*map(FieldPath.parse, self.lists)]
 
-def is_in_lists(field: str, lists: Iterable[str]) -> bool:
-    return any(field.startswith(f"{path}[") for path in lists)
+
+def is_in_lists(path: FieldPath, lists: Iterable[FieldPath]) -> bool:
+    return any(path != outer and path.starts_with(outer) for outer in lists)
 
 
 def names_config_map(change: Change) -> bool:
     """Whether a change is to the reference of a pod's volume or variable to a ConfigMap."""
-    return change.field.endswith((".configMap.name", ".configMapRef.name", ".configMapKeyRef.name"))
+    return change.path.matches("**.configMap|configMapRef|configMapKeyRef.name")

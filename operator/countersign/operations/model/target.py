@@ -6,10 +6,11 @@ from typing import Any
 
 from pydantic import ConfigDict, Field, model_validator
 
-from countersign.cluster.kinds import built_in, is_cluster_scoped
+from countersign.cluster.kinds import built_in, is_cluster_scoped, is_custom
 from countersign.errors import RejectedError
 from countersign.operations.model.parameters import NAME_PATTERN
 from countersign.schema.models import LeanModel, Model, rule, schema
+from countersign.schema.object_key import ObjectKey
 
 NAMESPACE_PATTERN = r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
 _FREELY_NAMED = ("Role", "RoleBinding", "ClusterRole", "ClusterRoleBinding")
@@ -107,6 +108,11 @@ class Target(LeanModel):
         return self
 
     @property
+    def key(self) -> ObjectKey:
+        """The object that it names. With a selector, the name is empty."""
+        return ObjectKey(self.namespace or "", self.kind, self.name or "")
+
+    @property
     def described(self) -> str:
         """The target in a sentence: ``Deployment shop/web``."""
         name = self.name or f"with {self.selector}"
@@ -116,11 +122,19 @@ class Target(LeanModel):
         return f"{kind} {self.namespace}/{name}" if self.namespace else f"{kind} {name}"
 
     @property
+    def group(self) -> str:
+        """The API group; empty for the core group."""
+        known = None if self.api_version else built_in(self.kind)
+        return known.group if known else (self.api_version or "").rpartition("/")[0]
+
+    @property
     def group_kind(self) -> str:
         """``Deployment`` for built-in kinds, ``Certificate.cert-manager.io`` for others."""
-        return (
-            f"{self.kind}.{self.api_version.rpartition('/')[0]}" if self.api_version else self.kind
-        )
+        return f"{self.kind}.{self.group}" if self.api_version and self.is_custom else self.kind
+
+    @property
+    def is_custom(self) -> bool:
+        return is_custom(self.kind, self.api_version)
 
     @property
     def short(self) -> str:
@@ -161,6 +175,8 @@ class Target(LeanModel):
         return self.model_copy(update={"namespace": self.namespace or namespace})
 
 
+type Identity = tuple[str, ObjectKey]
+"""An object with its API group. It has no UID, so it outlasts a deletion and a new creation."""
 FUTURE_UID = "created-by-an-earlier-step"
 """In a plan, it stands for the UID of an object that does not exist yet."""
 
@@ -196,21 +212,25 @@ class ObjectReference(Model):
     )
 
     @property
-    def key(self) -> tuple[str, str]:
-        """The API group and ``Kind namespace/name``, such as ``("apps", "Deployment shop/web")``.
+    def is_custom(self) -> bool:
+        return is_custom(self.kind, self.api_version)
 
-        The key has no UID, so it stays the same if the object is deleted and created again.
-        """
-        return self.api_version.rpartition("/")[0], self.described
+    @property
+    def group(self) -> str:
+        return self.api_version.rpartition("/")[0]
+
+    @property
+    def key(self) -> ObjectKey:
+        return ObjectKey(self.namespace or "", self.kind, self.name)
+
+    @property
+    def identity(self) -> Identity:
+        return self.group, self.key
 
     @property
     def described(self) -> str:
         """The object in a sentence: ``Deployment shop/web``."""
-        return (
-            f"{self.kind} {self.namespace}/{self.name}"
-            if self.namespace
-            else f"{self.kind} {self.name}"
-        )
+        return str(self.key)
 
 
 def with_article(kind: str) -> str:

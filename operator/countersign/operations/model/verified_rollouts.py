@@ -22,8 +22,8 @@ def step_that_verifies(wait: Wait, so_far: Sequence[PlanStep]) -> int | None:
 def _step_that_rolls_out(target: Target, so_far: Sequence[PlanStep]) -> int | None:
     for index in reversed(range(len(so_far))):
         step = so_far[index]
-        if step.described == target.described:
-            rolls_out = any(change.field.startswith("spec.") for change in step.in_full)
+        if step.key == target.key:
+            rolls_out = any(change.is_spec for change in step.in_full)
             is_verified = (step.verified_after or 0) < len(so_far)
             return index if rolls_out and is_verified and not step.is_deletion else None
         if step.target.kind != target.kind:

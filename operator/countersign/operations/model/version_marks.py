@@ -6,7 +6,8 @@ Helm charts change them on most objects in each release, so plans mention them o
 import re
 from collections.abc import Sequence
 
-from countersign.operations.model.change import Change, is_path, keys_of
+from countersign.operations.model.change import Change
+from countersign.operations.model.field_path import FieldPath
 
 VERSION_LABELS = ("app.kubernetes.io/version", "helm.sh/chart", "chart")
 """Older charts have the last one in place of ``helm.sh/chart``."""
@@ -26,15 +27,12 @@ def is_version_mark(change: Change) -> bool:
     """Whether a change gives a new version or checksum to one of these that already exists."""
     values = (change.before, change.after)
     has_plain_values = all(value is not None and _VALUE.fullmatch(value) for value in values)
-    return has_plain_values and is_version_field(change.field)
+    return has_plain_values and is_version_field(change.path)
 
 
-def is_version_field(field: str) -> bool:
+def is_version_field(path: FieldPath) -> bool:
     """Whether a path names one of these labels and annotations, whatever its value."""
-    if "metadata" not in field or not is_path(field):
-        return False
-    *place, key = keys_of(field)
-    return tuple(place) in _PLACES and _KEY.fullmatch(key) is not None
+    return path[:-1] in _PLACES and _KEY.fullmatch(path[-1]) is not None
 
 
 def without_version_marks(changes: Sequence[Change]) -> tuple[Change, ...]:

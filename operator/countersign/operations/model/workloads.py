@@ -5,8 +5,8 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from countersign.cluster.metadata import Workload
 from countersign.schema.models import LeanModel, Model
+from countersign.schema.object_key import ObjectKey
 
 WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet")
 OF_RELEASES = (*WORKLOADS, "CronJob", "Rollout")
@@ -30,13 +30,14 @@ Names = Annotated[
     tuple[str, ...],
     Field(max_length=MAX_LISTED, json_schema_extra={"items": {"type": "string", "maxLength": 253}}),
 ]
+ObjectKeys = Annotated[tuple[ObjectKey, ...], Field(max_length=MAX_LISTED)]
 How = Literal["Spec", "Configuration", "Unblocking", "Deletion", "Eviction", "Traffic"]
 
 
 class WorkloadState(Model):
     """The health of a workload at one time."""
 
-    name: str = Field(description="For example, Deployment shop/web.", max_length=400)
+    name: ObjectKey = Field(description="For example, Deployment shop/web.")
     ready: int = Field(
         description="The number of its ready pods, without those that are between two crashes.",
         ge=0,
@@ -100,7 +101,7 @@ class Endpoints(LeanModel):
 class Affected(LeanModel):
     """A workload or Service in which a step takes effect."""
 
-    name: str = Field(description="For example, Deployment shop/web.", max_length=400)
+    name: ObjectKey = Field(description="For example, Deployment shop/web.")
     how: How = Field(
         description="Spec: the step changes the workload. Configuration: it changes an object that "
         "the pods use. Unblocking: it changes an object that the workload may be waiting for. "
@@ -122,10 +123,6 @@ class Affected(LeanModel):
         "Spec: the pods that were not ready, and block the rollout of this StatefulSet.",
     )
     endpoints: Endpoints | None = Field(default=None, description="For a Service: its ready pods.")
-
-    @property
-    def workload(self) -> Workload:
-        return Workload.parse(self.name)
 
     @property
     def removes_pods(self) -> bool:

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part
-from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.change import Change
 
 _GATEWAY_ROUTES = ("HTTPRoute", "GRPCRoute", "TCPRoute", "TLSRoute", "UDPRoute")
 ROUTES = (
@@ -24,7 +24,7 @@ def new_backends(changes: Sequence[Change], route: JsonObject) -> set[str]:
     """
     written = {change.after for change in changes} - {change.before for change in changes}
     # The name of a list's element is part of the path, and no value.
-    written.update(key for change in changes if change.after for key in keys_of(change.field))
+    written.update(key for change in changes if change.after for key in change.path)
     namespace = part(route, "metadata").get("namespace")
     own = (each for each in _backends(route) if each.get("namespace") in (None, namespace))
     return {name for backend in own if (name := str(backend.get("name"))) in written}

@@ -8,6 +8,7 @@ import re
 from dataclasses import replace
 
 from countersign.cluster.interface import JsonObject
+from countersign.cluster.kinds import is_custom
 from countersign.cluster.objects import has_condition, listed, number, part
 from countersign.cluster.pods import Container, Pod
 from countersign.operations.model.change import Change
@@ -42,7 +43,7 @@ def status_progress(planned: PlannedChange, live: JsonObject) -> Progress:
             runs = is_new and not part(live, "spec").get("suspend")
             return job_progress(live) if runs else UNVERIFIED
         case "v1", "PersistentVolumeClaim":
-            grows = not is_new and any(each.field == _STORAGE for each in planned.changes)
+            grows = not is_new and any(change.path.matches(_STORAGE) for change in planned.changes)
             return _claim(live) if grows else UNVERIFIED
         case "v1", "ResourceQuota":
             return _quota(live)
@@ -72,7 +73,7 @@ def _pod(planned: PlannedChange, pod: Pod) -> Progress:
     """Judge a pod: a new one has to be ready, and one with changed images has to run them too."""
     containers = [container for container in pod.containers if not container.is_init]
     if planned.target.uid is not None:
-        images = [each for each in planned.changes if each.field.endswith("].image")]
+        images = [change for change in planned.changes if change.is_image]
         if not images or pod.has_ended:
             return UNVERIFIED
         for change in images:
@@ -91,7 +92,7 @@ def _image(change: Change, containers: list[Container]) -> Progress | None:
     """Return the progress of an image change; None if its container has the new image."""
     for container in containers:
         name = container.name
-        if change.field != f"spec.containers[{name}].image":
+        if change.path != ("spec", "containers", name, "image"):
             continue
         is_old, is_new = (_has_image(container, e or "") for e in (change.before, change.after))
         if is_new:
@@ -145,8 +146,9 @@ def _reconciled(live: JsonObject, *, is_new: bool) -> Progress:
         return Progress("degraded", f"it is stalled ({_why(_condition(live, 'Stalled'))})")
     if ready:
         return _readiness(live, ready, is_new=is_new)
-    is_custom = "." in str(live.get("apiVersion"))  # An autoscaler without metrics still scales.
-    if is_custom and (error := next(filter(_reports_error, _current_conditions(live)), None)):
+    error = next(filter(_reports_error, _current_conditions(live)), None)
+    # An autoscaler without metrics reports an error, and still scales.
+    if error and is_custom(str(live.get("kind")), live.get("apiVersion")):
         may_be_unrelated = not (is_new or has_condition(live, "NotReady"))  # See ``has_new_error``.
         return Progress("underway", _reported(error), inconclusive=may_be_unrelated)
     return Progress("unverified", "its controller has seen the change")

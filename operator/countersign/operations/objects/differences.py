@@ -5,7 +5,6 @@ is shown, and ``"3"`` is distinguished from ``3``.
 """
 
 import json
-import re
 from collections import Counter
 from collections.abc import Iterator
 from contextlib import suppress
@@ -15,13 +14,12 @@ from typing import Any
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.operations.model.change import compact
+from countersign.operations.model.field_path import Element, FieldPath, Keys
 from countersign.operations.objects.list_entries import match_entries
 from countersign.schema.models import is_our_key
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 """The annotation with which kubectl apply stores a copy of the whole object."""
-_PLAIN_KEY = re.compile(r"[A-Za-z0-9_-]+", re.ASCII)
-_QUIET_KEY = re.compile(r"[A-Za-z0-9._/:-]+", re.ASCII)
 _LONGEST_JSON = 1024
 EMPTIED = "…"
 """How plans write ``ITEMIZED``."""
@@ -31,15 +29,6 @@ ITEMIZED = sentinel("ITEMIZED")
 """The old value of a map or list that was emptied: what it had are differences of their own."""
 
 
-class Element(str):
-    """The part of a path that selects an element of a list, by its name or index."""
-
-    __slots__ = ()
-
-
-Path = tuple[str, ...]
-
-
 @dataclass(frozen=True)
 class Difference:
     """A field that differs and has no subfields.
@@ -47,13 +36,13 @@ class Difference:
     A missing value is ``ABSENT``. If a map or list was emptied, ``before`` is ``ITEMIZED``.
     """
 
-    path: Path
+    path: FieldPath
     before: Any
     after: Any
 
 
 def compare(
-    before: Any, after: Any, path: Path = (), *, by_content: bool = False
+    before: Any, after: Any, path: Keys = (), *, by_content: bool = False
 ) -> Iterator[Difference]:
     """Yield all fields that differ, in order.
 
@@ -66,7 +55,7 @@ def compare(
     elif _both(list, before, after) and not (_is_flat(before) and _is_flat(after)):
         yield from _lists(before, after, path, by_content=by_content)
     else:
-        yield Difference(path, before, after)
+        yield Difference(FieldPath(path), before, after)
 
 
 def _both(type_: type, before: Any, after: Any) -> bool:
@@ -75,9 +64,9 @@ def _both(type_: type, before: Any, after: Any) -> bool:
     return all(isinstance(each, type_) for each in present) and any(present)
 
 
-def _maps(before: Any, after: Any, path: Path, *, by_content: bool) -> Iterator[Difference]:
+def _maps(before: Any, after: Any, path: Keys, *, by_content: bool) -> Iterator[Difference]:
     if after == {} and path:
-        yield Difference(path, ITEMIZED, {})
+        yield Difference(FieldPath(path), ITEMIZED, {})
     was, will = ({} if before is ABSENT else before), ({} if after is ABSENT else after)
     for key in sorted({*was, *will} - _named_by_path(path, was, will)):
         yield from compare(
@@ -85,11 +74,11 @@ def _maps(before: Any, after: Any, path: Path, *, by_content: bool) -> Iterator[
         )
 
 
-def _lists(before: Any, after: Any, path: Path, *, by_content: bool) -> Iterator[Difference]:
+def _lists(before: Any, after: Any, path: Keys, *, by_content: bool) -> Iterator[Difference]:
     """Compare elements by their ``name`` if all have one, else by index or by content."""
     was, will = ([] if before is ABSENT else before), ([] if after is ABSENT else after)
     if after == []:
-        yield Difference(path, ITEMIZED, [])
+        yield Difference(FieldPath(path), ITEMIZED, [])
     old, new = _by_name(was), _by_name(will)
     order = None
     if old is not None and new is not None:
@@ -99,13 +88,13 @@ def _lists(before: Any, after: Any, path: Path, *, by_content: bool) -> Iterator
     else:
         old, new = _by_index(was), _by_index(will)
     if order is not None:
-        yield Difference((*path, Element("order")), *order)
+        yield Difference(FieldPath((*path, Element("order"))), *order)
     for name in dict.fromkeys((*old, *new)):
         values = old.get(name, ABSENT), new.get(name, ABSENT)
         yield from compare(*values, (*path, Element(name)), by_content=by_content)
 
 
-def _named_by_path(path: Path, was: Any, will: Any) -> set[str]:
+def _named_by_path(path: Keys, was: Any, will: Any) -> set[str]:
     """Leave out the ``name`` of an element, which is in its path, unless it has no other field."""
     is_named = isinstance(path[-1] if path else None, Element)
     names = {str(each.get("name")) for each in (was, will) if each}
@@ -186,27 +175,6 @@ def _looks_like_json(text: str) -> bool:
     except ValueError:
         return text.startswith('"')
     return True
-
-
-def path_text(path: Path) -> str:
-    """Write a path as plans do: ``spec.containers[web].image``."""
-    field = ""
-    for key in path:
-        if not isinstance(key, Element) and _PLAIN_KEY.fullmatch(key):
-            field += f".{key}"
-        else:
-            field = entry_path(field, key)
-    return field.removeprefix(".") or "(the whole object)"
-
-
-def entry_path(field: str, key: str) -> str:
-    """The path of an entry of a map or list, such as ``metadata.labels[example.com/tier]``."""
-    return f"{field}[{key if _QUIET_KEY.fullmatch(key) else json.dumps(key)}]"
-
-
-def field_path(field: str, key: str) -> str:
-    """The path of a key in a map: ``limits.cpu``, but ``limits[nvidia.com/gpu]``."""
-    return f"{field}.{key}" if _PLAIN_KEY.fullmatch(key) else f"{field}[{key}]"
 
 
 def is_data(kind: str, field: str) -> bool:

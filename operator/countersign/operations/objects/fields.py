@@ -9,7 +9,7 @@ from typing import Any
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
-from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.change import Change
 from countersign.operations.objects.differences import ABSENT
 from countersign.operations.objects.managed_fields import element_entry, entries_of, list_keys
 
@@ -106,7 +106,7 @@ def is_generated(change: Change, requested: str) -> bool:
     That holds for what the API server allocates, and for timestamps that admission adds. A value
     that occurs in ``requested``, the text of the requester's patch or manifest, is never generated.
     """
-    if change.after is None or not (is_time(change.after) or is_allocated(keys_of(change.field))):
+    if change.after is None or not (is_time(change.after) or is_allocated(change.path)):
         return False
     return change.after.strip('[]"') not in requested
 

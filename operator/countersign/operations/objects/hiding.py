@@ -12,15 +12,13 @@ from functools import cached_property
 from typing import Any
 
 from countersign.operations.model.change import HIDDEN, Change, compact
+from countersign.operations.model.field_path import Element, Keys
 from countersign.operations.objects.differences import (
     ABSENT,
     LAST_APPLIED,
     Difference,
-    Element,
-    Path,
     compare,
     is_data,
-    path_text,
     text_of,
 )
 from countersign.operations.objects.harmless import harmless_words, is_harmless
@@ -67,7 +65,7 @@ class Hiding:
         """Whether the requester's patch or manifest has this value, or this word of a command."""
         return compact(value) in self._written
 
-    def has_private(self, value: Any, path: Path) -> bool:
+    def has_private(self, value: Any, path: Keys) -> bool:
         """Whether a value at this path has a private text that the requester has not written."""
         return any(self.is_private(text) for text, _ in settings_in(value, path))
 
@@ -86,7 +84,7 @@ class Hiding:
         return set(map(compact, values + words))
 
 
-def settings_in(value: Any, path: Path = ()) -> Iterator[tuple[str, str]]:
+def settings_in(value: Any, path: Keys = ()) -> Iterator[tuple[str, str]]:
     """Yield each variable's value and each word of a command, with what may be shown of it."""
     for leaf in compare(ABSENT, value, path):
         yield from _settings(leaf.after, leaf.path)
@@ -98,7 +96,7 @@ def is_copy_of_manifest(key: str, value: Any) -> bool:
     return key == LAST_APPLIED or bool(is_copy)
 
 
-def _settings(value: Any, path: Path) -> list[tuple[str, str]]:
+def _settings(value: Any, path: Keys) -> list[tuple[str, str]]:
     """Like ``settings_in``, for a simple value or a list of those."""
     if isinstance(value, list):
         words = list(map(_word, value)) if _is_holder(path[-1:]) else []
@@ -113,7 +111,7 @@ def _settings(value: Any, path: Path) -> list[tuple[str, str]]:
     return [(text, text if is_harmless(name, text) else HIDDEN)]
 
 
-def variable_name(path: Path) -> str | None:
+def variable_name(path: Keys) -> str | None:
     """Return the name of the variable or command whose value is at a path; None if none is."""
     if path[-1:] == ("value",) and _is_holder(path[-3:-2]):
         return path[-2]
@@ -122,7 +120,7 @@ def variable_name(path: Path) -> str | None:
     return path[-1] if is_in_map or is_command else None
 
 
-def _is_holder(keys: Path) -> bool:
+def _is_holder(keys: Keys) -> bool:
     """Whether this key, if there is one, is that of a field with variables or with a command."""
     is_field = bool(keys) and not isinstance(keys[0], Element)
     return is_field and bool(COMMAND_FIELD.fullmatch(keys[0]) or VARIABLES_FIELD.fullmatch(keys[0]))
@@ -135,7 +133,7 @@ def _word(value: Any) -> str:
 def _change(difference: Difference, kind: str, version: str, hiding: Hiding) -> Change:
     path = difference.path
     actual = Change(
-        field=path_text(path), before=text_of(difference.before), after=text_of(difference.after)
+        field=str(path), before=text_of(difference.before), after=text_of(difference.after)
     )
     before, after = actual.before, actual.after
     is_copy, is_value = LAST_APPLIED in path, len(path) > 1 and is_data(kind, path[0])

@@ -111,7 +111,7 @@ def has_only_updated_pods(live: JsonObject) -> bool:
 def change_progress(planned: PlannedChange, live: JsonObject) -> Progress:
     """The progress after a change of any object: that of its rollout, if it starts one."""
     kind, changes = planned.target.kind, planned.changes
-    only_metadata = bool(changes) and all(each.field.startswith("metadata.") for each in changes)
+    only_metadata = bool(changes) and all(each.is_metadata for each in changes)
     if only_metadata:
         return Progress("done", "")
     if kind not in _ROLLED_OUT:

@@ -11,7 +11,7 @@ from fractions import Fraction
 from typing import Any
 
 from countersign.cluster.interface import JsonObject
-from countersign.cluster.kinds import built_in
+from countersign.cluster.kinds import is_custom
 from countersign.operations.objects.differences import ABSENT, is_same
 from countersign.operations.objects.quantities import LONGEST, amount
 
@@ -30,8 +30,8 @@ _DURATION = re.compile(f"(?:{_DURATION_PART.pattern})+")
 
 def can_be_respelled(live: JsonObject, path: Sequence[object]) -> bool:
     """Whether a field is part of a custom resource's content. Labels and annotations are text."""
-    is_custom = built_in(str(live.get("kind")), live.get("apiVersion")) is None
-    return is_custom and list(path[:1]) != ["metadata"]
+    is_own = not is_custom(str(live.get("kind")), live.get("apiVersion"))
+    return not is_own and list(path[:1]) != ["metadata"]
 
 
 def means_the_same(written: Any, present: Any) -> bool:

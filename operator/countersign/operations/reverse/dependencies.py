@@ -2,13 +2,14 @@
 
 from collections.abc import Collection, Iterable, Mapping
 
-from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.change import Change, sets
+from countersign.operations.model.field_path import Keys
 from countersign.operations.model.first_format import MORE_CHANGES
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.target import FUTURE_UID, ObjectReference
+from countersign.schema.object_key import ObjectKey
 
-_Keys = tuple[str, ...]
 _WITH_KIND = ("backendrefs", "issuerref", "parentrefs", "roleref", "subjects", "targetref")
 """The endings of fields that name both the kind and the name of another object."""
 
@@ -21,13 +22,13 @@ def is_created(step: PlanStep) -> bool:
 def blocking_steps(plan: Plan, index: int) -> list[int]:
     """The later steps after which a step cannot be reversed anymore."""
     step = plan.steps[index]
-    changes_data = any(change.field.startswith(("data", "binaryData")) for change in step.in_full)
+    changes_data = any(change.path.is_within("data|binaryData") for change in step.in_full)
 
     def blocks(later: PlanStep) -> bool:
-        may_freeze = changes_data and later.target.key == step.target.key and not is_created(step)
-        return _deletes(later, step) or (
-            may_freeze and any((c.field, c.after) == ("immutable", "true") for c in later.in_full)
+        may_freeze = (
+            changes_data and later.target.identity == step.target.identity and not is_created(step)
         )
+        return _deletes(later, step) or (may_freeze and sets(later.in_full, "immutable", "true"))
 
     return [at for at, later in enumerate(plan.steps) if at > index and blocks(later)]
 
@@ -36,7 +37,9 @@ def referring_steps(plan: Plan, index: int, among: Iterable[int]) -> list[int]:
     """The steps whose changes refer to the target of a step, and so need what it has written."""
     step, steps = plan.steps[index], plan.steps
     return [
-        at for at in among if steps[at].target.key != step.target.key and _refers(steps[at], step)
+        at
+        for at in among
+        if steps[at].target.identity != step.target.identity and _refers(steps[at], step)
     ]
 
 
@@ -68,11 +71,11 @@ def restarts(
     plan: Plan, applied: Collection[int], restored: Collection[int]
 ) -> dict[int, Operation]:
     """One restart for each workload whose pods have started with values that are ``restored``."""
-    by_workload: dict[str, int] = {}
+    by_workload: dict[ObjectKey, int] = {}
     for index in sorted(applied):
         step = plan.steps[index]
         if not {*restored}.isdisjoint(step.restart_after or ()):
-            by_workload.setdefault(step.workload or step.described, index)
+            by_workload.setdefault(step.workload or step.key, index)
     return {index: plan.steps[index].restart for index in by_workload.values()}
 
 
@@ -92,7 +95,7 @@ def _deletes(later: PlanStep, step: PlanStep) -> bool:
     if not later.changes or later.operation.type not in ("DeleteResource", "DeletePod", "EvictPod"):
         return False
     is_namespace = (later.target.kind, later.target.name) == ("Namespace", step.target.namespace)
-    return is_namespace or later.target.key == step.target.key
+    return is_namespace or later.target.identity == step.target.identity
 
 
 def _refers(other: PlanStep, step: PlanStep) -> bool:
@@ -106,7 +109,7 @@ def _refers(other: PlanStep, step: PlanStep) -> bool:
     return (
         any(change.field == MORE_CHANGES for change in other.in_full[-1:])
         or names_object(other.in_full, target)
-        or (bool(keys) and any(keys_of(c.field)[-1] in keys for c in step.in_full if _adds_key(c)))
+        or (bool(keys) and any(c.path[-1] in keys for c in step.in_full if _adds_key(c)))
     )
 
 
@@ -118,24 +121,24 @@ def names_object(changes: Iterable[Change], target: ObjectReference) -> bool:
 
 def _possible_references(
     changes: Iterable[Change], target: ObjectReference
-) -> dict[_Keys, str | None]:
+) -> dict[Keys, str | None]:
     """Return the new values that can be part of a reference; a plan can have thousands more."""
     return {
-        keys_of(change.field): change.after
+        change.path: change.after
         for change in changes
-        if change.after == target.name or change.field.endswith((".kind", ".key"))
+        if change.after == target.name or change.path.matches("**.*.kind|key")
     }
 
 
 def _adds_key(change: Change) -> bool:
-    return change.before is None and change.field.startswith("data")
+    return change.before is None and change.path.is_within("data")
 
 
-def _is_key_of(target: ObjectReference, path: _Keys) -> bool:
+def _is_key_of(target: ObjectReference, path: Keys) -> bool:
     return path[-1:] == ("key",) and target.kind.lower() in "".join(path[-2:-1]).lower()
 
 
-def _names(target: ObjectReference, path: _Keys, values: Mapping[_Keys, str | None]) -> bool:
+def _names(target: ObjectReference, path: Keys, values: Mapping[Keys, str | None]) -> bool:
     """Whether a field refers to an object, as ``configMapRef.name`` or ``secretName`` does."""
     if values[path] != target.name:  # The name of a list's element is part of the path.
         return path[-2:] == (target.name, "kind") and values[path] == target.kind

@@ -9,7 +9,8 @@ from typing import Any
 
 from countersign.cluster.interface import FIELD_MANAGER, JsonObject
 from countersign.operations.model.change import compact, digest_of, texts
-from countersign.operations.objects.differences import ABSENT, Element
+from countersign.operations.model.field_path import Element
+from countersign.operations.objects.differences import ABSENT
 from countersign.operations.objects.fields import managers
 from countersign.operations.objects.hiding import Hiding, differences
 from countersign.operations.reverse.edits import Edit, Path, in_object, value_of

@@ -7,7 +7,8 @@ from typing import Any
 
 from countersign.cluster.interface import JsonObject
 from countersign.operations.model.change import compact, digest_of, escaped_like_go
-from countersign.operations.objects.differences import ABSENT, field_path, is_same, manifest_in
+from countersign.operations.model.field_path import field_path
+from countersign.operations.objects.differences import ABSENT, is_same, manifest_in
 from countersign.operations.objects.fields import is_allocated, is_time
 from countersign.operations.objects.spelling import can_be_respelled, means_the_same
 from countersign.operations.reverse.edits import (

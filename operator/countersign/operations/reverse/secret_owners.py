@@ -14,8 +14,7 @@ _OTHER_KINDS = frozenset({"Certificate", "OnePasswordItem"})
 
 def may_own_secret(target: Target | ObjectReference) -> bool:
     """Whether a target is of a custom kind whose controller writes a Secret."""
-    is_custom = "/" in (target.api_version or "")
-    return is_custom and (target.kind.endswith("Secret") or target.kind in _OTHER_KINDS)
+    return target.is_custom and (target.kind.endswith("Secret") or target.kind in _OTHER_KINDS)
 
 
 def is_known_to_delete_secret(live: JsonObject) -> bool:

@@ -6,8 +6,8 @@ import re
 from pydantic import Field
 from pydantic.config import JsonDict
 
-from countersign.cluster.kinds import built_in
-from countersign.operations.model.change import Change, is_path, keys_of
+from countersign.operations.model.change import Change
+from countersign.operations.model.field_path import Element, FieldPath, written_key
 from countersign.operations.model.target import ObjectReference
 from countersign.schema.models import LeanModel, rule, schema
 
@@ -25,7 +25,6 @@ _IS_FIELD = rule(
     "Write the whole path of one field, such as spec.rules[*].weight. It cannot end in [*].",
 )
 _FIELD_SCHEMA: JsonDict = {"type": "string", "maxLength": 256, **schema(validations=[_IS_FIELD])}
-_POSITION = re.compile(r"\[[0-9]+\](?=.)")
 
 
 class OwnFields(LeanModel):
@@ -48,30 +47,48 @@ class OwnFields(LeanModel):
     @classmethod
     def naming(cls, target: ObjectReference, changes: list[Change]) -> OwnFields:
         """Return the entry for some changes, at any position of their lists."""
-        fields = (_POSITION.sub(f"[{_ANY_ENTRY}]", change.field) for change in changes)
+        fields = (_at_any_position(change.path) for change in changes)
         return cls.model_construct(kind=kind_of(target), fields=tuple(dict.fromkeys(fields)))
 
     @property
     def as_yaml(self) -> str:
         return f"{{kind: {self.kind}, fields: {json.dumps(self.fields, ensure_ascii=False)}}}"
 
+    def is_for(self, target: ObjectReference) -> bool:
+        """A built-in kind can be written with its group too, as in ``Deployment.apps``."""
+        return self.kind in (kind_of(target), f"{target.kind}.{target.group}")
+
     def includes(self, target: ObjectReference, change: Change) -> bool:
         """Whether it names a change of one value. A map could bring other fields."""
-        values = (change.before or "", change.after or "")
-        has_map = any(value.startswith(("{", "[")) and "{" in value for value in values)
-        if self.kind != kind_of(target) or has_map or not is_path(change.field):
+        if not (self.is_for(target) and change.path.is_field) or _has_map(change):
             return False
         return any(re.fullmatch(FIELD, field) and _names(field, change) for field in self.fields)
 
 
 def kind_of(target: ObjectReference) -> str:
     """A custom kind always has its group, so that none can pass for another one."""
-    group, _ = target.key
-    return target.kind if built_in(target.kind, target.api_version) else f"{target.kind}.{group}"
+    return f"{target.kind}.{target.group}" if target.is_custom else target.kind
+
+
+def _at_any_position(path: FieldPath) -> str:
+    """Write a path as an entry has it, with a wildcard for each index but one at its end."""
+    text = ""
+    for depth, key in enumerate(path, start=1):
+        is_position = isinstance(key, Element) and key.isdecimal() and depth < len(path)
+        text = f"{text}[{_ANY_ENTRY}]" if is_position else text + written_key(key)
+    return text.removeprefix(".")
+
+
+def _has_map(change: Change) -> bool:
+    """Whether a value is a map, or a list with one. An annotation is always text."""
+    if change.path.matches("**.metadata.annotations.*"):
+        return False
+    values = (change.before or "", change.after or "")
+    return any(value.startswith(("{", "[")) and "{" in value for value in values)
 
 
 def _names(field: str, change: Change) -> bool:
-    wanted, keys = keys_of(field), keys_of(change.field)
+    wanted, keys = FieldPath.parse(field), change.path
     if len(wanted) != len(keys):
         return False
     others = [(own, key) for own, key in zip(wanted, keys, strict=True) if own != key]

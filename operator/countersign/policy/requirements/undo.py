@@ -27,6 +27,7 @@ from countersign.policy.requirement import MAX_HISTORY, Requirement, Review, Und
 from countersign.policy.requirements.exemptions import against_copies
 from countersign.policy.requirements.limits import up_to_a_week
 from countersign.schema.models import LeanModel, schema
+from countersign.schema.object_key import ObjectKey
 
 
 class UndoAloneConditions(LeanModel):
@@ -229,22 +230,22 @@ def changes_back(plan: Plan, other: ApprovalRequest) -> bool:
     return True
 
 
-def changed_since(plan: Plan, other: ApprovalRequest) -> list[str]:
+def changed_since(plan: Plan, other: ApprovalRequest) -> list[ObjectKey]:
     """Return the targets in which the plan of an undo is seen to overwrite a later change."""
     made = {
-        (step.planned.described, change.field, change.after)
+        (step.planned.key, change.path, change.after)
         for step in other.changed_steps
         for change in step.planned.in_full
     }
     fields = {(target, field) for target, field, _ in made}
     later = (
-        step.described
+        step.key
         for step in plan.steps
         for change in step.in_full
         if not (step.operation.is_restart or step.operation.in_words(change))
         and _is_shown(change.before)
-        and (step.described, change.field) in fields
-        and (step.described, change.field, change.before) not in made
+        and (step.key, change.path) in fields
+        and (step.key, change.path, change.before) not in made
     )
     return list(dict.fromkeys(later))
 
@@ -255,7 +256,7 @@ def _is_shown(value: str | None) -> bool:
 
 def _fits(step: PlanStep, done: PlanStep) -> bool:
     """Whether a step changes only fields that still have the values that ``done`` has set."""
-    operation, made = step.operation, {change.field: change for change in done.in_full}
+    operation, made = step.operation, {change.path: change for change in done.in_full}
     if operation.is_restart:
         return True
     if operation.edits:  # Edits have this as a precondition, unless they only have an outline.
@@ -263,12 +264,12 @@ def _fits(step: PlanStep, done: PlanStep) -> bool:
         is_exact = not any(OUTLINE in edit for edit in operation.edits)
         return is_exact and not (restores_data and _hides_values(step))
     if not operation.restores_revision:
-        return all(_finds(c, made.get(c.field)) for c in step.in_full if c.before != EMPTIED)
+        return all(_finds(c, made.get(c.path)) for c in step.in_full if c.before != EMPTIED)
     # A rollback names a revision, whose template may have been edited: check what it restores too.
     fields = [change for change in step.in_full if not operation.in_words(change)]
     return bool(fields) and all(
-        _finds(change, made.get(change.field))
-        and change.after == made[change.field].before
+        _finds(change, made.get(change.path))
+        and change.after == made[change.path].before
         and not is_hidden(change.after)
         for change in fields
     )

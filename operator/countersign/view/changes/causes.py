@@ -8,7 +8,7 @@ from enum import IntEnum, auto
 from countersign.operations.impact.dangerous_changes import dangers_of_step
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.risk import Risk
-from countersign.view.changes.fields import SETTING
+from countersign.view.changes.fields import SETTINGS
 from countersign.view.changes.rows import version_marks_of
 from countersign.view.changes.shown import again, only_follows_config_maps
 
@@ -26,7 +26,7 @@ def role_of(step: PlanStep, plan: Plan) -> Role:
     """Return the role of a step. The deletion that makes way for a Job has the role of that Job."""
     if step.target.kind != "Job":
         return Role.RESTART if _only_restarts(step, plan) else Role.CAUSE
-    same = (other for other in plan.steps if other.target.key == step.target.key)
+    same = (other for other in plan.steps if other.target.identity == step.target.identity)
     created = [other for other in same if other.creates_job or again(other)]
     # Otherwise, an annotation would be enough to keep control of a node out of the title.
     if not created or any(map(_is_critical, created)):
@@ -37,7 +37,7 @@ def role_of(step: PlanStep, plan: Plan) -> Role:
 def changes_setting(step: PlanStep) -> bool:
     """Whether a step changes the data or the variables of an object that exists."""
     is_edit = step.target.uid is not None and step.target.kind != "Job"
-    return is_edit and any(SETTING.search(change.field) for change in step.in_full)
+    return is_edit and any(change.path.is_within(*SETTINGS) for change in step.in_full)
 
 
 def _only_restarts(step: PlanStep, plan: Plan) -> bool:
@@ -46,7 +46,7 @@ def _only_restarts(step: PlanStep, plan: Plan) -> bool:
     if not step.changes_template or step.replaces_stuck_pods:
         return False
     marks = version_marks_of(step)
-    return not step.operation.leaves_a_change or all(c.field in marks for c in step.in_full)
+    return not step.operation.leaves_a_change or all(c.path in marks for c in step.in_full)
 
 
 def _is_critical(step: PlanStep) -> bool:

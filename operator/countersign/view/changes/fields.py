@@ -12,7 +12,9 @@ from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import DangerousChange
 from countersign.operations.model.change import HIDDEN, is_hidden, words_of
-from countersign.operations.model.field_labels import CONTAINER, label_of, short_path
+from countersign.operations.model.field_labels import label_of
+from countersign.operations.model.field_path import FieldPath, key_text
+from countersign.operations.model.images import is_image
 from countersign.operations.objects.quantities import amount
 from countersign.text.quoting import command_on_one_line
 from countersign.text.untrusted import clip_words, escape
@@ -22,18 +24,16 @@ from countersign.view.model import NetLine, Rank
 LONGEST_COMMAND = 200
 UNSHOWN_COMMAND = Phrase("a command that is not shown here: read it")
 ADDED, REMOVED = Phrase("add {part}"), Phrase("{field} removed")
-_PULL_SECRET = re.compile(r"\.imagePullSecrets\[[^\]]*\](?:\.name)?$")
+_PULL_SECRET = ("**.imagePullSecrets.*", "**.imagePullSecrets.*.name")
 _WIDTH, _CONTEXT = 80, 20
 _KEY = re.compile(r"[^\s:=]++(?:\s*+[:=]\s*+|\s++)(?=\S++$)")
 _LIST_SEPARATOR = re.compile(r"[,;&] ?| (?=-)")
 _DIGEST = re.compile(r"(sha256:[0-9a-f]{12})[0-9a-f]{52}")
-_METADATA = re.compile(r"(?:spec\.[\w.]*)?metadata\.(?:labels|annotations)")
-SETTING = re.compile(r"^(?:data|binaryData|stringData)\b|\.env\[")
-_AMOUNT = re.compile(r"(?:[rR]eplicas|Seconds|Limit|Threshold)$|\.resources\.")
+_METADATA = ("metadata.labels|annotations", "spec.**.metadata.labels|annotations")
+SETTINGS = ("data|binaryData|stringData", "**.env.*")
+_AMOUNTS = ("**.replicas|*Replicas|*Seconds|*Limit|*Threshold", "**.resources.*.**")
 _CONNECTION = re.compile(r"(?i)host|url|addr|endpoint|dsn|(?<![a-z])port|auth|tls|ssl|://")
-_DEFAULTED = re.compile(
-    r"\.(?:protocol|nodePort|allocateLoadBalancerNodePorts|externalTrafficPolicy|defaultMode)$"
-)
+_DEFAULTED = "**.protocol|nodePort|allocateLoadBalancerNodePorts|externalTrafficPolicy|defaultMode"
 """The API server usually fills these in, next to the field that the requester has set."""
 _NUMBER = re.compile(r"(\d{1,15}(?:\.\d{1,15})?)")
 _SWITCH = re.compile(r"""(?i)\b(?:true|false|on|off|none|0)["';,]*$""")
@@ -47,10 +47,14 @@ class FieldHistory:
     ``dangers`` has the worst danger of each value, by its index.
     """
 
-    path: str
+    path: FieldPath
     values: list[str | None]
     dangers: dict[int, DangerousChange] = field(default_factory=dict)
     is_command: bool = False
+
+    @property
+    def is_image(self) -> bool:
+        return is_image(self.path, *self.values)
 
     @property
     def is_dangerous(self) -> bool:
@@ -67,14 +71,16 @@ class FieldHistory:
         return [self.values[index] for index in sorted({0, *self.dangers, len(self.values) - 1})]
 
 
-def field_name(path: str, *, with_container: bool = False, language: Language = ENGLISH) -> str:
+def field_name(
+    path: FieldPath, *, with_container: bool = False, language: Language = ENGLISH
+) -> str:
     """Return what users of kubectl call a field. Keys and other identifiers are not translated."""
-    container = CONTAINER.match(path)
-    label = label_of(path) or short_path(path)
+    container = path.container
+    label = label_of(path) or str(path.local)
     name = language.word(label) if isinstance(label, Phrase) else label
     if len(name) > _WIDTH:
         name = f"{name[:_CONTEXT]}…{name[-2 * _CONTEXT :]}"
-    return f"{name} ({container[2]})" if container and with_container else name
+    return f"{name} ({key_text(container[-1])})" if container and with_container else name
 
 
 def field_lines(history: FieldHistory, name: str, language: Language) -> Iterator[NetLine]:
@@ -93,7 +99,7 @@ def field_lines(history: FieldHistory, name: str, language: Language) -> Iterato
     elif is_unmarked_command and all(arguments := [*map(_arguments, values)]):
         for before, after in pairwise(arguments):
             yield from _changed_arguments(name, before, after, language)
-    elif history.path.endswith(".image") and texts == values and _share_repository(texts):
+    elif history.is_image and texts == values and _share_repository(texts):
         tag = language.word(Phrase("{field} tag").of(field=name))
         yield _field_line(history, name, tag, list(map(tag_of, texts)), language)
     else:
@@ -134,7 +140,7 @@ def _field_line(
     if mark and is_restored:
         mark = Phrase("Between the steps: {note}").of(note=mark)
     text, added = _worded(label, stated, shown, language), ""
-    if None in (first, last) and _PULL_SECRET.search(history.path):  # Its name is its value.
+    if None in (first, last) and history.path.matches(*_PULL_SECRET):  # Its name is its value.
         added = name if last else ""
         text = language.word(ADDED.of(part=name) if last else REMOVED.of(field=name))
     return NetLine(
@@ -150,6 +156,7 @@ def _field_line(
         old="" if first is None else shown[0],
         new="" if last is None else shown[-1],
         added=added,
+        is_image=history.is_image,
     )
 
 
@@ -254,21 +261,21 @@ def short_value(value: str | None, language: Language, *, is_command: bool = Fal
     return clip_words(text if text and text == text.strip() else f'"{text}"', LONGEST_COMMAND)
 
 
-def field_rank(path: str, name: str, before: str | None, after: str | None) -> Rank:
+def field_rank(path: FieldPath, name: str, before: str | None, after: str | None) -> Rank:
     """Guess from its path and values how much the change of a field matters."""
-    is_metadata, is_annotation = bool(_METADATA.match(path)), "annotations" in path
+    is_metadata, is_annotation = path.is_within(*_METADATA), "annotations" in path
     is_for_controller = is_annotation and "/" in name
     if is_metadata and not is_for_controller:
         return Rank.METADATA if before is None or is_annotation else Rank.CHANGE
     if after is None:
-        return Rank.CHANGE if ".rollingUpdate." in path else Rank.REMOVAL  # With a new type.
-    if path.endswith(".image"):
+        return Rank.CHANGE if "rollingUpdate" in path[:-1] else Rank.REMOVAL  # With a new type.
+    if is_image(path, before, after):
         return _image_rank(before or "", after)
-    if is_metadata or SETTING.search(path):
+    if is_metadata or path.is_within(*SETTINGS):
         return setting_rank(name, before, after)
     if before is None:
-        return Rank.ADDITION if _DEFAULTED.search(path) else Rank.BEHAVIOR
-    return _amount_rank(before, after) if _AMOUNT.search(path) else Rank.BEHAVIOR
+        return Rank.ADDITION if path.matches(_DEFAULTED) else Rank.BEHAVIOR
+    return _amount_rank(before, after) if path.matches(*_AMOUNTS) else Rank.BEHAVIOR
 
 
 def _amount_rank(before: str, after: str) -> Rank:

@@ -4,7 +4,6 @@ Unlike ``evidence.net_change``, it keeps what a later step replaces or deletes, 
 also approve the states between the steps.
 """
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from math import ceil
@@ -14,8 +13,8 @@ from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import dangers_of_step, severity
 from countersign.operations.impact.dangers import RULES
-from countersign.operations.model.change import Change, changes_template, is_hidden, keys_of
-from countersign.operations.model.field_labels import CONTAINER
+from countersign.operations.model.change import Change, changes_template, is_hidden
+from countersign.operations.model.field_path import FieldPath, key_text
 from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.shown_changes import ShownChanges
@@ -25,7 +24,7 @@ from countersign.operations.objects.revisions import TEMPLATE_RECORDS
 from countersign.operations.objects.secrets import contains_secret
 from countersign.schema.caching import once_per_model
 from countersign.text.quoting import command_on_one_line
-from countersign.text.untrusted import clip
+from countersign.text.untrusted import clip, escape
 from countersign.view.changes.causes import Role, changes_setting, role_of
 from countersign.view.changes.fields import (
     ADDED,
@@ -40,6 +39,7 @@ from countersign.view.changes.fields import (
 from countersign.view.changes.parts import CONTAINERS, PROBES, Part, parts_of
 from countersign.view.changes.rows import (
     COMMAND,
+    HiddenValues,
     has_hidden_result,
     is_routine,
     revealed,
@@ -58,8 +58,7 @@ _ROWS, _COLUMNS = 16, 37
 _MOST_VALUES = 3
 _LOST, _AS_BEFORE = Phrase("The data can be lost."), Phrase("hook runs again, as before")
 _WORST = len(RULES) + 1
-_TEXT = re.compile(r"\.env\[|\.resources\.|metadata\.(?:labels|annotations)")
-_HOST = re.compile(r"spec\.rules\[([^\]]*\D)\]\.")
+_TEXTS = ("**.env.*", "**.resources.*", "**.metadata.labels|annotations")
 _DIFFERENCES = {
     "labels": Phrase("labels"),
     "variables": Phrase("variables"),
@@ -68,9 +67,9 @@ _DIFFERENCES = {
     "security": Phrase("security settings"),
 }
 _BOOKKEEPING = (
-    NEW_OBJECT,
-    "metadata.generation",
-    *(f"metadata.annotations[{key}]" for key in (LAST_APPLIED, *TEMPLATE_RECORDS)),
+    FieldPath.parse(NEW_OBJECT),
+    ("metadata", "generation"),
+    *(("metadata", "annotations", key) for key in (LAST_APPLIED, *TEMPLATE_RECORDS)),
 )
 
 
@@ -85,7 +84,7 @@ class _Changed(NamedTuple):
 def net_change(
     plan: Plan,
     language: Language,
-    old_values: Mapping[str, Mapping[str, str]],
+    old_values: Mapping[str, HiddenValues],
     *,
     may_join: bool = False,
 ) -> NetChange:
@@ -100,7 +99,7 @@ def net_change(
     for index, step in enumerate(plan.steps):
         if step.changes and not (has_news and is_routine(step)):
             # Each test has a pod of its own, even with the same name.
-            by_target.setdefault(index if step.is_test else step.target.key, []).append(step)
+            by_target.setdefault(index if step.is_test else step.target.identity, []).append(step)
     objects = []
     for steps in by_target.values():
         lines = object_lines(steps, language, old_values.get(steps[0].target.uid or "", {}))
@@ -115,11 +114,11 @@ def net_change(
     return replace(net, routine=tuple(map(language.word, notes)))
 
 
-def _sets_hidden_value(step: PlanStep, old_values: Mapping[str, Mapping[str, str]]) -> bool:
+def _sets_hidden_value(step: PlanStep, old_values: Mapping[str, HiddenValues]) -> bool:
     """Whether a step keeps or brings back a variable or command that the viewer has not read."""
     known = old_values.get(step.target.uid or "", {})
-    hidden = (c.field for c in step.in_full if is_hidden(c.after) and c.field.startswith("spec."))
-    is_unread = any(saved_key(step, field, "after") not in known for field in hidden)
+    hidden = (c.path for c in step.in_full if is_hidden(c.after) and c.is_spec)
+    is_unread = any(saved_key(step, path, "after") not in known for path in hidden)
     return is_unread and step.target.uid is not None
 
 
@@ -195,19 +194,19 @@ def _turn(changed: _Changed, index: int) -> tuple[int, ...]:
 
 def _routine(plan: Plan) -> Iterator[Phrase]:
     """Yield one sentence for all version marks, and one for all objects that a file leaves."""
-    if marked := {step.target.key for step in plan.steps if version_marks_of(step)}:
+    if marked := {step.target.identity for step in plan.steps if version_marks_of(step)}:
         yield Phrase(
             "Version labels or checksums change in {count} object.",
             "Version labels or checksums change in {count} objects.",
         ).of(count=len(marked))
-    changed = {step.target.key for step in plan.steps if step.changes}
-    if same := {step.target.key for step in plan.steps if step.operation.manifest} - changed:
+    changed = {step.target.identity for step in plan.steps if step.changes}
+    if same := {step.target.identity for step in plan.steps if step.operation.manifest} - changed:
         text = Phrase("{count} object is unchanged.", "{count} objects are unchanged.")
         yield text.of(count=len(same))
 
 
 def object_lines(
-    steps: Sequence[PlanStep], language: Language, old_values: Mapping[str, str]
+    steps: Sequence[PlanStep], language: Language, old_values: HiddenValues
 ) -> list[NetLine]:
     """Return all lines for the steps that change one object, the most dangerous first."""
     if len(steps) == 1 and language is ENGLISH and not old_values:
@@ -222,7 +221,7 @@ def _plain_lines(step: PlanStep) -> Sequence[NetLine]:
 
 
 def _object_lines(
-    steps: Sequence[PlanStep], language: Language, old_values: Mapping[str, str]
+    steps: Sequence[PlanStep], language: Language, old_values: HiddenValues
 ) -> list[NetLine]:
     # The audit passes the steps as they are stored.
     steps = [shown_step(step) if again(step) else step for step in steps]
@@ -238,7 +237,7 @@ def _object_lines(
     several = _spans_containers(fields)
     if (shown := steps[0].shown) and shown.like:
         lines += _like_a_workload(shown, fields, language)
-        fields = [h for h in fields if h.is_dangerous or not h.path.endswith(".image")]
+        fields = [h for h in fields if h.is_dangerous or not h.is_image]
     elif any(map(_creates, steps)):
         what = Phrase("runs once") if steps[0].is_test else Phrase("created")
         lines.append(NetLine(_with_values(what, fields, language), Rank.CHANGE))
@@ -283,7 +282,7 @@ def _like_a_workload(
     shown: ShownChanges, fields: Sequence[FieldHistory], language: Language
 ) -> Iterator[NetLine]:
     """Yield the image of a new Job, and one line for all that it shares with a workload."""
-    images = [*{h.values[-1]: h for h in fields if h.path.endswith(".image")}.values()]
+    images = [*{h.values[-1]: h for h in fields if h.is_image}.values()]
     created = _with_values(Phrase("created"), images, language)
     yield NetLine(created, Rank.REMOVAL, is_exact=len(images) <= _MOST_VALUES)
     text = Phrase("like {name}")
@@ -302,7 +301,7 @@ def _like_a_workload(
 
 def _spans_containers(fields: Sequence[FieldHistory]) -> bool:
     """Whether fields of several containers change, so that each line must name its container."""
-    return len({match[0] for history in fields if (match := CONTAINER.match(history.path))}) > 1
+    return len({history.path.container for history in fields} - {()}) > 1
 
 
 def _without_version_marks(
@@ -311,10 +310,10 @@ def _without_version_marks(
     """Leave out the fields that only files have set as version marks, unless they are all."""
     if all(map(is_routine, steps)):
         return list(fields)
-    marks, others = set[str](), set[str]()
+    marks, others = set[FieldPath](), set[FieldPath]()
     for step in steps:
         own = version_marks_of(step)
-        marks, others = marks | own, others | ({change.field for change in step.in_full} - own)
+        marks, others = marks | own, others | ({change.path for change in step.in_full} - own)
     marks -= others
     return [history for history in fields if history.path not in marks]
 
@@ -323,18 +322,18 @@ def _restart_for_marks(steps: Sequence[PlanStep], language: Language) -> Iterato
     """Yield a line if only version marks change a pod template, which replaces the pods too."""
     for step in filter(lambda step: step.changes_template and not again(step), steps):
         marks = version_marks_of(step)
-        if marks and not changes_template([c for c in step.in_full if c.field not in marks]):
+        if marks and not changes_template([c for c in step.in_full if c.path not in marks]):
             text = language.word(Phrase("restart for a new version label or checksum"))
             yield NetLine(text, Rank.METADATA, is_exact=True)
 
 
 def _from_first_to_last(history: FieldHistory) -> Change:
-    return Change(field=history.path, before=history.values[0], after=history.values[-1])
+    return Change(field=str(history.path), before=history.values[0], after=history.values[-1])
 
 
 def _not_covered(fields: Sequence[FieldHistory], parts: Sequence[Part]) -> list[FieldHistory]:
     """Return the fields that still need a line after each of the ``parts`` has got one."""
-    covered = {change.field: part for part in parts for change in part.changes}
+    covered = {change.path: part for part in parts for change in part.changes}
     return [h for h in fields if h.path not in covered or _needs_own_line(h, covered[h.path])]
 
 
@@ -347,14 +346,14 @@ def _needs_own_line(history: FieldHistory, part: Part) -> bool:
 
 
 def _is_image_of_new_container(history: FieldHistory, part: Part) -> bool:
-    is_image = part.kind is CONTAINERS and history.path == f"{part.path}.image"
+    is_image = part.kind is CONTAINERS and history.path == (*part.path, "image")
     return is_image and not part.is_removed and not history.values[2:]
 
 
 def _heading(steps: Sequence[PlanStep], language: Language) -> str:
     """Name the object, and its container if only one changes and has a name of its own."""
-    matches = (CONTAINER.match(change.field) for step in steps for change in _field_changes(step))
-    names, first = {match[2] for match in matches if match}, steps[0]
+    containers = (change.path.container for step in steps for change in _field_changes(step))
+    names, first = {key_text(container[-1]) for container in containers if container}, steps[0]
     if first.shown and first.shown.replaces:
         heading = Phrase("{name}, in place of {other}")
         return language.word(heading.of(name=first.described, other=first.shown.replaces))
@@ -414,29 +413,27 @@ def _field_changes(step: PlanStep) -> Iterator[Change]:
         if not operation.writes_fields:
             if change.before != change.after:
                 yield change
-        elif not (operation.in_words(change) or change.field in _BOOKKEEPING):
+        elif not (operation.in_words(change) or change.path in _BOOKKEEPING):
             is_emptied = change.before == EMPTIED and change.after in ("{}", "[]")
             if not is_emptied:
-                yield without_quotes(step, change, is_text=bool(_TEXT.search(change.field)))
+                yield without_quotes(step, change, is_text=change.path.is_within(*_TEXTS))
 
 
-def _histories(steps: Sequence[PlanStep], old_values: Mapping[str, str]) -> list[FieldHistory]:
-    fields: dict[tuple[str, ...], FieldHistory] = {}
+def _histories(steps: Sequence[PlanStep], old_values: HiddenValues) -> list[FieldHistory]:
+    fields: dict[FieldPath, FieldHistory] = {}
     for step in steps:
         for change in (revealed(step, hidden, old_values) for hidden in _field_changes(step)):
-            first = FieldHistory(change.field, [change.before])
-            history = fields.setdefault(keys_of(change.field), first)
+            first = FieldHistory(change.path, [change.before])
+            history = fields.setdefault(change.path, first)
             history.values.append(change.after)
-            if change.after and COMMAND.fullmatch(change.field):
+            if change.after and change.path.matches(COMMAND):
                 history.is_command |= not _creates(step) or step.target.kind in TASKS
         for danger in dangers_of_step(step):
-            unlisted = FieldHistory(danger.field, [None, None])
-            history = fields.setdefault(keys_of(danger.field), unlisted)
+            unlisted = FieldHistory(danger.path, [None, None])
+            history = fields.setdefault(danger.path, unlisted)
             history.dangers.setdefault(len(history.values) - 1, danger)
-    paths = {history.path for history in fields.values()}
-    aliases = {
-        path.removesuffix("Name") for path in paths if path.endswith("spec.serviceAccountName")
-    }
+    accounts = (path for path in fields if path.matches("**.spec.serviceAccountName"))
+    aliases = {(*path[:-1], "serviceAccount") for path in accounts}
     return [history for history in fields.values() if history.path not in aliases]
 
 
@@ -445,7 +442,7 @@ def _part_line(
 ) -> NetLine:
     """Return the line for a whole part. It has the dangers of the fields that get no own line."""
     paths, name = (
-        {change.field for change in part.changes},
+        {change.path for change in part.changes},
         _part_name(part, language, with_container=several),
     )
     own = (h for h in fields if h.path in paths and not _needs_own_line(h, part))
@@ -466,17 +463,17 @@ def _part_line(
 
 def _part_name(part: Part, language: Language, *, with_container: bool) -> str:
     """Return a name such as ``container logs``, ``volume flags`` or ``rule``."""
-    container = CONTAINER.match(f"{part.path}.")
+    container = part.changes[0].path.container
     if container and part.kind is CONTAINERS:
-        return f"{container[1]} {container[2]}"
+        return f"{container[-2].removesuffix('s')} {part.name}"
     if part.kind.label is None:
         return field_name(part.path, with_container=with_container, language=language)
     key = "" if part.name.isdecimal() else part.name  # A position in a list means nothing to users.
     name = language.word(part.kind.label.of(key=key)).strip()
-    if host := _HOST.match(part.path):
-        return language.word(Phrase("{part} in {name}").of(part=name, name=host[1].strip('"')))
+    if part.path.matches("spec.rules.*.*.**") and not part.path[2].isdecimal():
+        return language.word(Phrase("{part} in {name}").of(part=name, name=escape(part.path[2])))
     if container and with_container:
-        return language.word(Phrase("{part} in {name}").of(part=name, name=container[2]))
+        return language.word(Phrase("{part} in {name}").of(part=name, name=key_text(container[-1])))
     return name
 
 
@@ -484,7 +481,7 @@ def _described(part: Part, name: str, language: Language) -> str:
     """Return a part's name with its main values: ``container logs (fluent-bit:3.1)``."""
     values = []
     for path, value in part.telling_values.items():
-        source = keys_of(path)[0] if "volumes[" in part.path else ""  # Such as configMap.
+        source = path[0] if "volumes" in part.path else ""  # Such as configMap.
         values.append(f"{source} {'' if value == '{}' else short_value(value, language)}".strip())
     shown = [*values[:_MOST_VALUES], *(["…"] if values[_MOST_VALUES:] else [])]
     return f"{name} ({language.listed(shown)})" if shown else name
@@ -492,11 +489,11 @@ def _described(part: Part, name: str, language: Language) -> str:
 
 def _with_values(what: Phrase, fields: Sequence[FieldHistory], language: Language) -> str:
     """Describe something new by its images, or else by its first values."""
-    images = [history for history in fields if history.path.endswith(".image")]
+    images = [history for history in fields if history.is_image]
     telling = [
         history
         for history in images or fields
-        if not (history.is_dangerous or history.path.startswith(("metadata", "kind", "apiVersion")))
+        if not (history.is_dangerous or history.path.is_within("metadata|kind|apiVersion"))
     ]
     values = [
         f"{field_name(history.path, language=language)} {short_value(history.values[-1], language)}"

@@ -4,83 +4,66 @@ A plan has a change for each of its fields, but users think of it as one change.
 """
 
 import json
-import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
 from countersign.i18n.phrase import Phrase
-from countersign.operations.model.change import Change, keys_of
-from countersign.operations.model.field_labels import CONTAINER
+from countersign.operations.model.change import Change
+from countersign.operations.model.field_path import Element, FieldPath, key_text
+from countersign.operations.objects.defaults import is_default
 
-_POD, _ITEM = r"spec\.[\w.]*?", r"\[([^\]]*)\]"
-_IN_CONTAINER = rf"{_POD}\w*[cC]ontainers\[[^\]]*\]"
+_CONTAINER = "spec.**.*ontainers.*"
 
 
 class PartKind(NamedTuple):
-    """``path`` matches the start of the fields of such a part, and its last group is the name.
+    """``paths`` are the patterns of such a part, whose last key is its name.
 
     The part is whole if one of its changed fields matches ``required``. Each such part has one of
     those, so they cannot be added to an existing part. ``telling`` are the fields that describe it.
     """
 
     label: Phrase | None
-    path: str
-    required: str
-    telling: str
+    paths: tuple[str, ...]
+    required: tuple[str, ...]
+    telling: tuple[str, ...]
 
 
-CONTAINERS = PartKind(None, CONTAINER.pattern, r"\.image", r"\.image")
-PROBES = PartKind(
-    None,
-    rf"{_IN_CONTAINER}\.(\w+Probe)(?=\.)",
-    r"\.\w+\.(?:port|command)",
-    r"\.\w+\.(?:path|port|command)",
+CONTAINERS = PartKind(None, (_CONTAINER,), ("image",), ("image",))
+PROBES = PartKind(None, (f"{_CONTAINER}.*Probe",), ("*.port|command",), ("*.path|port|command",))
+_RULES = PartKind(
+    Phrase("rule {key}"),
+    ("rules.*", "spec.rules.*"),
+    ("http.paths.0.pathType", "verbs"),
+    ("host|resources|verbs", "http.paths.*.path", "http.paths.*.backend.service.name"),
 )
 _KINDS = (
     CONTAINERS,
     PROBES,
     PartKind(
-        Phrase("mount {key}"),
-        rf"{_IN_CONTAINER}\.volumeMounts{_ITEM}",
-        r"\.mountPath",
-        r"\.mountPath",
+        Phrase("mount {key}"), (f"{_CONTAINER}.volumeMounts.*",), ("mountPath",), ("mountPath",)
     ),
     PartKind(
         Phrase("volume {key}"),
-        rf"{_POD}volumes{_ITEM}",
-        r"\.(?:\w+\.defaultMode|emptyDir|hostPath\.path|\w+\.claimName|csi\.driver)",
-        r"\.\w+(?:\.(?:name|secretName|claimName|path|driver))?",
+        ("spec.**.volumes.*",),
+        ("*.defaultMode|claimName", "emptyDir", "hostPath.path", "csi.driver"),
+        ("*", "*.name|secretName|claimName|path|driver"),
     ),
     PartKind(
         Phrase("port {key}"),
-        rf"(?:spec|{_IN_CONTAINER})\.ports{_ITEM}",
-        r"\.(?:port|containerPort)",
-        r"\.(?:port|containerPort)",
+        ("spec.ports.*", f"{_CONTAINER}.ports.*"),
+        ("port|containerPort",),
+        ("port|containerPort",),
     ),
-    PartKind(
-        Phrase("rule {key}"),
-        rf"(?:spec\.)?rules{_ITEM}",
-        r"\.(?:http\.paths\[0\]\.pathType|verbs)",
-        r"\.(?:host|http\.paths\[\d+\]\.(?:path|backend\.service\.name)|resources|verbs)",
-    ),
+    _RULES,
     PartKind(
         Phrase("path {key}"),
-        rf"spec\.rules\[[^\]]*\]\.http\.paths{_ITEM}",
-        r"\.pathType",
-        r"\.(?:path|backend\.service\.name)",
+        ("spec.rules.*.http.paths.*",),
+        ("pathType",),
+        ("path", "backend.service.name"),
     ),
 )
 """Larger parts come first, because they include the smaller ones."""
-_DEFAULTS = re.compile(
-    r"(?:\.ports\[[^\]]*\])?\.protocol=TCP|\.imagePullPolicy=IfNotPresent|\.resources=\{\}"
-    r"|\.terminationMessage(?:Path=/dev/termination-log|Policy=File)"
-    r"|\.(?:configMap|secret|projected|downwardAPI)\.defaultMode=420"
-    r"|(?:\.\w+Probe)?\.(?:httpGet\.scheme=HTTP|timeoutSeconds=1|periodSeconds=10)"
-    r"|(?:\.\w+Probe)?\.(?:successThreshold=1|failureThreshold=3)"
-    r"|\.env\[[^\]]*\]\.valueFrom\.fieldRef\.apiVersion=v1"
-)
-"""Fields of a part with the values that the API server gives them if a manifest has none."""
 
 
 @dataclass(frozen=True)
@@ -88,31 +71,36 @@ class Part:
     """Something that is added or removed as a whole, with the changes of its fields."""
 
     kind: PartKind
-    path: str
-    name: str
+    path: FieldPath
     changes: tuple[Change, ...]
+
+    @property
+    def name(self) -> str:
+        return key_text(self.path[-1])
 
     @property
     def is_removed(self) -> bool:
         return self.changes[0].after is None
 
     @property
-    def values(self) -> dict[str, str]:
-        """Its values by their paths within it, such as ``.image``, without defaults."""
-        pairs = ((c.field.removeprefix(self.path), c.after or c.before or "") for c in self.changes)
-        return {path: value for path, value in pairs if not _DEFAULTS.fullmatch(f"{path}={value}")}
+    def values(self) -> dict[FieldPath, str]:
+        """Its values by their paths within it, such as ``image``, without defaults."""
+        texts = {change.path: change.after or change.before or "" for change in self.changes}
+        return {self.within(p): text for p, text in texts.items() if not _is_default(p, text)}
 
     @property
-    def telling_values(self) -> dict[str, str]:
-        pattern = self.kind.telling
-        return {path: value for path, value in self.values.items() if re.fullmatch(pattern, path)}
+    def telling_values(self) -> dict[FieldPath, str]:
+        return {p: text for p, text in self.values.items() if p.matches(*self.kind.telling)}
+
+    def within(self, path: FieldPath) -> FieldPath:
+        return FieldPath(path[len(self.path) :])
 
     @property
     def content(self) -> dict[str, Any]:
         """Its ``values`` as the map that a manifest would have."""
         whole: dict[str, Any] = {}
         for path, value in self.values.items():
-            *outer, last = _selectors(path)
+            *outer, last = path
             inner = whole
             for key in outer:
                 inner = inner.setdefault(key, {})
@@ -127,37 +115,29 @@ def parts_of(changes: Iterable[Change]) -> Iterator[Part]:
     for kind in _KINDS:
         if not left:  # Most objects of a release are unchanged.
             return
-        pattern, groups = re.compile(kind.path), dict[tuple[str, str], list[Change]]()
+        groups: dict[FieldPath, list[Change]] = {}
         for change in left:
-            if match := pattern.match(change.field):
-                groups.setdefault((match[0], match.groups()[-1]), []).append(change)
-        parts = [Part(kind, *key, tuple(own)) for key, own in groups.items()]
+            if start := FieldPath(change.path[:-1]).start(*kind.paths):
+                groups.setdefault(start, []).append(change)
+        parts = [Part(kind, path, tuple(changes)) for path, changes in groups.items()]
         whole = list(filter(_is_whole, parts))
-        taken = {change.field for part in whole for change in part.changes}
-        left = [change for change in left if change.field not in taken]
+        taken = {change.path for part in whole for change in part.changes}
+        left = [change for change in left if change.path not in taken]
         yield from whole
 
 
 def _is_whole(part: Part) -> bool:
     is_added = all(change.before is None for change in part.changes)
     is_removed = all(change.after is None for change in part.changes)
-    inner = (change.field.removeprefix(part.path) for change in part.changes)
-    has_required = any(re.fullmatch(part.kind.required, path) for path in inner)
+    inner = (part.within(change.path) for change in part.changes)
+    has_required = any(path.matches(*part.kind.required) for path in inner)
     # An entry of a list of rules is named by its host only if it stays.
-    stays = "rules[" in part.path and not part.name.isdecimal()
+    stays = "rules" in part.path and not part.name.isdecimal()
     return is_added != is_removed and has_required and not stays
 
 
-class _Element(str):
-    """The name or the index of an element of a list."""
-
-    __slots__ = ()
-
-
-def _selectors(path: str) -> Sequence[str]:
-    """Split a path. A key in brackets selects an element, unless it has a prefix, as in ``a/b``."""
-    keys = keys_of(path)
-    return [_Element(key) if f"[{key}]" in path and "/" not in key else key for key in keys]
+def _is_default(path: FieldPath, text: str) -> bool:
+    return is_default(path, text) or (path[-1], text) == ("imagePullPolicy", "IfNotPresent")
 
 
 def _with_lists(value: Any) -> Any:
@@ -166,7 +146,7 @@ def _with_lists(value: Any) -> Any:
         return value
     inner = {key: _with_lists(item) for key, item in value.items()}
     if not (
-        inner and all(isinstance(k, _Element) and isinstance(v, dict) for k, v in inner.items())
+        inner and all(isinstance(k, Element) and isinstance(v, dict) for k, v in inner.items())
     ):
         return {str(key): item for key, item in inner.items()}
     return [item if key.isdecimal() else {"name": str(key), **item} for key, item in inner.items()]

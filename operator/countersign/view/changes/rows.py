@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from difflib import SequenceMatcher, unified_diff
 from itertools import islice
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
@@ -16,9 +16,9 @@ from countersign.operations.model.change import (
     SCALED_REPLICAS,
     Change,
     is_hidden,
-    keys_of,
     words_of,
 )
+from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import FUTURE_UID
@@ -30,7 +30,7 @@ from countersign.view.changes.shown import again
 from countersign.view.manifest import yaml_of
 from countersign.view.model import DiffLine, Piece, Row, StepView
 
-COMMAND = re.compile(r"(.*[cC]ontainers\[[^\]]*\])\.(command|args)")
+COMMAND = "**.*ontainers.*.command|args"
 _MARKED, _LONG = 16, 600
 """Two values are compared letter by letter if their total length is between these."""
 _ALIKE = 0.6
@@ -39,35 +39,53 @@ _MOST_COMPARED = 200_000
 """Characters of a text that is compared line by line, which takes up to a second."""
 _CONTEXT = 2
 _DELETED_LINES, _DELETED_WIDTH = 100, 200
-DELETED_CONTENT = "(content)"
+_POD_TEMPLATES = ("spec.template.spec", "spec.jobTemplate.spec.template.spec")
+
+
+class ValueKey(NamedTuple):
+    """Names a value that a plan hides. Without a ``side``, it is the one before the request."""
+
+    path: FieldPath
+    side: str = ""
+    source: str | None = None
+
+
+type HiddenValues = Mapping[ValueKey, str]
+"""The values of one object that the viewer has read."""
+DELETED_CONTENT = ValueKey(FieldPath())
 """Among the old values of an object that is deleted: the lines of its content."""
-_POD_TEMPLATE = r"spec\.(?:jobTemplate\.spec\.)?template\.spec"
-_PATHS = (rf"{_POD_TEMPLATE}\.(?:initC|c)ontainers\[[^\]]*\](?=\.)", rf"{_POD_TEMPLATE}(?=\.)")
 
 
-def step_view(step: PlanStep, language: Language, old_values: Mapping[str, str]) -> StepView:
+def step_view(step: PlanStep, language: Language, old_values: HiddenValues) -> StepView:
     """The changes of one object. ``old_values`` replace hidden values, by field."""
     operation = step.operation
-    path = _path([change.field for change in step.in_full if not operation.in_words(change)])
+    path = _common_path([change.path for change in step.in_full if not operation.in_words(change)])
     dangers = reversed(dangers_of_step(step))  # The most dangerous rule of a field comes last.
-    by_path = {keys_of(danger.field): danger.rule.note for danger in dangers}
-    notes = {c.field: by_path.get(keys_of(c.field)) for c in step.in_full if by_path}
+    notes = {danger.path: danger.rule.note for danger in dangers}
     changes = sorted(
-        (c for c in step.in_full if c.field != SCALED_REPLICAS or not leaves_its_pods(step)),
-        key=lambda c: (notes.get(c.field) is None, operation.in_words(c), c.after is not None),
+        (
+            c
+            for c in step.in_full
+            if not (c.path.matches(SCALED_REPLICAS) and leaves_its_pods(step))
+        ),
+        key=lambda c: (notes.get(c.path) is None, operation.in_words(c), c.after is not None),
     )
     rows = []
     for change in changes:
-        label = change.field.removeprefix(f"{path}.")
+        label = (
+            str(FieldPath(change.path[len(path) :]))
+            if path and change.path.starts_with(path)
+            else change.field
+        )
         known = revealed(step, without_quotes(step, change), old_values)
-        if COMMAND.fullmatch(change.field):
+        if change.path.matches(COMMAND):
             known = _as_commands(known)
         elif step.is_deletion and change.field == DELETED_OBJECT and step.target.uid != FUTURE_UID:
             known = Change(field=change.field, before=step.described)  # Not its signed version.
         elif operation.argv:
             known = known.with_after(command_text(operation.argv))
         row = _row(known, label, language, in_words=operation.in_words(change))
-        note = notes.get(change.field)
+        note = notes.get(change.path)
         rows.append(row if note is None else replace(row, mark=language.word(note)))
     if step.is_deletion and (content := old_values.get(DELETED_CONTENT)):
         rows.append(_deleted_row(content, language))
@@ -77,7 +95,7 @@ def step_view(step: PlanStep, language: Language, old_values: Mapping[str, str])
     return StepView(
         target=step.described,
         summary=_summary(step, language),
-        path=path,
+        path=str(path) if path else "",
         rows=tuple(rows),
         changes_nothing=not rows,
         folded_rows=tuple(_folded(step, rows, path)),
@@ -95,48 +113,55 @@ def _as_commands(change: Change) -> Change:
     return Change(field=change.field, before=before, after=after)
 
 
-def _folded(step: PlanStep, rows: Sequence[Row], path: str) -> Iterator[Row]:
+def _folded(step: PlanStep, rows: Sequence[Row], path: FieldPath) -> Iterator[Row]:
     """Yield the rows without version marks, and with one block of YAML for each whole part.
 
     A row that needs attention always stays.
     """
     is_edit = step.operation.writes_fields and step.target.uid is not None
     parts = list(parts_of(step.in_full)) if is_edit else []
-    covered = {change.field for part in parts for change in part.changes} | version_marks_of(step)
-    covered |= {NEW_OBJECT} if again(step) else set()  # Its summary states the creation.
-    yield from (row for row in rows if row.mark or row.field not in covered)
+    covered = {change.path for part in parts for change in part.changes} | version_marks_of(step)
+    if again(step):  # Its summary states the creation.
+        covered.add(FieldPath.parse(NEW_OBJECT))
+    yield from (row for row in rows if row.mark or FieldPath.parse(row.field) not in covered)
     for part in parts:
         kind: Literal["before", "after"] = "before" if part.is_removed else "after"
         lines = tuple(DiffLine(kind, text) for text in yaml_of(part.content).split("\n"))
-        yield Row(part.path, part.path.removeprefix(f"{path}."), None, None, lines=lines)
+        yield Row(
+            str(part.path),
+            str(FieldPath(part.path[len(path) :] or part.path)),
+            None,
+            None,
+            lines=lines,
+        )
 
 
-def version_marks_of(step: PlanStep) -> set[str]:
+def version_marks_of(step: PlanStep) -> set[FieldPath]:
     """Return the fields of a file that only record a version, unless they are a danger."""
     marks = filter(is_version_mark, step.in_full if step.operation.manifest else ())
-    if not (fields := {change.field for change in marks}):
+    if not (fields := {change.path for change in marks}):
         return fields
-    return fields - {danger.field for danger in dangers_of_step(step)}
+    return fields - {danger.path for danger in dangers_of_step(step)}
 
 
 def is_routine(step: PlanStep) -> bool:
     """Whether a step applies an object in which at most its own version labels change."""
-    marks = {field for field in version_marks_of(step) if field.startswith("metadata.")}
+    marks = {path for path in version_marks_of(step) if path.is_within("metadata")}
     is_plain = bool(step.operation.manifest) and not step.replaces_stuck_pods
-    return is_plain and all(change.field in marks for change in step.in_full)
+    return is_plain and all(change.path in marks for change in step.in_full)
 
 
-def saved_key(step: PlanStep, field: str, side: str) -> str:
+def saved_key(step: PlanStep, path: FieldPath, side: str) -> ValueKey:
     """Name the value of a field ``before`` or ``after`` a step, among the old values."""
     source = step.operation.values_from
-    return f"({side} {source.uid if source else step.changes_digest}) {field}"
+    return ValueKey(path, side, source.uid if source else step.changes_digest)
 
 
-def revealed(step: PlanStep, change: Change, old_values: Mapping[str, str]) -> Change:
+def revealed(step: PlanStep, change: Change, old_values: HiddenValues) -> Change:
     """Return a change with the hidden values that the viewer has read."""
-    before = old_values.get(change.field, change.before)
-    before = old_values.get(saved_key(step, change.field, "before"), before)
-    after = old_values.get(saved_key(step, change.field, "after"), change.after)
+    before = old_values.get(ValueKey(change.path), change.before)
+    before = old_values.get(saved_key(step, change.path, "before"), before)
+    after = old_values.get(saved_key(step, change.path, "after"), change.after)
     return change.model_copy(update={"before": before, "after": after})
 
 
@@ -179,7 +204,7 @@ def without_quotes(step: PlanStep, change: Change, *, is_text: bool = False) -> 
     if not step.operation.is_free_form:  # Others do not quote their values.
         return change
     before, after = unquoted(change.before), unquoted(change.after)
-    is_file = is_data(step.target.kind, "".join(keys_of(change.field)[:1]))
+    is_file = is_data(step.target.kind, "".join(change.path[:1]))
     if is_text or is_file or has_several_lines(before, after):
         return change.model_copy(update={"before": before, "after": after})
     return change
@@ -189,13 +214,13 @@ def has_several_lines(before: str | None, after: str | None) -> bool:
     return "\n" in f"{before or ''}{after or ''}".strip("\n")
 
 
-def _path(fields: list[str]) -> str:
-    """Return the path of the container or pod template that has all these fields; empty if none."""
-    for pattern in _PATHS:
-        found = {match and match[0] for match in (re.match(pattern, each) for each in fields)}
-        if len(found) == 1 and (path := found.pop()):
-            return path
-    return ""
+def _common_path(paths: Sequence[FieldPath]) -> FieldPath:
+    """Return the container or pod template that has all these fields; empty if there is none."""
+    pods = {FieldPath(path[:-1]).start(*_POD_TEMPLATES) for path in paths}
+    if len(pods) != 1 or not all(pods):
+        return FieldPath()
+    containers = {path.container for path in paths}
+    return (containers if len(containers) == 1 and all(containers) else pods).pop()
 
 
 def _row(change: Change, label: str, language: Language, *, in_words: bool) -> Row:

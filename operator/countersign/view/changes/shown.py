@@ -6,9 +6,10 @@ The steps that this returns are only for display. See ``ShownChanges``.
 from collections.abc import Sequence
 
 from countersign.operations.impact.dangerous_changes import dangers_of_step
-from countersign.operations.model.change import Change, keys_of, touches
-from countersign.operations.model.field_labels import CONTAINER
+from countersign.operations.model.change import Change
+from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.first_format import NEW_OBJECT
+from countersign.operations.model.images import repository_of, split_image
 from countersign.operations.model.plan import Danger, Plan, PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.shown_changes import (
@@ -18,7 +19,6 @@ from countersign.operations.model.shown_changes import (
     names_config_map,
 )
 from countersign.operations.model.version_marks import without_version_marks
-from countersign.operations.objects.images import repository_of, split_image
 
 
 def shown_plan(plan: Plan) -> Plan:
@@ -38,13 +38,15 @@ def again(step: PlanStep) -> Again | None:
 
 def makes_way(steps: Sequence[PlanStep], index: int) -> Again | None:
     """For the deletion of an object that a later step is compared with, return its ``again``."""
-    later = (step for step in steps[index + 1 :] if step.target.key == steps[index].target.key)
+    later = (
+        step for step in steps[index + 1 :] if step.target.identity == steps[index].target.identity
+    )
     return next(map(again, later), None) if steps[index].is_deletion else None
 
 
 def _with_each_reference_once(step: PlanStep, plan: Plan) -> PlanStep:
     """Each variable of a workload can name a generated ConfigMap, which is still one change."""
-    changes = {c.after if _follows(c, plan) else (c.field,): c for c in step.in_full}
+    changes = {c.after if _follows(c, plan) else c.path: c for c in step.in_full}
     return step.model_copy(update={"all_changes": tuple(changes.values())})
 
 
@@ -63,23 +65,25 @@ def shown_step(step: PlanStep) -> PlanStep:
         return step
     update: dict[str, object] = {}
     if shown.lists:
-        others = (change for change in step.in_full if not is_in_lists(change.field, shown.lists))
+        others = (
+            change for change in step.in_full if not is_in_lists(change.path, shown.list_paths)
+        )
         changes = [*others, *shown.changes]
         update["dangers"] = tuple(_on_a_real_change(each, shown) for each in step.dangers or ())
     else:
-        values = {change.field: change.after for change in step.in_full}
-        named = (c.with_after(c.after or values.get(c.field)) for c in shown.changes)
+        values = {change.path: change.after for change in step.in_full}
+        named = (c.with_after(c.after or values.get(c.path)) for c in shown.changes)
         changes = [c for c in named if (c.before, c.after) != (None, None)]
-        fields = {change.field for change in shown.changes}
+        fields = {change.path for change in shown.changes}
         if shown.like:
-            update["dangers"] = tuple(each for each in step.dangers or () if each.field in fields)
+            update["dangers"] = tuple(each for each in step.dangers or () if each.path in fields)
         else:
             update["target"] = step.target.model_copy(update={"uid": shown.replaces_uid})
         if shown.again:
             update["dangers"] = dangers = _unfolded_dangers(step, changes)
             # The creation stays a change even if nothing differs.
-            kept = {NEW_OBJECT, *(danger.field for danger in dangers)} - fields
-            changes += (change for change in step.in_full if change.field in kept)
+            kept = {FieldPath.parse(NEW_OBJECT), *(danger.path for danger in dangers)} - fields
+            changes += (change for change in step.in_full if change.path in kept)
     return step.model_copy(update=update | {"changes": tuple(changes), "all_changes": ()})
 
 
@@ -88,12 +92,14 @@ def _unfolded_dangers(step: PlanStep, changes: Sequence[Change]) -> tuple[Danger
 
     All of them are new to a program from another repository.
     """
-    images = (change for change in changes if change.field.endswith(".image"))
+    images = (change for change in changes if change.is_image)
     is_other = any(repository_of(c.before or "") != repository_of(c.after or "") for c in images)
     return tuple(
         danger.stored
         for danger in dangers_of_step(step)
-        if is_other or danger.rule.at_least is Risk.CRITICAL or touches(changes, danger.field)
+        if is_other
+        or danger.rule.at_least is Risk.CRITICAL
+        or any(danger.path.overlaps(change.path) for change in changes)
     )
 
 
@@ -109,22 +115,19 @@ def repeated_with(step: PlanStep) -> Sequence[str] | None:
 def _new_tag(change: Change) -> str:
     """Return the new version of a container's image, if its repository stays; otherwise empty."""
     (old, _), (new, version) = split_image(change.before or ""), split_image(change.after or "")
-    container = CONTAINER.match(change.field)
-    is_image = container is not None and change.field == f"{container[0]}.image"
-    return version if is_image and old == new else ""
+    return version if change.is_image and change.path.container and old == new else ""
 
 
 def _on_a_real_change(danger: Danger, shown: ShownChanges) -> Danger:
     """Move a danger from an entry that has only shifted to the closest change of its list."""
-    lists = [path for path in shown.lists if is_in_lists(danger.field, [path])]
-    keys = keys_of(danger.field)
+    keys = danger.path
+    lists = [path for path in shown.list_paths if is_in_lists(keys, [path])]
 
-    def closeness(field: str) -> tuple[bool, bool, bool]:
-        own = keys_of(field)
-        return own == keys, own[-2:] == keys[-2:], own[-1] != "order"
+    def closeness(change: Change) -> tuple[bool, bool, bool]:
+        return change.path == keys, change.path[-2:] == keys[-2:], change.path[-1] != "order"
 
-    fields = (change.field for change in shown.changes if is_in_lists(change.field, lists))
-    return danger.model_copy(update={"field": max(fields, key=closeness, default=danger.field)})
+    changes = (change for change in shown.changes if is_in_lists(change.path, lists))
+    return danger.model_copy(update={"field": max(changes, key=closeness, default=danger).field})
 
 
 def name_in_title(step: PlanStep) -> str:

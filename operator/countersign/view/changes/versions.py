@@ -4,13 +4,12 @@ from contextlib import suppress
 from functools import lru_cache
 
 from countersign.cluster.objects import listed, part
+from countersign.cluster.pod_spec import POD_SPECS
 from countersign.errors import RejectedError
 from countersign.operations.bases.manifest import read_manifest
 from countersign.operations.impact.dangerous_changes import dangers_of_step, severity
-from countersign.operations.model.field_labels import CONTAINER
+from countersign.operations.model.images import split_image
 from countersign.operations.model.plan import PlanStep
-from countersign.operations.model.risk import POD_SPECS
-from countersign.operations.objects.images import split_image
 from countersign.schema.caching import once_per_model
 from countersign.view.changes.shown import again
 
@@ -21,14 +20,13 @@ def new_version(step: PlanStep) -> str:
 
     It is empty otherwise. The tag of a sidecar is not the version of the application.
     """
-    images = [c for c in step.in_full if c.field.endswith("].image") and c.before and c.after]
+    images = [c for c in step.in_full if c.is_image and c.before and c.after]
     if not (images and step.operation.manifest) or again(step) or severity(dangers_of_step(step)):
         return ""
-    main = ("container", _first_container(step.operation.manifest))
+    main = ("containers", _first_container(step.operation.manifest))
     for change in images:
         (old, _), (new, version) = split_image(change.before or ""), split_image(change.after or "")
-        container = CONTAINER.match(change.field)
-        if container and container.groups() == main and old == new:
+        if change.path.container[-2:] == main and old == new:
             return version
     return ""
 

@@ -3,7 +3,6 @@
 from collections.abc import Iterator
 
 from countersign.api.causes import CANCELLATIONS, Cause, Failure, Symptom
-from countersign.cluster.metadata import Workload
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.workloads import (
     CANNOT_CREATE,
@@ -13,7 +12,7 @@ from countersign.operations.model.workloads import (
     NOT_READY,
     UNSCHEDULABLE,
 )
-from countersign.view.result.facts import Facts, short_name
+from countersign.view.result.facts import Facts
 from countersign.view.result.state import named_urls
 
 _FAULTS = {
@@ -97,7 +96,7 @@ def reach_of_rollout(facts: Facts) -> Phrase | None:
         if len(facts.workloads) > 1:
             pods = Phrase("{updated} of {desired} pods of {name}").of(name=step.target.name)
         text = Phrase("By then, {pods} had the change.")
-        if any(change.field.endswith(".image") for change in step.in_full):
+        if any(change.is_image for change in step.in_full):
             text = Phrase("By then, {pods} had the new image.")
         return text.of(pods=pods.of(updated=reach.updated, desired=reach.desired))
     return None
@@ -118,12 +117,12 @@ def _of_url(facts: Facts, symptom: Symptom) -> Phrase:
 
 
 def _of_pods(facts: Facts, symptom: Symptom) -> Phrase:
-    name, fault = short_name(symptom.workload or ""), symptom.fault
+    (_, kind, name), fault = symptom.workload or ("", "", ""), symptom.fault
     has_timed_out = facts.failure is not None and facts.failure.cause == Cause.TIMEOUT
     # After a timeout, a fault of the old pods is usually what the request was meant to repair.
     if has_timed_out and not symptom.in_new_pods and fault != CANNOT_CREATE:
         return Phrase("The rollout did not finish in time")
-    if Workload.parse(symptom.workload or "").kind == "Service":
+    if kind == "Service":
         return Phrase("The Service {name} lost all its ready pods").of(name=name)
     pods = Phrase("New pods") if symptom.in_new_pods else Phrase("Pods")
     if len(facts.workloads) > 1:

@@ -14,7 +14,7 @@ from countersign.operations.reverse.secret_owners import may_own_secret
 from countersign.schema.notices import with_period
 from countersign.view.result.cause import reason_of
 from countersign.view.result.change import incomplete_rollbacks
-from countersign.view.result.facts import Facts, short_name
+from countersign.view.result.facts import Facts
 from countersign.view.result.state import named_urls
 
 _REPORTS_SHOWN = 2
@@ -89,7 +89,7 @@ def _partly_updated(facts: Facts) -> Iterator[Phrase]:
         pods = reading.latest if reading.is_running_the_change else None
         if pods is not None and pods.updated is not None:
             text = Phrase("The strategy of {name} has updated only {updated} of {desired} pods.")
-            yield text.of(name=short_name(pods.name), updated=pods.updated, desired=pods.desired)
+            yield text.of(name=pods.name.name, updated=pods.updated, desired=pods.desired)
 
 
 def _rollback_errors(facts: Facts) -> Iterator[str]:
@@ -199,17 +199,15 @@ def _widest_gap(facts: Facts) -> Phrase | None:
     health = facts.outcome.health
     if not facts.request.verification.enabled:
         return Phrase("It was not verified.")
-    if names := [short_name(e.name) for _, e in all_affected(facts.plan) if e.unobserved]:
+    if names := [e.name.name for _, e in all_affected(facts.plan) if e.unobserved]:
         return facts.about(Phrase("{names} was not observed.", "{names} were not observed."), names)
-    if names := [short_name(w.name) for w in facts.request.status.workloads if w.has_canaries]:
+    if names := [w.name.name for w in facts.request.status.workloads if w.has_canaries]:
         text = Phrase("Another controller decides whether {names} is promoted.")
         return facts.about(text, names)
     # For those that need a restart, the next step says more.
     stale = {reading.name for reading in facts.readings.workloads if reading.needs_restart}
-    untried = [
-        short_name(pods.name) for pods in facts.pods if pods.untried and pods.name not in stale
-    ]
-    idle = [short_name(reading.name) for reading in facts.readings.workloads if reading.is_idle]
+    untried = [pods.name.name for pods in facts.pods if pods.untried and pods.name not in stale]
+    idle = [reading.name.name for reading in facts.readings.workloads if reading.is_idle]
     if idle or (untried and health == Health.UNKNOWN):
         text = Phrase("No pod of {names} is known to run the change yet.")
         return facts.about(text, (*untried, *idle))
@@ -239,7 +237,7 @@ def _uncounted_workloads(facts: Facts) -> Iterator[Phrase]:
     if facts.failure is None or facts.outcome.health != Health.FAILING or facts.has_later_news:
         return
     changed = (reading for reading in facts.readings.workloads if reading.is_running_the_change)
-    others = [short_name(reading.name) for reading in changed if reading.latest is None]
+    others = [reading.name.name for reading in changed if reading.latest is None]
     if others and facts.pods:
         yield facts.about(Phrase("The health of {names} is unknown."), others)
 
@@ -253,7 +251,7 @@ def _pods_with_the_change(facts: Facts) -> Iterator[Phrase]:
             "{count} pod of {name} still has the change.",
             "{count} pods of {name} still have the change.",
         )
-        yield text.of(count=left.changed_pods, name=short_name(left.workload))
+        yield text.of(count=left.changed_pods, name=left.workload.name)
 
 
 def _failing_extra_pods(facts: Facts) -> Iterator[Phrase]:
@@ -269,8 +267,8 @@ def _lost_gain(facts: Facts) -> Iterator[Phrase]:
     improved = facts.progress.improved or ()
     # The pods that a scale-up adds to a healthy workload are no repair that could be lost.
     lacked = {record.name for record in facts.request.status.workloads if record.lacked_pods}
-    lost = [short_name(s.workload) for s in improved if s.workload in lacked and not s.kept_steps]
-    lost += map(short_name, facts.repaired_until_canceled)
+    lost = [s.workload.name for s in improved if s.workload in lacked and not s.kept_steps]
+    lost += (workload.name for workload in facts.repaired_until_canceled)
     if lost and not incomplete_rollbacks(facts):
         yield facts.about(Phrase("With the change, {names} had more ready pods."), lost)
 

@@ -8,7 +8,7 @@ from countersign.api.outcome import ChangeState, Health
 from countersign.evidence.results.readings import Pods
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.operation import Polled
-from countersign.view.result.facts import Facts, short_name
+from countersign.view.result.facts import Facts
 
 
 class ChangeClause(NamedTuple):
@@ -147,7 +147,7 @@ def alarms_of(facts: Facts) -> Iterator[Phrase]:
         text = Phrase(
             "{names} has lost all its ready pods.", "{names} have lost all their ready pods."
         )
-        yield facts.about(text, map(short_name, outages))
+        yield facts.about(text, (lost.name for lost in outages))
     if not facts.has_ended:
         yield from _overwritten(facts)
         return
@@ -164,7 +164,7 @@ def _failed_program(facts: Facts) -> Iterator[Phrase]:
         text = Phrase("Job {name} failed with exit code {code}.")
         if job.exit_code is None:
             text = Phrase("Job {name} failed.")
-        yield text.of(name=short_name(job.workload or ""), code=job.exit_code)
+        yield text.of(name=job.workload.name if job.workload else "", code=job.exit_code)
     elif (command := facts.failed_command) is not None and facts.failure is not None:
         text = Phrase("The command of step {number} failed with exit code {code}.")
         if facts.has_one_step:
@@ -174,7 +174,7 @@ def _failed_program(facts: Facts) -> Iterator[Phrase]:
 
 def _stopped(facts: Facts) -> Iterator[Phrase]:
     """Yield the workloads without replicas, unless the plan has ended as it was meant to."""
-    names = [short_name(name) for name in facts.change.stopped_workloads]
+    names = [name.name for name in facts.change.stopped_workloads]
     if not names or facts.request.undone_by:
         return
     if not facts.has_ended and not facts.request.has_planned_downtime:
@@ -186,7 +186,7 @@ def _stopped(facts: Facts) -> Iterator[Phrase]:
 
 def left_stopped(facts: Facts) -> Phrase | None:
     """Name all workloads that a failure has left without replicas; None if there is none."""
-    names = [short_name(name) for name in facts.change.stopped_workloads]
+    names = [name.name for name in facts.change.stopped_workloads]
     if (
         not (names and facts.has_ended and facts.failure)
         or facts.progress.was_canceled_while_observed
@@ -262,7 +262,7 @@ def _unfinished_rollback(facts: Facts) -> Iterator[Phrase]:
         yield facts.about(text, (facts.plan.steps[index].target.name for index in paused))
     elif incomplete := incomplete_rollbacks(facts):
         text = Phrase("The rollback of {names} is not complete.")
-        yield facts.about(text, (short_name(pods.name) for pods in incomplete))
+        yield facts.about(text, (pods.name.name for pods in incomplete))
 
 
 def incomplete_rollbacks(facts: Facts) -> list[Pods]:
@@ -352,5 +352,5 @@ def lasting_deletions(facts: Facts) -> list[int]:
     )
     # A later step can create the object again, as for a Job that keeps its name.
     not_created = facts.steps_that_are(ChangeState.NONE, ChangeState.ROLLED_BACK)
-    last = {step.target.key: at for at, step in enumerate(steps) if at not in not_created}
-    return [at for at in deletions if last[steps[at].target.key] == at]
+    last = {step.target.identity: at for at, step in enumerate(steps) if at not in not_created}
+    return [at for at in deletions if last[steps[at].target.identity] == at]

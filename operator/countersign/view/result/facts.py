@@ -11,7 +11,6 @@ from countersign.api.conditions import ConditionType
 from countersign.api.outcome import ChangeState, RequestOutcome
 from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.api.workloads import Baseline, WorkloadRecord
-from countersign.cluster.metadata import Workload
 from countersign.evidence.results.outcome import ChangeDetails, change_details_of, outcome_of
 from countersign.evidence.results.readings import (
     Pods,
@@ -26,6 +25,7 @@ from countersign.operations.impact.affected_workloads import existing_workloads,
 from countersign.operations.model.plan import Plan
 from countersign.operations.reverse.dependencies import is_created
 from countersign.schema.notices import sentence
+from countersign.schema.object_key import ObjectKey
 from countersign.view.result.model import ObservationPeriod
 from countersign.view.title import joined, some
 
@@ -88,7 +88,7 @@ class Facts:
         symptom = self.failure.symptom if self.failure else None
         if symptom is None or symptom.workload is None:
             return None
-        return symptom if Workload.parse(symptom.workload).kind == "Job" else None
+        return symptom if symptom.workload.kind == "Job" else None
 
     @property
     def failed_command(self) -> CommandOutput | None:
@@ -155,7 +155,7 @@ class Facts:
         """The pods of each workload that was counted at the time of the outcome."""
         return [reading.latest for reading in self.readings.workloads if reading.latest]
 
-    def baseline(self, workload: str) -> Baseline | None:
+    def baseline(self, workload: ObjectKey) -> Baseline | None:
         return next(
             (each.before for each in self.readings.workloads if each.name == workload), None
         )
@@ -176,9 +176,9 @@ class Facts:
     def workloads(self) -> list[str]:
         """The names of the workloads that it is judged by. A Service can share its pods' name."""
         idle = {reading.name for reading in self.readings.workloads if reading.is_idle}
-        recorded = [Workload.parse(record.name) for record in self.request.status.workloads]
+        recorded = [record.name for record in self.request.status.workloads]
         existing = (w for w in recorded or workloads_of(self.plan) if w not in self.removed)
-        return list(dict.fromkeys(w.name for w in existing if w.described not in idle))
+        return list(dict.fromkeys(w.name for w in existing if w not in idle))
 
     def controllers(self, health: str | None) -> list[str]:
         """Return the names of the controllers' objects with this health, like ``Rollout web``."""
@@ -191,12 +191,12 @@ class Facts:
         return f"{target.kind} {target.name}"
 
     @cached_property
-    def removed(self) -> list[Workload]:
+    def removed(self) -> list[ObjectKey]:
         """The workloads that the request has created, and that its rollback has deleted again."""
         steps = (self.plan.steps[index] for index in self.progress.rolled_back)
-        created = {step.described for step in steps if is_created(step)}
+        created = {step.key for step in steps if is_created(step)}
         existing = existing_workloads(self.plan)
-        return [w for w in workloads_of(self.plan) if w.described in created and w not in existing]
+        return [w for w in workloads_of(self.plan) if w in created and w not in existing]
 
     @property
     def rollback_entries(self) -> list[StepProgress]:
@@ -206,7 +206,7 @@ class Facts:
         return [entry for entry in self.progress.rollback_entries if entry.step not in gone]
 
     @property
-    def repaired_until_canceled(self) -> list[str]:
+    def repaired_until_canceled(self) -> list[ObjectKey]:
         """The failing workloads whose pods all became ready, until a user rolled that back."""
         is_canceled = self.failure is not None and self.failure.may_be(*CANCELLATIONS)
         if not (is_canceled and self.progress.rolled_back):
@@ -290,8 +290,3 @@ class Facts:
 
 def _most_ready(record: WorkloadRecord) -> int:
     return max((change.ready for change in record.ready_changes), default=0)
-
-
-def short_name(workload: str) -> str:
-    """Return ``web`` for ``Deployment shop/web``."""
-    return Workload.parse(workload).name

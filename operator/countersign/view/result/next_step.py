@@ -118,9 +118,9 @@ def _is_only_untouched(facts: Facts) -> bool:
     """Whether nothing fails but workloads that a file has left as they were."""
     readings = facts.readings
     failing = {each.name for each in readings.workloads if each.health == Health.FAILING}
-    untouched = {workload.described for workload in untouched_workloads(facts.plan)}
+    untouched = untouched_workloads(facts.plan)
     has_other_failure = facts.failure is not None or bool(facts.failing_urls)
-    return bool(failing) and failing <= untouched and not has_other_failure
+    return bool(failing) and failing.issubset(untouched) and not has_other_failure
 
 
 def _after_leftovers(facts: Facts) -> Phrase | None:

@@ -4,7 +4,7 @@ from countersign.api.outcome import ChangeState, Health
 from countersign.evidence.results.readings import Pods, UrlReading
 from countersign.i18n.phrase import Phrase
 from countersign.view.result.change import incomplete_rollbacks, left_stopped
-from countersign.view.result.facts import Facts, short_name
+from countersign.view.result.facts import Facts
 
 _DOWN = Phrase("{names} is down.", "{names} are down.")
 
@@ -26,7 +26,7 @@ def _failing_at_the_end(facts: Facts) -> Phrase:
     if urls := named_urls(facts):
         text = Phrase("The URL {name} was failing when this request ended.")
         return text.of(name=urls[0].name)
-    names = [short_name(pods.name) for pods in _lacking(facts)]
+    names = [pods.name.name for pods in _lacking(facts)]
     names = names or facts.controllers(Health.FAILING) or facts.workloads
     text = Phrase(
         "{names} was failing when this request ended.",
@@ -77,7 +77,7 @@ def _planned_stop(facts: Facts) -> Phrase | None:
             "{names} is scaled to zero, as planned, and the URL {url} is down.",
             "{names} are scaled to zero, as planned, and the URL {url} is down.",
         ).of(url=down[0].name)
-    return facts.about(text, map(short_name, stopped))
+    return facts.about(text, (workload.name for workload in stopped))
 
 
 def _of_workloads(facts: Facts, names: list[str]) -> Phrase | None:
@@ -91,16 +91,16 @@ def _of_workloads(facts: Facts, names: list[str]) -> Phrase | None:
 
 def _running(facts: Facts, names: list[str]) -> list[str]:
     """Leave out what the plan has stopped. That is not failing, but it does not work either."""
-    stopped = set(map(short_name, facts.change.stopped_workloads))
+    stopped = {workload.name for workload in facts.change.stopped_workloads}
     return [name for name in names if name not in stopped]
 
 
 def _in_progress(facts: Facts, names: list[str]) -> Phrase:
     symptom = facts.readings.symptom
     if symptom is not None and not facts.failed_job:
-        failing = [short_name(symptom.workload)] if symptom.workload else names
+        failing = [symptom.workload.name] if symptom.workload else names
         return facts.about(Phrase("{names} may be failing."), failing)
-    if lacking := [short_name(pods.name) for pods in _lacking(facts)]:
+    if lacking := [pods.name.name for pods in _lacking(facts)]:
         return facts.about(
             Phrase("{names} is not ready yet.", "{names} are not ready yet."), lacking
         )
@@ -109,8 +109,8 @@ def _in_progress(facts: Facts, names: list[str]) -> Phrase:
 
 def _healthy(facts: Facts, names: list[str]) -> Phrase:
     """Say that all workloads are healthy. Those that have recovered are named first."""
-    lacked = {short_name(r.name) for r in facts.request.status.workloads if r.lacked_pods}
-    lacked |= {short_name(pods.name) for pods in facts.pods if pods.missing_pods and facts.failure}
+    lacked = {r.name.name for r in facts.request.status.workloads if r.lacked_pods}
+    lacked |= {pods.name.name for pods in facts.pods if pods.missing_pods and facts.failure}
     names = sorted(names, key=lambda name: name not in lacked)
     has_recovered = was_failing_before(facts) or (facts.failure is not None and _had_outage(facts))
     text = Phrase("{names} is healthy.", "{names} are healthy.")
@@ -152,7 +152,7 @@ def _named_failure(facts: Facts, lacking: list[Pods]) -> Phrase:
             text = Phrase("{names} is down again.", "{names} are down again.")
         elif was_down:
             text = Phrase("{names} is still down.", "{names} are still down.")
-        return facts.about(text, (short_name(pods.name) for pods in down))
+        return facts.about(text, (pods.name.name for pods in down))
     if urls := named_urls(facts):
         text = Phrase("The URL {names} is failing.", "The URLs {names} are failing.")
         if not any(url.is_worse or url.progress.no_baseline for url in urls):
@@ -166,7 +166,7 @@ def _named_failure(facts: Facts, lacking: list[Pods]) -> Phrase:
             text = Phrase("{names} keeps crashing.", "{names} keep crashing.")
         elif was_failing_before(facts) and not facts.repaired_until_canceled:
             text = Phrase("{names} is still partly down.", "{names} are still partly down.")
-        return facts.about(text, (short_name(pods.name) for pods in lacking))
+        return facts.about(text, (pods.name.name for pods in lacking))
     if degraded := facts.controllers(Health.FAILING):
         return facts.about(Phrase("{names} is degraded.", "{names} are degraded."), degraded)
     text = Phrase("{names} is failing.", "{names} are failing.")

@@ -6,12 +6,11 @@ from datetime import timedelta
 
 from countersign.api.duration import format_duration
 from countersign.api.url_progress import Round
-from countersign.cluster.metadata import Workload
 from countersign.evidence.results.readings import Pods, UrlReading
 from countersign.i18n.phrase import Phrase
 from countersign.view.model import Tone
 from countersign.view.result.cause import reason_of
-from countersign.view.result.facts import Facts, short_name
+from countersign.view.result.facts import Facts
 from countersign.view.result.model import Cell, Measure
 
 MEASURABLE = timedelta(seconds=5)
@@ -22,9 +21,9 @@ _BETWEEN_ROUNDS = timedelta(seconds=10)
 
 def table_of(facts: Facts) -> Iterator[Measure]:
     """Yield a row for each workload and URL that has something to show."""
-    names = Counter(short_name(pods.name) for pods in facts.pods)
+    names = Counter(pods.name.name for pods in facts.pods)
     for pods in facts.pods:
-        workload = Workload.parse(pods.name)
+        workload = pods.name
         name = workload.name if names[workload.name] == 1 else f"{workload.kind} {workload.name}"
         label = Phrase("Pods of {name}").of(name=name)
         yield _of_pods(
@@ -77,7 +76,7 @@ def _of_pods(facts: Facts, pods: Pods, label: Phrase) -> Measure:
 def _stopping_step(facts: Facts, pods: Pods) -> int | None:
     """Return the number of the step that had scaled a workload to zero, if it has pods again."""
     steps = (step for step in facts.request.steps if step.forward and step.forward.verified)
-    stopping = (s for s in steps if s.planned.scales_to_zero and s.planned.described == pods.name)
+    stopping = (s for s in steps if s.planned.scales_to_zero and s.planned.key == pods.name)
     return next((step.number for step in stopping), None) if pods.desired else None
 
 
@@ -148,4 +147,4 @@ def outage_in_between(facts: Facts) -> Phrase | None:
     if pods is None or shortage_of(facts, pods) < MEASURABLE:
         return None
     text = Phrase("Pods of {name} were unavailable for about {duration}.")
-    return text.of(name=short_name(pods.name), duration=format_duration(shortage_of(facts, pods)))
+    return text.of(name=pods.name.name, duration=format_duration(shortage_of(facts, pods)))

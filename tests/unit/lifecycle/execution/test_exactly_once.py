@@ -127,6 +127,10 @@ async def live_through(
     raise AssertionError(f"it does not end: {harness.phase}, {harness.message}")
 
 
+# A request with steps takes twice as long, because it writes its journal ahead.
+@pytest.mark.parametrize(
+    "form", ["action", pytest.param("steps", marks=pytest.mark.slow)], indirect=True
+)
 @pytest.mark.parametrize("what", WAYS)
 @examples(40)
 @given(

@@ -16,10 +16,15 @@ IMAGE, ENV = "set image deployment/web main=web:2", "set env deployment/web MODE
 LABEL = "label deployment/web team=shop"
 STOP, START = (f"scale deployment/web --replicas={count}" for count in (0, 2))
 CLAIM = {"name": "data", "persistentVolumeClaim": {"claimName": "data"}}
+MOUNT = {"name": "data", "mountPath": "/data"}
+NFS = {"name": "data", "nfs": {"server": "files", "path": "/db"}}
+SECRET_STORE = {"name": "data", "csi": {"driver": "secrets-store.csi.k8s.io", "readOnly": True}}
 NODE_FILES = {"name": "data", "hostPath": {"path": "/data"}}
 
 
-async def planned(*actions, kind="Deployment", volume=None, policies=(), **spec):
+async def planned(
+    *actions, kind="Deployment", volume=None, mount=frozendict(), policies=(), **spec
+):
     steps = [{"action": f"kubectl {action}"} for action in actions]
     given = {"action": None, "steps": steps} if len(steps) > 1 else steps[0]
     harness = ReconcilerHarness(clock=LoopClock(), **given, **spec)
@@ -27,7 +32,8 @@ async def planned(*actions, kind="Deployment", volume=None, policies=(), **spec)
     harness.cluster.put(config_map("notes", pool="5"))
     harness.cluster.put({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "node-1"}})
     if volume:
-        harness.cluster.objects[harness.path]["spec"]["template"]["spec"]["volumes"] = [volume]
+        pod = harness.cluster.objects[harness.path]["spec"]["template"]["spec"]
+        pod["volumes"], pod["containers"][0]["volumeMounts"] = [volume], [MOUNT | mount]
     harness.policies.circumstances = under(*policies)
     await harness.reconcile()
     assert harness.request.status.plan, harness.message
@@ -56,6 +62,11 @@ def obstacle(request):
         ([IMAGE, "cordon node-1"], {}, "Node"),
         ([IMAGE], {"volume": CLAIM}, "StoredData"),
         ([IMAGE], {"volume": NODE_FILES}, "StoredData"),
+        ([IMAGE], {"volume": NFS}, "StoredData"),
+        ([IMAGE], {"volume": {"name": "data", "typeOfNextYear": {}}}, "StoredData"),
+        ([IMAGE], {"volume": NFS, "mount": {"readOnly": True}}, None),
+        ([IMAGE], {"volume": SECRET_STORE}, None),
+        ([IMAGE], {"volume": {"name": "data", "emptyDir": {}}}, None),
         (["set image statefulset/web main=web:2"], {"kind": "StatefulSet"}, "StoredData"),
         ([STOP], {}, "Stop"),
     ],

@@ -455,7 +455,7 @@ ON_LIVE: dict[str, tuple[Operation, dict[str, Any], Risk]] = {
     ),
     "a new image of a pod with a claim": (
         on("Pod", "SetImage", setImage={"images": [{"container": "*", "image": "a"}]}),
-        {"spec": CLAIM},
+        {"kind": "Pod", "spec": CLAIM},
         HIGH,
     ),
     "a new image of a CronJob whose pods have a claim": (

@@ -9,6 +9,7 @@ from countersign.i18n.language import Language, Locale
 from countersign.operations.impact.assessment import Assessor
 from countersign.operations.impact.changed_field import ChangedField
 from countersign.operations.impact.dangers import RULES
+from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.operation import Draft
 from countersign.operations.model.plan import Danger
 from countersign.operations.model.risk import Risk
@@ -149,7 +150,7 @@ async def test_a_new_container_that_lacks_a_restriction_is_marked_at_a_field_tha
     live = workload(template={"spec": {"containers": [strict]}})
     harness = await planned(of_container(name="more", image="web:1"), objects=[live])
     [danger] = harness.request.status.plan.steps[0].dangers
-    assert danger.field == "spec.template.spec.containers[more].image"
+    assert str(danger.path) == "spec.template.spec.containers[more].image"
     assert summary(harness)[1] == "container more may gain privileges while it runs"
 
 
@@ -273,7 +274,7 @@ async def test_a_danger_of_a_later_release_is_ignored():
 @for_each("rule", RULES)
 def test_every_reason_is_translated(rule):
     path = ("spec", "secret", "capabilities", "add", "hostPath")
-    clause = rule.clause(ChangedField(path, ABSENT, "SYS_ADMIN", "Pod", is_new=False))
+    clause = rule.clause(ChangedField(FieldPath(path), ABSENT, "SYS_ADMIN", "Pod", is_new=False))
     assert Language(Locale.ZH_TW).translate(clause) != clause
 
 

@@ -12,10 +12,12 @@ from countersign.operations.model.affected_pods import (
 )
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Operation
+from countersign.schema.object_key import ObjectKey
 from tests.support.for_each import for_each
 
 Json = dict[str, Any]
 SOME = (Change(field="spec.template.spec.containers[web].image", before="web:1", after="web:2"),)
+WEB = ObjectKey("shop", "Deployment", "web")
 LABELS = {"app": "web"}
 
 
@@ -259,9 +261,9 @@ LOSSES: dict[str, tuple[Operation, Json, tuple[int, int, int, bool]]] = {
 @for_each("what", LOSSES)
 def test_pods_are_counted_from_the_workload_alone(what: str) -> None:
     operation, live, (pods, gone, fewer, everything) = LOSSES[what]
-    workload = f"{operation.one.kind} shop/web"
+    workload = ObjectKey("shop", operation.one.kind, "web")
     assert operation.affected_pods(SOME, live) == AffectedPods(
-        disruption=Disruption(workload, "shop", LABELS, pods, gone, fewer, everything)
+        disruption=Disruption(workload, LABELS, pods, gone, fewer, everything)
     )
 
 
@@ -363,7 +365,7 @@ PATCHES: dict[str, tuple[tuple[Operation, tuple[Change, ...]], Json, tuple[int, 
 @for_each("what", PATCHES)
 def test_a_patch_affects_the_pods_that_its_fields_affect(what: str) -> None:
     (operation, changes), live, (pods, everything) = PATCHES[what]
-    loss = operation.affected_pods(changes, live).disruption or Disruption("", "shop")
+    loss = operation.affected_pods(changes, live).disruption or Disruption(WEB)
     assert (loss.pods, loss.all_replicas) == (pods, everything)
 
 
@@ -567,13 +569,13 @@ def test_of_two_taints_one_that_is_not_tolerated_is_enough() -> None:
 def test_a_patch_that_stops_a_job_affects_its_running_pods(field: str) -> None:
     live = _live() | {"status": {"active": 2, "ready": 2}}
     loss = _affected(_patch("Job", (field, "0")), live).disruption
-    assert loss == Disruption("Job shop/web", "shop", LABELS, 2, 2, 0, all_replicas=True)
+    assert loss == Disruption(WEB._replace(kind="Job"), LABELS, 2, 2, 0, all_replicas=True)
 
 
 def test_combined_disruptions_have_the_greater_value_of_each_field() -> None:
-    one = Disruption("", "shop", LABELS, pods=4, unavailable=1, scaled_down=0, all_replicas=True)
-    other = Disruption("", "shop", LABELS, pods=2, unavailable=3, scaled_down=2)
-    worst = Disruption("", "shop", LABELS, pods=4, unavailable=3, scaled_down=2, all_replicas=True)
+    one = Disruption(WEB, LABELS, pods=4, unavailable=1, scaled_down=0, all_replicas=True)
+    other = Disruption(WEB, LABELS, pods=2, unavailable=3, scaled_down=2)
+    worst = Disruption(WEB, LABELS, pods=4, unavailable=3, scaled_down=2, all_replicas=True)
     assert one.combined(other) == other.combined(one) == worst
 
 
@@ -667,7 +669,9 @@ def test_an_object_with_missing_fields_causes_no_error(broken: Json) -> None:
 
 def test_a_command_affects_its_pod_although_that_does_not_stop() -> None:
     command = _on("Pod", "Exec", exec={"command": ["date"]})
-    assert command.affected_pods(SOME, _live()) == AffectedPods(workloads=("Pod shop/web",))
+    assert command.affected_pods(SOME, _live()) == AffectedPods(
+        workloads=(WEB._replace(kind="Pod"),)
+    )
 
 
 @for_each(

@@ -153,9 +153,10 @@ def test_a_quota_is_complete_when_admission_enforces_it() -> None:
     ],
 )
 def test_an_error_that_may_be_older_than_the_change_does_not_fail_it(version, condition, expected):
-    target = ObjectReference(api_version=version, kind="Widget", name="a", uid="1")
+    kind = "Widget" if version.startswith("example") else "HorizontalPodAutoscaler"
+    target = ObjectReference(api_version=version, kind=kind, name="a", uid="1")
     status = {"observedGeneration": 2} | condition
-    live = {"apiVersion": version, "metadata": {"generation": 2}, "status": status}
+    live = {"apiVersion": version, "kind": kind, "metadata": {"generation": 2}, "status": status}
     progress = change_progress(PlannedChange("Patch", target, (OTHER,), None), live)
     assert (progress.state, progress.inconclusive) == expected
 

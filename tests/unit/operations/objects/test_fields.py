@@ -1,7 +1,8 @@
 """Finding a field, its owners, and whether its value is generated."""
 
 from countersign.operations.holds.values import text_at
-from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.change import Change
+from countersign.operations.model.field_path import FieldPath
 from countersign.operations.objects.fields import is_generated, managers
 from tests.support.for_each import for_each
 
@@ -46,7 +47,7 @@ LIVE = {
     ],
 )
 def test_managed_fields_show_who_has_written_a_field(field, owners):
-    assert managers(LIVE, keys_of(field)) == owners
+    assert managers(LIVE, FieldPath.parse(field)) == owners
 
 
 def test_a_hold_never_takes_the_name_of_a_missing_element_for_an_index():

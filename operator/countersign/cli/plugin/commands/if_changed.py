@@ -186,7 +186,7 @@ class IfChanged:
             self._of_helm = await objects_of_helm(client, run, self._plan) if is_first else ()
         may_restart = any(user.restart for user in self._plan.config_map_users or ())
         found = await self._leftovers(others) if may_restart else []
-        to_delete = {own.target.described for own in found if own.is_to_delete}
+        to_delete = {own.target.key for own in found if own.is_to_delete}
         follows_helm = bool(self._of_helm)
         self._latest = Situation(run, self._plan, goal, others, self._own, follows_helm, to_delete)
         return self._latest

@@ -27,9 +27,9 @@ from countersign.client.releases.bodies import resource_name
 from countersign.client.releases.leftovers import KEEP, Leftover
 from countersign.client.releases.restarts import Restarts
 from countersign.client.releases.runs import RECENT
-from countersign.cluster.metadata import Workload
 from countersign.operations.model.plan import PresentHealth
 from countersign.schema.models import format_seconds
+from countersign.schema.object_key import ObjectKey, listing
 from countersign.text.quoting import quoted
 from countersign.text.suggestions import suggested
 from countersign.view.request import view_of
@@ -102,7 +102,7 @@ class RunLog:
         self._say(
             "The objects in these files need no change." if may_delete else "Nothing to change."
         )
-        hooks = {step.planned.described for step in dry_run.steps if step.planned.is_hook_job}
+        hooks = {step.planned.key for step in dry_run.steps if step.planned.is_hook_job}
         for notice in view_of(dry_run).notices:
             if notice.target not in hooks:
                 self._warn(notice.text, notice.command)
@@ -183,12 +183,12 @@ def _reason(answer: _Explained) -> str:
             )
         case ChangedSince(objects):
             return (
-                f"Another writer has changed {', '.join(objects)} meanwhile. To restore what the "
+                f"Another writer has changed {listing(objects)} meanwhile. To restore what the "
                 "files have, run this again."
             )
         case NotRestarted(workloads):
             return (
-                f"The restart has not replaced all pods of {', '.join(workloads)}, so some have "
+                f"The restart has not replaced all pods of {listing(workloads)}, so some have "
                 "old settings. Propose to delete those pods."
             )
         case MaybeUnread(workloads):
@@ -199,17 +199,17 @@ def _reason(answer: _Explained) -> str:
             )
 
 
-def _unread(workloads: Sequence[str]) -> str:
+def _unread(workloads: Sequence[ObjectKey]) -> str:
     return (
-        f"The pods of {', '.join(workloads)} mount a changed ConfigMap, and are not restarted "
+        f"The pods of {listing(workloads)} mount a changed ConfigMap, and are not restarted "
         "unasked, so their health is Unknown for an hour. To have each such release restart them, "
         "add a checksum of the ConfigMap to their pod template. To restart them once, after this "
         "release"
     )
 
 
-def _restart_of(workloads: Sequence[str]) -> str:
-    namespace = Workload.parse(workloads[0]).namespace
+def _restart_of(workloads: Sequence[ObjectKey]) -> str:
+    namespace = workloads[0].namespace
     return _proposal(" && ".join(restart_commands(workloads)), namespace)
 
 

@@ -11,7 +11,7 @@ from datetime import datetime
 import structlog
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.metadata import Workload, name_of
+from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import listed, part
 from countersign.cluster.pods import Pod, list_pods
 from countersign.errors import ApiError, RejectedError
@@ -31,6 +31,7 @@ from countersign.evidence.pods.symptoms import (
 from countersign.operations.model.affected_pods import PodSearch
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.workloads import WORKLOADS
+from countersign.schema.object_key import ObjectKey
 
 log = structlog.get_logger()
 
@@ -88,7 +89,7 @@ async def _diagnose_workload(api: Api, kind: str, live: JsonObject, began: datet
     """Return why a workload's pods are not ready or cannot be created: a few reasons at most."""
     namespace, name = name_of(live)
     try:
-        own_pods = await pods_of(api, Workload(namespace, kind, name), live)
+        own_pods = await pods_of(api, ObjectKey(namespace, kind, name), live)
     except ApiError as error:
         log.info("failed to read an object for the diagnosis", what="pods", error=str(error))
         own_pods = []

@@ -4,19 +4,20 @@ from dataclasses import replace
 
 from countersign.api.causes import Problem, Symptom
 from countersign.cluster.interface import Api, JsonObject
-from countersign.cluster.metadata import Workload, name_of
+from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import has_condition
 from countersign.errors import ApiError, RejectedError
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.job_pods import last_pod_of, telling_container
 from countersign.schema.notices import Notice
+from countersign.schema.object_key import ObjectKey
 
 
 async def with_failed_job(api: Api, problem: Problem, job: JsonObject) -> Problem:
     """Add the Job and its exit code to a failure, and the command that prints its log."""
     namespace, name = name_of(job)
-    symptom = Symptom(workload=Workload(namespace, "Job", name).described)
+    symptom = Symptom(workload=ObjectKey(namespace, "Job", name))
     try:
         pod = await last_pod_of(api, job)
     except ApiError:
@@ -31,7 +32,7 @@ async def with_failed_job(api: Api, problem: Problem, job: JsonObject) -> Proble
     command = f"kubectl logs {pod.name} -n {namespace}"
     if len(pod.containers) > 1:
         command += f" -c {container}"
-    advice = Notice.of("ReadLog", "To read its log", symptom.workload or "", command)
+    advice = Notice.of("ReadLog", "To read its log", symptom.workload, command)
     return replace(problem, symptom=symptom, advice=(*problem.advice, advice))
 
 

@@ -28,7 +28,7 @@ def continuation(plan: Plan, step: PlanStep) -> Iterator[Notice]:
         yield Notice.of("Continues", "Kubernetes continues to apply the change.")
         # The reverse of a rollback would restore the broken revision.
         if not (step.undo or step.operation.restores_revision) and (rollback := rollback_of(step)):
-            yield Notice.of("RollBack", "To undo it", step.described, _proposal(rollback))
+            yield Notice.of("RollBack", "To undo it", step.key, _proposal(rollback))
 
 
 def _proposal(operation: Operation) -> str:

@@ -30,6 +30,7 @@ from countersign.operations.impact.controlled_objects import (
 )
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.secrets import without_secrets
+from countersign.schema.object_key import ObjectKey
 from countersign.text.untrusted import clip
 from countersign.timing.stopping import Stop
 
@@ -63,7 +64,7 @@ async def _until_settled(execution: Execution) -> None:
     while unsettled := _unsettled(journal, execution.clock.now()):
         working = [report for report in unsettled if report.health == Health.PROGRESSING]
         if working and working[0] != told:
-            told, target = working[0], journal.plan.steps[working[0].step].described
+            told, target = working[0], journal.plan.steps[working[0].step].key
             journal.update(observed_until=None)
             await execution.report(f"Waiting for {target}: {told.message}.")
         await asyncio.sleep((INTERVAL if working else _CONFIRMATION).total_seconds())
@@ -91,7 +92,7 @@ async def _read_reports(execution: Execution) -> bool:
     def is_wanted(step: PlanStep) -> bool:
         if not is_verified:
             return needs_report(step)
-        return can_have_report(step) or step.described in leaving
+        return can_have_report(step) or step.key in leaving
 
     indexes = controlled_steps(journal.plan, journal.progress, is_wanted)
     reports = [await _read_report(execution, index) for index in indexes]
@@ -99,14 +100,14 @@ async def _read_reports(execution: Execution) -> bool:
     return bool(indexes) and is_verified
 
 
-def _leaving_objects(execution: Execution) -> set[str]:
+def _leaving_objects(execution: Execution) -> set[ObjectKey]:
     """Return the objects that were being deleted when their steps ran, and that should stay."""
     journal, steps = execution.journal, execution.journal.plan.steps
     outcomes = execution.outcomes.items()
     seen = [steps[ref.index] for ref, outcome in outcomes if is_leaving(outcome.live or {})]
     seen += (steps[report.step] for report in journal.controller_reports)  # By an earlier attempt.
-    released = {step.described for step in steps if not is_meant_to_stay(step)}
-    return {step.described for step in seen} - released
+    released = {step.key for step in steps if not is_meant_to_stay(step)}
+    return {step.key for step in seen} - released
 
 
 async def _read_report(execution: Execution, index: int) -> ControllerReport | None:

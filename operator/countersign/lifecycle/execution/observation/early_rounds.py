@@ -76,7 +76,7 @@ class EarlyRounds:
     def _candidates(self) -> list[UrlWatch]:
         """Return the URLs that can have early rounds, because all was well before the request."""
         plan, progress = self._journal.plan, self._journal.progress
-        untouched = {workload.described for workload in untouched_workloads(plan)}
+        untouched = untouched_workloads(plan)
         records = (record for record in self._journal.workloads if record.name not in untouched)
         baselines = [record.baseline for record in records if record.baseline]
         if not baselines or any(pods.fault or pods.ready < pods.desired for pods in baselines):

@@ -7,7 +7,6 @@ from datetime import datetime, timedelta
 
 from countersign.api.causes import Cause, Problem
 from countersign.cluster.interface import Cluster
-from countersign.cluster.metadata import Workload
 from countersign.evidence.judging.reader import Evidence, QuietWorkloads
 from countersign.evidence.pods.baseline import stay_up_time, with_starting_pods, without_trouble
 from countersign.evidence.pods.changed_workloads import (
@@ -19,6 +18,7 @@ from countersign.evidence.pods.comparison import Period
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal
 from countersign.operations.model.operation import Polled
+from countersign.schema.object_key import ObjectKey
 
 INTERVAL = timedelta(seconds=5)
 _FIRST_POLL = timedelta(seconds=1.5)
@@ -29,7 +29,7 @@ _FIRST_POLL = timedelta(seconds=1.5)
 class WorseWorkload(Problem):
     """The request has harmed a workload during a step, so going on would prolong an outage."""
 
-    workload: Workload
+    workload: ObjectKey
 
 
 def new_evidence(
@@ -71,7 +71,7 @@ def stay_up_of(journal: Journal) -> timedelta:
     if not any(times.values()):
         return timedelta()
     changes = changed_workloads(journal.plan, journal.progress.in_effect)
-    running = (c.workload.described for c in changes if c.is_observed and not c.is_stopped)
+    running = (c.workload for c in changes if c.is_observed and not c.is_stopped)
     return max((times.get(name, timedelta()) for name in running), default=timedelta())
 
 
@@ -90,13 +90,13 @@ async def pods_during_step(execution: Execution, index: int) -> Problem | None:
         evidence = new_evidence(cluster, journal, quiet)
         period = replace(period_of(journal, journal.clock.now()), is_running=True)
         await poll(evidence, journal, workloads, period)
-        excused = {c.workload.described for c in workloads if not _is_due(journal, c, index)}
+        excused = {c.workload for c in workloads if not _is_due(journal, c, index)}
         journal.note_workloads(
             without_trouble(r) if r.name in excused else r for r in journal.workloads
         )
         _note_completed(journal, evidence)
         for change, comparison in evidence.comparisons.items():
-            if comparison.result == "worse" and change.workload.described not in excused:
+            if comparison.result == "worse" and change.workload not in excused:
                 return WorseWorkload(Cause.UNHEALTHY, comparison.message, workload=change.workload)
         if (entry := journal.progress.of_step(index)) and entry.waiting_since:
             await journal.report_health()  # A verification does that with its own progress.
@@ -108,7 +108,7 @@ def _note_completed(journal: Journal, evidence: Evidence) -> None:
     """Mark the pod counts of workloads whose steps are complete as usable for the outcome."""
     complete = {entry.step for entry in journal.progress.steps if entry.state == "Succeeded"}
     is_tried = {
-        change.workload.described: comparison.is_tried
+        change.workload: comparison.is_tried
         for change, comparison in evidence.comparisons.items()
         if complete.issuperset(change.indexes)
     }
@@ -135,6 +135,6 @@ def _is_due(journal: Journal, change: ChangedWorkload, index: int) -> bool:
     started = len(progress.steps)
     if any((plan.steps[at].verified_after or 0) >= started for at in change.indexes):
         return False
-    stopped = {step.described for step in plan.steps[:started] if step.scales_to_zero}
-    is_stopped = any(step.replicas and step.described in stopped for step in plan.steps[started:])
+    stopped = {step.key for step in plan.steps[:started] if step.scales_to_zero}
+    is_stopped = any(step.replicas and step.key in stopped for step in plan.steps[started:])
     return index in change.indexes or not is_stopped

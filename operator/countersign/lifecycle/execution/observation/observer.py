@@ -183,7 +183,7 @@ class Observation:
         plan, progress = self._plan, self._journal.progress
         if self._stop.is_set() or command_may_still_run(plan, progress):
             return None
-        to_start = {step.described for step in plan.steps[len(progress.steps) :] if step.scales_up}
+        to_start = {step.key for step in plan.steps[len(progress.steps) :] if step.scales_up}
         for name in sorted(to_start.intersection(stopped_workloads(plan, progress))):
             message = f"{name} has no pods, because the step that starts it did not run."
             return Problem(Cause.UNHEALTHY, message)

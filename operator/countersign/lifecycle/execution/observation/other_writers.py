@@ -70,7 +70,7 @@ async def note_other_writers(
         pods_still_count = is_workload and has_other_changes and is_only_reverted
         if live and pods_still_count:
             # No other release has changed the pods, so they remain evidence for the other changes.
-            digest = {step.described: pod_spec_digest(live)}
+            digest = {step.key: pod_spec_digest(live)}
             journal.update(pod_specs=journal.progress.pod_specs | digest)
 
 

@@ -49,9 +49,8 @@ from countersign.operations.impact.affected_workloads import (
 )
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import MAX_AFFECTED, MAX_NAMES, VALUE_LIMIT
+from countersign.schema.object_key import ObjectKey
 from countersign.text.untrusted import clip
-
-_NAME_LIMIT = 253
 
 
 @dataclass(frozen=True)
@@ -132,7 +131,7 @@ class TargetPoll:
         Scaling up or resuming starts pods with a new template, and a restart with a new ConfigMap.
         """
         plan, progress = self.journal.plan, self.journal.progress
-        own = [i for i in change.indexes if plan.steps[i].described == change.workload.described]
+        own = [i for i in change.indexes if plan.steps[i].key == change.workload]
         changes = changed_workloads(plan, progress.in_effect)
         for index in change.configuration:
             users = (other for other in changes if index in other.configuration)
@@ -270,12 +269,12 @@ async def record_lost_neighbors(execution: Execution) -> None:
         lost = await lost_neighbors(api, journal.workloads)
     except ApiError:
         return  # The later check looks again.
-    journal.update(outages=_stored_names(lost))
+    journal.update(outages=tuple(lost[:MAX_NAMES]) or None)
 
 
 async def unobserved_outage(execution: Execution) -> Problem | None:
     """Return the harm if an affected workload beyond the observed ones has no ready pod left."""
-    journal, lost = execution.journal, list[str]()
+    journal, lost = execution.journal, list[ObjectKey]()
     entries = [entry for _, entry in all_affected(journal.plan) if entry.unobserved == "TooMany"]
     if not entries:
         return None
@@ -291,12 +290,8 @@ async def unobserved_outage(execution: Execution) -> Problem | None:
         affected = (name for name in found if name in names or not lists_all)
         if not (lost := [name for name in affected if not pause or name in lost]):
             return None
-    journal.update(outages=_stored_names(lost))
+    journal.update(outages=tuple(lost[:MAX_NAMES]) or None)
     return Problem(Cause.UNHEALTHY, outage_message(lost), symptom=Symptom(workload=lost[0]))
-
-
-def _stored_names(names: Sequence[str]) -> tuple[str, ...] | None:
-    return tuple(clip(name, _NAME_LIMIT) for name in names[:MAX_NAMES]) or None
 
 
 async def count_untouched_workloads(execution: Execution) -> None:
@@ -304,7 +299,7 @@ async def count_untouched_workloads(execution: Execution) -> None:
     journal, now = execution.journal, execution.clock.now()
     evidence = new_evidence(execution.cluster, journal)
     for workload in untouched_workloads(journal.plan):
-        record = evidence.records.get(workload.described)
+        record = evidence.records.get(workload)
         if record is None or workload in existing_workloads(journal.plan):
             continue
         with suppress(ApiError):
@@ -327,11 +322,11 @@ def note_verified_workloads(execution: Execution) -> None:
     for workload in (c.workload for c in changes if overwritten.isdisjoint(c.indexes)):
         snapshot, record = (
             execution.verified_workloads.get(workload),
-            records.get(workload.described),
+            records.get(workload),
         )
         is_recent = snapshot is not None and execution.clock.now() - snapshot.now < STEADY
         was_counted_since = record is not None and record.starting is not None
         if snapshot and is_recent and not was_counted_since:
             seen = without_trouble(with_snapshot(record, snapshot))
-            records[workload.described] = with_starting_pods(seen)
+            records[workload] = with_starting_pods(seen)
     journal.note_workloads(records.values())

@@ -15,7 +15,7 @@ from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal
 from countersign.operations.bases.patch_operation import TRIES
 from countersign.operations.bases.stamp import path_of, stamps_on
-from countersign.operations.model.change import Change, is_path, keys_of
+from countersign.operations.model.change import Change
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.objects.fields import disown
@@ -41,7 +41,7 @@ async def release_helm_fields(execution: Execution) -> list[Notice]:
             await _release(api, target, changes, journal.request.metadata.uid)
         except ApiError, RejectedError:
             text = f"A helm upgrade that changes {target.described} may need --force-conflicts."
-            warnings.append(Notice.of("Helm", text, target.described))
+            warnings.append(Notice.of("Helm", text, target.key))
     return warnings
 
 
@@ -57,7 +57,7 @@ def _is_of_helm(plan: Plan, target: ObjectReference, live: JsonObject | None) ->
     """Whether Helm applies an object. If that cannot be read, the plan's warnings decide."""
     if live is not None:
         return is_applied_by_helm(live)
-    return ("Helm", target.described) in ((n.reason, n.target) for n in plan.notices or ())
+    return ("Helm", target.key) in ((n.reason, n.target) for n in plan.notices or ())
 
 
 def _restored(journal: Journal) -> Iterator[tuple[StepRef, Sequence[Change]]]:
@@ -80,8 +80,8 @@ async def _release(api: Api, target: ObjectReference, changes: Sequence[Change],
             return  # A later request owns what it has written.
         entries = deepcopy(entries_of(live))
         for entry in (entry for entry in entries if entry.get("manager") == FIELD_MANAGER):
-            for change in (change for change in changes if is_path(change.field)):
-                disown(part(entry, "fieldsV1"), live, keys_of(change.field))
+            for change in (change for change in changes if change.path.is_field):
+                disown(part(entry, "fieldsV1"), live, change.path)
         if entries == entries_of(live):
             return
         own = {"managedFields": entries, "resourceVersion": live["metadata"]["resourceVersion"]}

@@ -11,7 +11,6 @@ from typing import Any
 from countersign.api.causes import Cause, Failure
 from countersign.api.progress import Improvement
 from countersign.api.url_progress import UrlProgress
-from countersign.cluster.metadata import Workload
 from countersign.errors import ApiError, RejectedError
 from countersign.evidence.changes.leftovers import command_may_still_run
 from countersign.evidence.checks.urls import checked_urls, proving_urls, was_down
@@ -33,6 +32,7 @@ from countersign.lifecycle.execution.watch.decision import Done
 from countersign.lifecycle.execution.watch.loop import watch
 from countersign.lifecycle.execution.watch.stages import Stage
 from countersign.operations.impact.affected_workloads import existing_workloads, workload_of
+from countersign.schema.object_key import ObjectKey
 
 _MESSAGE = "A failure has occurred. Checking whether the change has helped before rolling it back."
 
@@ -79,7 +79,7 @@ def _lacks_comparison(journal: Journal, failure: Failure) -> bool:
 def _was_all_down(journal: Journal) -> bool:
     """Whether none of the request's workloads had a serving pod before it."""
     baselines = {record.name: record.baseline for record in journal.workloads}
-    before = [baselines.get(workload.described) for workload in existing_workloads(journal.plan)]
+    before = [baselines.get(workload) for workload in existing_workloads(journal.plan)]
     return all(baseline is not None and not baseline.ready for baseline in before)
 
 
@@ -180,7 +180,7 @@ class _ChoiceOfSparedSteps:
         # Between two crashes, a poll can miss what has failed the request.
         symptom = self.failure.symptom if plan.safeguards.rollback_by_default else None
         if blamed is None and symptom and symptom.workload:
-            blamed = Workload.parse(symptom.workload)
+            blamed = symptom.workload
         urls = checked_urls(plan, journal.progress) if _urls_outweigh(journal, self.failure) else []
         return SparedSteps(
             plan,
@@ -193,7 +193,7 @@ class _ChoiceOfSparedSteps:
             better_url=next((url.name for url in proving_urls(urls)), None),
         )
 
-    async def _is_wait_about(self, improved: set[str]) -> bool:
+    async def _is_wait_about(self, improved: set[ObjectKey]) -> bool:
         """Whether no wait has failed, or the failed wait was only for the improved workloads.
 
         A wait for anything else is a condition of the requester that has not been met.
@@ -207,7 +207,7 @@ class _ChoiceOfSparedSteps:
             awaited = await awaited_workloads(api, wait)
         except ApiError, RejectedError:
             return False
-        return bool(awaited) and all(w is not None and w.described in improved for w in awaited)
+        return bool(awaited) and all(w is not None and w in improved for w in awaited)
 
     async def _pass_checks(self, settled: SparedSteps) -> bool:
         """Run the plan's metric checks, and return False if one shows harm.

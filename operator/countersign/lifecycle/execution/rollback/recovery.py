@@ -6,7 +6,6 @@ from datetime import timedelta
 
 from countersign.api.progress import Recovery
 from countersign.api.workloads import Baseline, WorkloadRecord
-from countersign.cluster.metadata import Workload
 from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.pods.baseline import (
@@ -39,6 +38,7 @@ from countersign.operations.impact.affected_workloads import existing_workloads,
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import MAX_NAMES, VALUE_LIMIT
 from countersign.parsing.render import render
+from countersign.schema.object_key import ObjectKey
 from countersign.text.untrusted import clip
 
 _FIRST_PAUSE, _LONGEST_PAUSE = 0.5, 5.0
@@ -53,7 +53,7 @@ async def recover(execution: Execution) -> None:
     journal, stop = execution.journal, execution.stop.of_rollback
     waits = [_Wait(execution, workload) for workload in recovering(journal.plan, journal.progress)]
     if journal.request.verification.enabled:
-        names = waits[0].workload.described if len(waits) == 1 else f"{len(waits)} workloads"
+        names = waits[0].workload if len(waits) == 1 else f"{len(waits)} workloads"
         journal.update(recovering_since=journal.progress.recovering_since or journal.clock.now())
         await journal.checkpoint(f"Rolling back: waiting for {names} to recover.")
         stop.only_watching.set()
@@ -72,7 +72,7 @@ class _Wait:
     """The wait for one workload to recover, and what it has found so far."""
 
     execution: Execution
-    workload: Workload
+    workload: ObjectKey
     recovered: bool | None = None
     message: str = "verification is off"
     as_before: bool = False
@@ -85,7 +85,7 @@ class _Wait:
     def result(self) -> Recovery:
         """The workload's entry for ``recovery`` in the journal."""
         return Recovery(
-            workload=self.workload.described,
+            workload=self.workload,
             recovered=self.recovered,
             as_before=(self.recovered is False and self.as_before) or None,
             message=None if self.recovered else clip(self.message, _MESSAGE_LIMIT),
@@ -195,7 +195,7 @@ class _Wait:
 
     def _note(self, snapshot: Snapshot) -> WorkloadRecord:
         """Add a poll to the workload's record. No pod counts as running the change anymore."""
-        journal, name = self.execution.journal, self.workload.described
+        journal, name = self.execution.journal, self.workload
         records = {record.name: record for record in journal.workloads}
         records[name] = record = without_trouble(with_snapshot(records.get(name), snapshot))
         journal.note_workloads(records.values())
@@ -208,10 +208,8 @@ class _Wait:
         """
         journal = self.execution.journal
         steps = (journal.plan.steps[index] for index in journal.progress.possibly_applied)
-        approved = {step.workload or step.described for step in steps if step.deletes_stuck_pods}
-        if self.workload.described not in approved or not is_created_since(
-            pod, journal.approved_at
-        ):
+        approved = {step.workload or step.key for step in steps if step.deletes_stuck_pods}
+        if self.workload not in approved or not is_created_since(pod, journal.approved_at):
             return False
         try:
             if await delete_stuck_pod(self.execution.cluster, journal, pod):

@@ -162,7 +162,7 @@ class StepRunner:
             return
         execution, index = self._execution, self._ref.index
         for entry in affected_by(self._journal.plan, index):  # Earlier counts are outdated now.
-            execution.verified_workloads.pop(entry.workload, None)
+            execution.verified_workloads.pop(entry.name, None)
             self._journal.note_workloads(
                 without_starting_pods(record) if record.name == entry.name else record
                 for record in self._journal.workloads

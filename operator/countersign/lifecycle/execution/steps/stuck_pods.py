@@ -8,7 +8,6 @@ from contextlib import suppress
 from dataclasses import replace
 
 from countersign.cluster.interface import Cluster, ObjectPath
-from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import part
 from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError
@@ -72,9 +71,7 @@ async def _stuck_pods(cluster: Cluster, journal: Journal, index: int) -> list[Po
     step, now = journal.plan.steps[index], journal.clock.now()
     if not (names := {*(step.replaces_stuck_pods or ())}.difference(_deleted(journal, index))):
         return []
-    snapshot = await new_evidence(cluster, journal).snapshot(
-        Workload.parse(step.described), (), now
-    )
+    snapshot = await new_evidence(cluster, journal).snapshot(step.key, (), now)
     if snapshot is None or part(snapshot.live, "metadata").get("uid") != step.target.uid:
         return []
     return [

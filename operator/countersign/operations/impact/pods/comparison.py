@@ -18,7 +18,7 @@ from countersign.operations.impact.pods.power import (
     short,
 )
 from countersign.operations.model.change import compact
-from countersign.operations.objects.images import repository_of
+from countersign.operations.model.images import repository_of
 
 _PLAIN_POD: JsonObject = {"spec": {"containers": [{}]}}
 

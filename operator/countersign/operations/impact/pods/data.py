@@ -19,8 +19,8 @@ from countersign.operations.impact.pods.power import (
     short,
 )
 from countersign.operations.model.change import compact
-from countersign.operations.objects.differences import Element, Path
-from countersign.operations.objects.images import repository_of
+from countersign.operations.model.field_path import Element, Keys
+from countersign.operations.model.images import repository_of
 from countersign.operations.objects.node_access import path_controls_node, volume_controls_node
 
 _OF_THE_POD_ITSELF = frozenset({"clusterTrustBundle", "configMap", "downwardAPI", "emptyDir"})
@@ -73,7 +73,7 @@ def volumes_of(template: JsonObject, claim_templates: Collection[str] = ()) -> d
     return volumes
 
 
-def _of_source(kind: str, source: JsonObject, path: Path) -> Iterator[Power]:
+def _of_source(kind: str, source: JsonObject, path: Keys) -> Iterator[Power]:
     match kind:
         case _ if kind in _OF_THE_POD_ITSELF or _is_empty_claim(kind, source):
             pass
@@ -101,7 +101,7 @@ def _is_empty_claim(kind: str, source: JsonObject) -> bool:
     return kind == "ephemeral" and not any(map(claim.get, _EXISTING_DATA))
 
 
-def _of_secret_volume(source: JsonObject, path: Path) -> Iterator[Power]:
+def _of_secret_volume(source: JsonObject, path: Keys) -> Iterator[Power]:
     """A volume without ``items`` has all keys. Its modes decide which users can read them."""
     name = source.get("secretName", source.get("name"))
     sentence = f"its pods read Secret {short(name)}"
@@ -112,7 +112,7 @@ def _of_secret_volume(source: JsonObject, path: Path) -> Iterator[Power]:
             yield Power(key, SECRET, sentence, (path,), (whole,))
 
 
-def _of_host_path(source: JsonObject, path: Path, *, is_control: bool) -> Power:
+def _of_host_path(source: JsonObject, path: Keys, *, is_control: bool) -> Power:
     """A folder does not include a path in it here, because the kubelet follows symbolic links."""
     folder = posixpath.normpath(str(source.get("path", "/")))
     danger, sentence = _on_node(
@@ -129,7 +129,7 @@ def _on_node(sentence: str, *, is_control: bool) -> tuple[DangerName, str]:
     return DangerName("HostPath"), sentence
 
 
-def _of_storage(kind: str, source: JsonObject, path: Path) -> Power:
+def _of_storage(kind: str, source: JsonObject, path: Keys) -> Power:
     """Any other source, such as a claim, NFS or a CSI driver. Any field can choose its data."""
     place = compact({key: value for key, value in source.items() if key != "readOnly"})
     key, writable = (kind, place, bool(source.get("readOnly"))), (kind, place, False)
@@ -196,7 +196,7 @@ def mounts(container: Container, volumes: Mapping[str, Volume]) -> Iterator[Powe
 
 
 def _of_mount(
-    container: Container, mount: JsonObject, volume: Volume, field: Path
+    container: Container, mount: JsonObject, volume: Volume, field: Keys
 ) -> Iterator[Power]:
     use, folders = _use(mount, volume), _sub_path(container, mount)
     # The kubelet keeps a subPath inside its volume, so each folder includes those in it.
@@ -221,7 +221,7 @@ def _use(mount: JsonObject, volume: Volume) -> _Use:
 
 
 def _of_other_fields(
-    container: Container, mount: JsonObject, volume: Volume, field: Path
+    container: Container, mount: JsonObject, volume: Volume, field: Keys
 ) -> Iterator[Power]:
     source = (volume.kind, *(power.key for power in volume.powers))
     for name in sorted(mount.keys() - _UNDERSTOOD_IN_A_MOUNT):

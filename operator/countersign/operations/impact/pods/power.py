@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part
-from countersign.operations.objects.differences import Element, Path
+from countersign.operations.model.field_path import Element, Keys
 from countersign.text.untrusted import clip
 
 CONTAINER_LISTS = ("initContainers", "containers", "ephemeralContainers")
@@ -40,7 +40,7 @@ class Power:
     key: Key
     danger: DangerName
     sentence: str
-    fields: tuple[Path, ...]
+    fields: tuple[Keys, ...]
     greater: tuple[Key, ...] = ()
     is_choice: bool = False
 
@@ -71,7 +71,7 @@ class Container:
         """The spec of its pod."""
         return part(self.template, "spec")
 
-    def path(self, *keys: str) -> Path:
+    def path(self, *keys: str) -> Keys:
         """Return the path of one of its fields in the pod template."""
         return ("spec", self.list_name, Element(self.name), *keys)
 

@@ -19,7 +19,7 @@ from countersign.operations.impact.pods.power import (
     short,
 )
 from countersign.operations.model.change import compact
-from countersign.operations.objects.differences import Element, Path
+from countersign.operations.model.field_path import Element, Keys
 from countersign.operations.objects.node_access import (
     DEFAULT_CAPABILITIES,
     capability_names,
@@ -271,7 +271,7 @@ def _host_ports(container: Container) -> Iterator[Power]:
 
 def _probed_hosts(container: Container) -> Iterator[Power]:
     """With a ``host``, a probe or a hook makes the kubelet connect to any address of its node."""
-    probes: list[Path] = [(f"{kind}Probe",) for kind in ("liveness", "readiness", "startup")]
+    probes: list[Keys] = [(f"{kind}Probe",) for kind in ("liveness", "readiness", "startup")]
     for holder in (*probes, ("lifecycle", "postStart"), ("lifecycle", "preStop")):
         for path in ((*holder, "httpGet"), (*holder, "tcpSocket")):
             handler = part(container.spec, *path)

@@ -11,11 +11,12 @@ from countersign.cluster.objects import listed, part
 from countersign.operations.impact.pods import comparison
 from countersign.operations.impact.pods.power import Power
 from countersign.operations.impact.pods.settings import APPARMOR_ANNOTATION
+from countersign.operations.model.field_path import Element, Keys
 from countersign.operations.model.target import Target
-from countersign.operations.objects.differences import Difference, Element, Path
+from countersign.operations.objects.differences import Difference
 
 _IN_THE_SPEC = ("DaemonSet", "Deployment", "Job", "ReplicaSet", "ReplicationController")
-_TEMPLATES: dict[str, Path] = {
+_TEMPLATES: dict[str, Keys] = {
     **dict.fromkeys((*_IN_THE_SPEC, "StatefulSet"), ("spec", "template")),
     "CronJob": ("spec", "jobTemplate", "spec", "template"),
     "Pod": (),
@@ -29,7 +30,7 @@ _REPETITION = re.compile(r"^[0-9]+:")
 class PodTemplate:
     """The place of the pods' metadata and spec in an object."""
 
-    path: Path
+    path: Keys
 
     @classmethod
     def of(cls, target: Target) -> PodTemplate | None:
@@ -40,7 +41,7 @@ class PodTemplate:
     def spec_in(self, workload: JsonObject | None) -> JsonObject:
         return part(workload, *self.path, "spec")
 
-    def gives_powers(self, field: Path) -> bool:
+    def gives_powers(self, field: Keys) -> bool:
         """Whether ``new_powers`` judges the privileges that a field of the object can give."""
         if field[: len(self.path)] != self.path:
             return False
@@ -54,12 +55,12 @@ class PodTemplate:
 
     def new_powers(
         self, live: JsonObject | None, after: JsonObject, differences: Sequence[Difference]
-    ) -> Iterator[tuple[Power, Path]]:
+    ) -> Iterator[tuple[Power, Keys]]:
         """Yield each power that the pods get, once for each of the ``differences`` that gives it.
 
         A power of a new object counts only if it has one, so that the caller can omit defaults.
         """
-        within = defaultdict[Path, list[Path]](list)
+        within = defaultdict[Keys, list[Keys]](list)
         for difference in differences:
             plain = tuple(map(_without_repetition, difference.path))
             for depth in range(1, len(plain) + 1):
@@ -84,7 +85,7 @@ def _without_repetition(key: str) -> str:
     return _REPETITION.sub("", key) if isinstance(key, Element) else key
 
 
-def _replaced(item: JsonObject, path: Path, value: JsonObject) -> JsonObject:
+def _replaced(item: JsonObject, path: Keys, value: JsonObject) -> JsonObject:
     if not path:
         return value
     return item | {path[0]: _replaced(part(item, path[0]), path[1:], value)} if value else item
