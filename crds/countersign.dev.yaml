@@ -2514,8 +2514,8 @@ spec:
                       type: string
                       description: 'For a user''s own approval: Permitted if an access review allows it,
                         Revoked if that review no longer does, and Unconfirmed if it never has. For one
-                        with a date: Remembered, Used by an earlier request, or MemoryFull. Revoked, Used
-                        and MemoryFull approvals do not count.'
+                        with a date: Remembered, Used by an earlier request, MemoryFull, or TooEarly for
+                        the namespace. Only Permitted, Unconfirmed and Remembered approvals count.'
                       enum:
                       - Permitted
                       - Revoked
@@ -2523,6 +2523,7 @@ spec:
                       - Remembered
                       - Used
                       - MemoryFull
+                      - TooEarly
                   required:
                   - signer
                   - entry
@@ -4580,6 +4581,15 @@ spec:
                     type: boolean
                     description: True if its steps are the objects of one action, although it has the
                       default rollback. Not part of the digest.
+                  approvedAs:
+                    type: array
+                    description: The digests of the previous plans whose approvals count for this one,
+                      because only another request's rollback has changed its old values. Not part of
+                      the digest.
+                    maxItems: 4
+                    items:
+                      type: string
+                      maxLength: 80
                   plannedAt:
                     type: string
                     description: When the plan was made. Not part of the digest.

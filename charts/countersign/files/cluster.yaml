@@ -4445,6 +4445,15 @@ spec:
               plan:
                 description: The planned changes, which approvers review.
                 properties:
+                  approvedAs:
+                    description: The digests of the previous plans whose approvals
+                      count for this one, because only another request's rollback
+                      has changed its old values. Not part of the digest.
+                    items:
+                      maxLength: 80
+                      type: string
+                    maxItems: 4
+                    type: array
                   blastRadius:
                     description: The measured impact of the plan. Not part of the
                       digest.
@@ -8066,8 +8075,9 @@ spec:
                       description: 'For a user''s own approval: Permitted if an access
                         review allows it, Revoked if that review no longer does, and
                         Unconfirmed if it never has. For one with a date: Remembered,
-                        Used by an earlier request, or MemoryFull. Revoked, Used and
-                        MemoryFull approvals do not count.'
+                        Used by an earlier request, MemoryFull, or TooEarly for the
+                        namespace. Only Permitted, Unconfirmed and Remembered approvals
+                        count.'
                       enum:
                       - Permitted
                       - Revoked
@@ -8075,6 +8085,7 @@ spec:
                       - Remembered
                       - Used
                       - MemoryFull
+                      - TooEarly
                       type: string
                     signer:
                       description: The user whose approval it is.
@@ -13087,8 +13098,10 @@ spec:
       and cannot record approvals on it. '' + ''Create the request with the name of
       its author in spec.requestedBy.'''
     reason: Forbidden
-  - expression: '!has(object.spec.author) || dyn(variables).written.all(s, s.signer
-      != object.spec.author || s.decision == ''Deny'')'
+  - expression: |-
+      !has(object.spec.author) || dyn(variables).written.all(s,
+
+        s.signer.lowerAscii() != object.spec.author.lowerAscii() || s.decision == 'Deny')
     messageExpression: object.spec.author + ' is the author of this request and cannot
       approve it. Ask another approver.'
     reason: Forbidden
@@ -13376,12 +13389,15 @@ spec:
     name: before
   - expression: dyn(object.status)
     name: after
-  - expression: '[''plan'', ''operation'', ''target'', ''riskLevel'', ''undo'', ''undoneOperation'',
+  - expression: has(dyn(variables).before.result) && has(dyn(variables).before.outcome)
+      && has(dyn(variables).after.outcome) && dyn(variables).before.outcome != dyn(variables).after.outcome
+    name: hasNewOutcome
+  - expression: '([''plan'', ''operation'', ''target'', ''riskLevel'', ''undo'', ''undoneOperation'',
       ''policies'', ''requiredSignatures'', ''signed'', ''approval'', ''approvedAt'',
       ''expiresAt'', ''attempts'', ''progress'', ''appliedSteps'', ''result'', ''quorumReachedAt'',
-      ''signatureChecks'', ''denials'', ''message'', ''temporary''].filter(f, f in
-      dyn(variables).before ? !(f in dyn(variables).after) || dyn(variables).after[f]
-      != dyn(variables).before[f] : f in dyn(variables).after)'
+      ''signatureChecks'', ''denials'', ''temporary''] + (dyn(variables).hasNewOutcome
+      ? [] : [''message''])).filter(f, f in dyn(variables).before ? !(f in dyn(variables).after)
+      || dyn(variables).after[f] != dyn(variables).before[f] : f in dyn(variables).after)'
     name: changed
   - expression: '[dyn(variables).before, dyn(variables).after].map(s, has(s.conditions)
       ? s.conditions.filter(c, !(c.type in [''Reverted'', ''Recorded'', ''Ready'',

@@ -202,6 +202,10 @@ class ApprovalRequest(Model):
         checks = (each for each in self.status.signature_checks if each.signer == entry.signer)
         return next((each.result for each in checks if each.entry == entry.checksum), None)
 
+    def is_authored_by(self, user: str | None) -> bool:
+        """Whether a user is ``spec.author``. Git and identity providers differ in their case."""
+        return user is not None and user.lower() == (self.spec.author or "").lower()
+
     def is_proposed_by(self, user: str) -> bool:
         """Whether a user is the requester, or created the request on the requester's behalf."""
         return user in (self.spec.requested_by, self.spec.submitted_by)

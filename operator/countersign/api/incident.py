@@ -1,5 +1,6 @@
 """The custom resource Incident."""
 
+from collections.abc import Sequence
 from enum import StrEnum
 from typing import Any, Literal
 
@@ -34,6 +35,11 @@ class Signal(LeanModel):
     )
     starts_at: Time | None = Field(default=None, description="When the alert started firing.")
     ends_at: Time | None = Field(default=None, description="When the alert stopped firing.")
+
+
+def present_alerts(signals: Sequence[Signal]) -> Sequence[Signal]:
+    """Return the alerts that a repair would be for: those that are firing, or else all."""
+    return [signal for signal in signals if signal.ends_at is None] or signals
 
 
 class IncidentSpec(LeanModel):

@@ -5,6 +5,8 @@ from typing import Annotated, Any
 from pydantic import BeforeValidator, Field
 
 from countersign.operations.objects.differences import LAST_APPLIED
+from countersign.operations.objects.gitops import GITOPS_MANAGERS, HELM_RELEASE
+from countersign.operations.objects.hooks import is_hook
 from countersign.schema.models import Model, Time
 from countersign.schema.resources import GROUP
 
@@ -28,6 +30,10 @@ def _client_side_appliers(managed_fields: list[dict[str, Any]] | None) -> tuple[
     )
 
 
+def _has_gitops_manager(managed_fields: list[dict[str, Any]] | None) -> bool:
+    return any(entry.get("manager") in GITOPS_MANAGERS for entry in managed_fields or ())
+
+
 class Metadata(Model):
     """The fields of ``ObjectMeta`` that we use."""
 
@@ -45,6 +51,17 @@ class Metadata(Model):
         Field(default=(), validation_alias="managedFields", exclude=True)
     )
     """The indexes of the entries in ``managedFields`` that kubectl treats as client-side apply."""
+    has_gitops_manager: Annotated[bool, BeforeValidator(_has_gitops_manager)] = Field(
+        default=False, validation_alias="managedFields", exclude=True
+    )
+
+    @property
+    def returns_if_deleted(self) -> bool:
+        """Whether a deployment tool would create it again, other than on purpose, as for a hook."""
+        annotations = self.annotations or {}
+        is_managed = self.has_gitops_manager or HELM_RELEASE in annotations
+        is_meant = self.generate_name or is_hook({"metadata": {"annotations": annotations}})
+        return is_managed and not is_meant
 
     @property
     def original(self) -> str | None:

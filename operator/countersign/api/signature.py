@@ -112,13 +112,16 @@ class Signature(Model):
         A signature without a digest counts only for the first plan, because approvals in Git are
         written before there is a plan.
         """
+        earlier = plan.approved_as or ()
         if self.plan is None:
-            is_first = plan.revision == 1
+            is_first = plan.revision - len(earlier) == 1
             return None if is_first else "it names no plan, and this is not the first one"
-        return None if self.plan == plan.digest else "it is for another plan"
+        return None if self.plan in (plan.digest, *earlier) else "it is for another plan"
 
 
-CheckResult = Literal["Permitted", "Revoked", "Unconfirmed", "Remembered", "Used", "MemoryFull"]
+CheckResult = Literal[
+    "Permitted", "Revoked", "Unconfirmed", "Remembered", "Used", "MemoryFull", "TooEarly"
+]
 
 
 class SignatureCheck(LeanModel):
@@ -129,6 +132,6 @@ class SignatureCheck(LeanModel):
     result: CheckResult = Field(
         description="For a user's own approval: Permitted if an access review allows it, Revoked "
         "if that review no longer does, and Unconfirmed if it never has. For one with a date: "
-        "Remembered, Used by an earlier request, or MemoryFull. Revoked, Used and MemoryFull "
-        "approvals do not count."
+        "Remembered, Used by an earlier request, MemoryFull, or TooEarly for the namespace. Only "
+        "Permitted, Unconfirmed and Remembered approvals count."
     )

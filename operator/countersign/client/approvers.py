@@ -111,7 +111,7 @@ async def own_signature(
         why_not = await against_own_approval(client, request, me)
         return replace(own, breaks_glass=why_not is None, why_not_alone=why_not)
     in_group = not set(me.groups).isdisjoint(break_glass_groups)
-    is_other = me.name != request.spec.author
+    is_other = not request.is_authored_by(me.name)
     breaks_glass = is_other and in_group and await client.may_break_glass(tier)
     why_not = objection(request, me)
     own = OwnSignature(me.name, why_not, breaks_glass, notice=notice, may_keep=is_other)
@@ -215,7 +215,7 @@ def objection(request: ApprovalRequest, person: Person) -> str | None:
     is_decided = request.spec.cancelled or request.uncounted_denial
     if plan is None or not missing or request.spec.dry_run or is_decided:
         return "it is not waiting for approval"
-    if person.name == request.spec.author:
+    if request.is_authored_by(person.name):
         return _AUTHOR
     if entry is not None and (why := request.why_ignored(entry)) and entry.is_from_git:
         return f"your approval in Git does not count, because {why}. {how_to_correct(plan.digest)}"

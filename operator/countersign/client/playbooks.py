@@ -8,7 +8,7 @@ from http import HTTPStatus
 from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.incident import Incident, IncidentPhase
+from countersign.api.incident import Incident, IncidentPhase, Signal
 from countersign.api.metadata import OBJECT_NAME
 from countersign.api.playbook import Playbook, PlaybookState, PlaybookStep
 from countersign.api.tasks import PLAYBOOK, TaskState
@@ -26,7 +26,7 @@ from countersign.parsing.render import action_text
 from countersign.text.suggestions import suggested
 from countersign.text.untrusted import clip
 lazy from countersign.client.steps import ProposedStep, Runbook, steps_body
-lazy from countersign.incidents.matching import describe, differences, fill
+lazy from countersign.incidents.matching import alerts_for, describe, differences, fill
 lazy from countersign.incidents.playbooks import extract_playbook
 lazy from countersign.incidents.trust import trust_by_playbook
 lazy from countersign.policy.requirement import TrustScore
@@ -47,6 +47,8 @@ class Repair:
     incident: str
     step: int | None = None
     anyway: bool = False
+    alert: Signal | None = None
+    """The one whose labels fill the placeholders. By default, it is the first that fits."""
 
 
 async def repair_body(
@@ -71,8 +73,9 @@ async def repair_body(
             f"Nothing was proposed: {'; '.join(objections)}. To propose it regardless, add "
             "--anyway. Approvers will see that you did."
         )
+    alert = repair.alert or alerts_for(playbook, incident)[0]
     try:
-        steps = [ProposedStep.of(fill(each, playbook, incident)) for each in operations]
+        steps = [ProposedStep.of(fill(each, alert)) for each in operations]
     except RejectedError as error:
         raise ClientError(
             f"Nothing was proposed: {error}. Propose the action for an object that you name."

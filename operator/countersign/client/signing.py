@@ -92,7 +92,7 @@ def digest_to_sign(
         )
     if request.spec.dry_run:
         raise ClientError(f"{request.key} is a dry run and cannot be approved or denied.")
-    if person.name == request.spec.author and decision is not Decision.DENY:
+    if request.is_authored_by(person.name) and decision is not Decision.DENY:
         raise ClientError(
             f"You ({person.name}) are the author of {request.key} and cannot approve it. Another "
             "user must.",

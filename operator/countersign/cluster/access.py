@@ -2,11 +2,14 @@
 
 import json
 from collections.abc import Iterable
+from http import HTTPStatus
 from typing import Any
 
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import part
+from countersign.errors import ApiError
+from countersign.text.untrusted import clip
 
 _API_VERSION = "authorization.k8s.io/v1"
 
@@ -16,7 +19,7 @@ async def is_allowed(connection: Connection, right: JsonObject, **subject: Any) 
 
     The subject has a ``user``, ``groups`` or both; without one it is the connection's own user.
     """
-    return (await _review(connection, right, subject)).get("allowed") is True
+    return _answer(await _review(connection, right, subject))
 
 
 async def granting_groups(
@@ -29,6 +32,15 @@ async def granting_groups(
     reason = str((await _review(connection, right, {})).get("reason", ""))
     quoted = {group: json.dumps(group, ensure_ascii=False) for group in groups}
     return [group for group, name in quoted.items() if f" to Group {name}" in reason]
+
+
+def _answer(status: JsonObject) -> bool:
+    """Whether a review allows. Raises a transient ``ApiError`` if an authorizer has failed."""
+    is_decided = status.get("allowed") or status.get("denied")
+    if not is_decided and (error := status.get("evaluationError")):
+        message = f"the permission could not be checked: {clip(str(error))}"
+        raise ApiError(message, code=HTTPStatus.SERVICE_UNAVAILABLE)
+    return status.get("allowed") is True
 
 
 async def _review(connection: Connection, right: JsonObject, subject: JsonObject) -> JsonObject:
@@ -47,4 +59,4 @@ async def account_may(api: Api, permission: JsonObject) -> bool:
     spec = {"resourceAttributes": {key: value for key, value in permission.items() if value}}
     review = {"apiVersion": _API_VERSION, "kind": "SelfSubjectAccessReview", "spec": spec}
     path = ObjectPath(_API_VERSION, "selfsubjectaccessreviews", None)
-    return part(await api.create(path, review, dry_run=True), "status").get("allowed") is True
+    return _answer(part(await api.create(path, review, dry_run=True), "status"))

@@ -1,9 +1,9 @@
 """Matches playbooks to an incident, and describes them to approvers."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime
 
-from countersign.api.incident import Incident, Signal
+from countersign.api.incident import Incident, Signal, present_alerts
 from countersign.api.playbook import Playbook, PlaybookState
 from countersign.errors import RejectedError
 from countersign.incidents.anomalies import identifying_labels
@@ -22,7 +22,7 @@ def differences(symptoms: Mapping[str, str], signals: Sequence[Signal]) -> str:
         return ""
     if not signals:
         return "it has none"
-    fewest = min((_differing_labels(symptoms, each) for each in signals), key=len)
+    fewest = min((_differing_labels(symptoms, each) for each in present_alerts(signals)), key=len)
     hidden = len(fewest) - _DIFFERENCES_SHOWN
     more = f" and {hidden} more" if hidden > 0 else ""
     return ", ".join(fewest[:_DIFFERENCES_SHOWN]) + more
@@ -41,20 +41,30 @@ def _differing_labels(symptoms: Mapping[str, str], signal: Signal) -> list[str]:
     ]
 
 
-def fill(operation: Operation, playbook: Playbook, incident: Incident) -> Operation:
-    """Replace the placeholders of a playbook's operation by labels of the alert that it is for.
+def alerts_for(playbook: Playbook, incident: Incident) -> list[Signal]:
+    """Return the alerts that fit a playbook best, whose labels fill its placeholders."""
+    symptoms, alerts = playbook.spec.symptoms, present_alerts(incident.spec.signals) or [Signal()]
+    fewest = min(len(_differing_labels(symptoms, alert)) for alert in alerts)
+    return [alert for alert in alerts if len(_differing_labels(symptoms, alert)) == fewest]
+
+
+def fill(operation: Operation, alert: Signal) -> Operation:
+    """Replace the placeholders of a playbook's operation by the labels of an alert.
 
     Raises ``RejectedError`` if a label is missing, or is not a name.
     """
-    if not any(each.placeholder for each in operation.all_targets):
-        return operation
-    symptoms = playbook.spec.symptoms
-    alert = min(
-        incident.spec.signals,
-        key=lambda each: len(_differing_labels(symptoms, each)),
-        default=Signal(),
-    )
-    return operation.filled(alert.labels)
+    has_placeholders = any(target.placeholder for target in operation.all_targets)
+    return operation.filled(alert.labels) if has_placeholders else operation
+
+
+def other_firing_target(signals: Sequence[Signal], repaired: Collection[str]) -> str | None:
+    """Return what a firing alert has in the label in which another names a repaired object."""
+    labels = {
+        key for signal in signals for key, value in signal.labels.items() if value in repaired
+    }
+    firing = (signal.labels for signal in signals if signal.ends_at is None)
+    named = (alert[key] for alert in firing for key in sorted(labels & alert.keys()))
+    return next((name for name in named if name not in repaired), None)
 
 
 def describe(
@@ -109,7 +119,7 @@ def _local_operations(playbook: Playbook, incident: Incident) -> list[Operation]
         if step.operation is None:
             return []
         try:
-            operation = fill(step.operation, playbook, incident)
+            operation = fill(step.operation, alerts_for(playbook, incident)[0])
         except RejectedError:
             return []
         targets = [each.one for each in per_object(operation, namespace) or ()]

@@ -23,10 +23,17 @@ from countersign.incidents.knowledge import (
     knowledge_entry,
 )
 from countersign.incidents.links import LINK_POLICY, locate_incident
+from countersign.incidents.matching import other_firing_target
 from countersign.incidents.playbooks import extended_playbook, extract_playbook, with_outcome
 from countersign.incidents.shared_actions import shared_action
 from countersign.incidents.shared_requests import shared_request
-from countersign.incidents.status import NO_INCIDENT, incident_name, resolved, without_repair
+from countersign.incidents.status import (
+    NO_INCIDENT,
+    incident_name,
+    partly_repaired,
+    resolved,
+    without_repair,
+)
 from countersign.incidents.trust import follows, is_part_of
 from countersign.operations.model.change import HIDDEN
 from countersign.parsing.render import action_text
@@ -172,8 +179,23 @@ async def resolve_incident(executed: ExecutedRequest) -> TaskResult:
         return _skipped(_why_no_success(executed.request))
     if await executed.undoes_repair():
         return _skipped("Undoing a repair does not resolve its incident.")
-    status = resolved(incident, public_request(executed.request), executed.action, executed.now)
+    request = public_request(executed.request)
+    if other := other_firing_target(incident.spec.signals, await _repaired(executed, incident)):
+        await _save_incident(executed, incident, partly_repaired(incident, request, executed.now))
+        return _skipped(f"The incident stays open, because the alert for {other} is still firing.")
+    status = resolved(incident, request, executed.action, executed.now)
     return await _save_incident(executed, incident, status)
+
+
+async def _repaired(executed: ExecutedRequest, incident: Incident) -> set[str]:
+    """Return the names of the objects that this request and the earlier repairs have changed."""
+    home = incident.metadata.namespace
+    earlier = [
+        await executed.repository.request(done.namespace or home, done.request)
+        for done in incident.status.dispositions
+    ]
+    steps = (*request.steps for request in (executed.request, *earlier) if request)
+    return {step.planned.target.name for step in steps}
 
 
 async def reopen_incident(executed: ExecutedRequest) -> TaskResult:

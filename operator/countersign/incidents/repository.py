@@ -43,6 +43,7 @@ from countersign.schema.resources import (
     PLURAL,
 )
 from countersign.telemetry.unreadable import warn_unreadable_item
+from countersign.view.result.message import with_present_message
 
 _PLURALS: Mapping[type[Model], str] = {
     ApprovalRequest: PLURAL,
@@ -158,7 +159,9 @@ class IncidentRepository:
         self, request: ApprovalRequest, status: ApprovalRequestStatus, now: datetime
     ) -> ApprovalRequest:
         """Write the status of a finished request that was undone, or whose success is withdrawn."""
-        return await self._write(request, "status", status_patch(request, status, now))
+        return await self._write(
+            request, "status", status_patch(request, with_present_message(request, status), now)
+        )
 
     async def create_playbook(self, namespace: str, name: str, spec: PlaybookSpec) -> Playbook:
         body = {

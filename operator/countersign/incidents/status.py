@@ -125,6 +125,12 @@ def resolved(
     )
 
 
+def partly_repaired(incident: Incident, request: ApprovalRequest, now: datetime) -> IncidentStatus:
+    """Return the status after a request has repaired only one of the incident's targets."""
+    dispositions = _with_disposition(incident, request, now)
+    return incident.status.model_copy(update={"dispositions": dispositions})
+
+
 def without_repair(spec: IncidentSpec, status: IncidentStatus, uid: str) -> IncidentStatus:
     """Return the status after a repair has turned out not to help.
 

@@ -34,8 +34,9 @@ from countersign.lifecycle.execution.engine import Engine, interruption
 from countersign.lifecycle.execution.journal import awaits_first_record
 from countersign.lifecycle.followups.outbox import Outbox
 from countersign.lifecycle.followups.tasks import with_tasks
-from countersign.lifecycle.planning.other_holds import OtherHolds
-from countersign.lifecycle.planning.planner import IsWriter, Planner
+from countersign.lifecycle.planning.effects.risks import IsWriter
+from countersign.lifecycle.planning.holds.other_holds import OtherHolds
+from countersign.lifecycle.planning.planner import Planner
 from countersign.lifecycle.ports import RequestReader
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.network.prometheus import Prometheus
@@ -218,7 +219,7 @@ class Reconciler:
         before: ApprovalRequest | None = None
         if unwritten is not None and (last is None or not last.phase.terminal):
             before, last = unwritten.before, unwritten.after
-        if last is not None and last.phase is Phase.EXECUTING:
+        if last is not None and last.phase in MOVING and last.progress is not None:
             before, last = before or last, self._interrupted(last)
         if last is not None and last.phase.terminal:
             self._outbox.deleted(last, before=before)

@@ -15,6 +15,7 @@ from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.policy.approval_policy import POLICY_PLURAL
 from countersign.schema.resources import API_VERSION, PLURAL
 from countersign.timing.clock import Clock
+from countersign.view.result.message import with_present_message
 
 _MAX_COMPLETED = 100
 
@@ -50,7 +51,7 @@ class KubernetesStatusWriter:
         self, request: ApprovalRequest, status: ApprovalRequestStatus
     ) -> ApprovalRequest:
         """Write those fields of the status that differ, without a precondition."""
-        body = {"status": status_patch(request, status, self._clock.now())}
+        body = {"status": self._patch(request, status)}
         return await self._save(request_path(request), body)
 
     async def save_if_unchanged(
@@ -59,9 +60,12 @@ class KubernetesStatusWriter:
         """Write the status only if the request has not changed since it was read."""
         body = {
             "metadata": precondition(request.metadata),
-            "status": status_patch(request, status, self._clock.now()),
+            "status": self._patch(request, status),
         }
         return await self._save(request_path(request), body)
+
+    def _patch(self, request: ApprovalRequest, status: ApprovalRequestStatus) -> JsonObject:
+        return status_patch(request, with_present_message(request, status), self._clock.now())
 
     async def mark_original(self, request: ApprovalRequest) -> ApprovalRequest:
         """Write the request's own UID into its annotation ``ORIGINAL``, so copies can be detected.

@@ -3143,8 +3143,10 @@ spec:
       and cannot record approvals on it. '' + ''Create the request with the name of
       its author in spec.requestedBy.'''
     reason: Forbidden
-  - expression: '!has(object.spec.author) || dyn(variables).written.all(s, s.signer
-      != object.spec.author || s.decision == ''Deny'')'
+  - expression: |-
+      !has(object.spec.author) || dyn(variables).written.all(s,
+
+        s.signer.lowerAscii() != object.spec.author.lowerAscii() || s.decision == 'Deny')
     messageExpression: object.spec.author + ' is the author of this request and cannot
       approve it. Ask another approver.'
     reason: Forbidden
@@ -3430,12 +3432,15 @@ spec:
     name: before
   - expression: dyn(object.status)
     name: after
-  - expression: '[''plan'', ''operation'', ''target'', ''riskLevel'', ''undo'', ''undoneOperation'',
+  - expression: has(dyn(variables).before.result) && has(dyn(variables).before.outcome)
+      && has(dyn(variables).after.outcome) && dyn(variables).before.outcome != dyn(variables).after.outcome
+    name: hasNewOutcome
+  - expression: '([''plan'', ''operation'', ''target'', ''riskLevel'', ''undo'', ''undoneOperation'',
       ''policies'', ''requiredSignatures'', ''signed'', ''approval'', ''approvedAt'',
       ''expiresAt'', ''attempts'', ''progress'', ''appliedSteps'', ''result'', ''quorumReachedAt'',
-      ''signatureChecks'', ''denials'', ''message'', ''temporary''].filter(f, f in
-      dyn(variables).before ? !(f in dyn(variables).after) || dyn(variables).after[f]
-      != dyn(variables).before[f] : f in dyn(variables).after)'
+      ''signatureChecks'', ''denials'', ''temporary''] + (dyn(variables).hasNewOutcome
+      ? [] : [''message''])).filter(f, f in dyn(variables).before ? !(f in dyn(variables).after)
+      || dyn(variables).after[f] != dyn(variables).before[f] : f in dyn(variables).after)'
     name: changed
   - expression: '[dyn(variables).before, dyn(variables).after].map(s, has(s.conditions)
       ? s.conditions.filter(c, !(c.type in [''Reverted'', ''Recorded'', ''Ready'',

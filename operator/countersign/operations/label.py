@@ -19,7 +19,7 @@ from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.model.affected_pods import NO_PODS, AffectedPods, single_pod, that_use
 from countersign.operations.model.change import HIDDEN, Change
 from countersign.operations.model.command import Command
-from countersign.operations.model.field_path import entry_path
+from countersign.operations.model.field_path import FieldPath, entry_path
 from countersign.operations.model.operation import Operation, register
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.parameters import (
@@ -40,7 +40,7 @@ from countersign.operations.model.risk import Reason, Risk, highest, of_labels, 
 from countersign.operations.model.roles import OBJECTS
 from countersign.operations.model.target import reserved
 from countersign.operations.objects.differences import LAST_APPLIED
-from countersign.operations.objects.hiding import is_copy_of_manifest
+from countersign.operations.objects.hiding import shown_annotation
 from countersign.operations.objects.secrets import contains_secret
 from countersign.schema.models import is_our_group, is_our_key
 from countersign.text.untrusted import clip, odd_character
@@ -169,7 +169,7 @@ class _MetadataOperation(PatchOperation):
         for key, value in self._edits(live).items():
             field = entry_path(f"metadata.{self.entries}", key)
             change = Change(field=field, before=now.get(key), after=value)
-            change = change.hiding(_shown(key, now.get(key)), _shown(key, value))
+            change = change.hiding(self._shown(key, now.get(key)), _unless_secret(key, value))
             changes.append(change if change.after == value else change.with_after(value))
         return tuple(changes)
 
@@ -177,13 +177,13 @@ class _MetadataOperation(PatchOperation):
         return {"metadata": {self.entries: self._edits(live)}}
 
     def undo(self, live: JsonObject) -> Operation | None:
-        """Restore the old entries; None if one is too long or hidden, or kubectl apply owns it."""
+        """Restore the old entries; None if one is hidden, or kubectl apply owns it."""
         now, edits = self._entries(live), self._edits(live)
         if not edits or LAST_APPLIED in edits:
             return None
         put = {key: now[key] for key in edits if key in now}
         removed = tuple(key for key in edits if key not in now)
-        if any(len(value) > LONGEST_TEXT for value in put.values()) or contains_secret(put):
+        if any(self._shown(key, value) != value for key, value in put.items()):
             return None
         back = {"set": put, "remove": removed, "overwrite": True}
         try:
@@ -207,6 +207,16 @@ class _MetadataOperation(PatchOperation):
 
     def progress(self, planned: PlannedChange, live: JsonObject) -> Progress:
         return Progress("done", f"{planned.described} has the planned metadata")
+
+    def _shown(self, key: str, old: str | None) -> str | None:
+        """Return an old value as far as the readers of a request may see it."""
+        text = _unless_secret(key, old)
+        is_annotation = text is not None and self.entries == "annotations"
+        return (
+            shown_annotation(FieldPath(("metadata", self.entries, key)), text or "")
+            if is_annotation
+            else text
+        )
 
     def _entries(self, live: JsonObject) -> dict[str, str]:
         return dict(part(live, "metadata", self.entries))
@@ -297,7 +307,7 @@ class Annotate(_MetadataOperation):
         return that_use(self.one, changes)
 
 
-def _shown(key: str, value: str | None) -> str | None:
+def _unless_secret(key: str, value: str | None) -> str | None:
     if value is None:
         return None
-    return HIDDEN if is_copy_of_manifest(key, value) or contains_secret({key: value}) else value
+    return HIDDEN if key == LAST_APPLIED or contains_secret({key: value}) else value

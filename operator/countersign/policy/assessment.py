@@ -12,7 +12,7 @@ from functools import cached_property, reduce
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import MAX_BLOCKS, MAX_POLICY_GROUPS, Block
-from countersign.api.signature import Signature
+from countersign.api.signature import CheckResult, Signature
 from countersign.api.status import Approval, ApprovalMode, MissingSignatures, PolicyReference
 from countersign.operations.model.plan import VALUE_LIMIT, Plan
 from countersign.operations.model.risk import Risk
@@ -28,6 +28,7 @@ from countersign.policy.requirements.exemptions import (
     AutoApproveConditions,
     Objection,
     against_copies,
+    against_return_from_git,
     against_setback,
     repetition,
 )
@@ -60,6 +61,8 @@ class PolicyContext:
     first_version: int = 0
     relayed: Mapping[str, str | None] | None = None
     """By signer, why the operator ignores an entry from chat. None outside of the operator."""
+    automatic_use: CheckResult | None = None
+    """For a request from Git: whether its automatic approval could be reserved for it."""
 
     def matching(self, facts: RequestFacts) -> tuple[ParsedPolicy, ...]:
         """Return the policies that match a request.
@@ -327,8 +330,9 @@ class Assessment:
     @cached_property
     def objections(self) -> tuple[Objection, ...]:
         """The reasons why the request is not approved automatically; empty if it can be."""
-        if self.is_listed_command:
-            return ()
+        from_git = against_return_from_git(self.context.automatic_use)
+        if from_git or self.is_listed_command:
+            return (from_git,) if from_git else ()
         deciding = [
             each
             for each in self.policies
@@ -384,7 +388,7 @@ class Assessment:
         None while approvals are missing. Blockers and delays are not considered here.
         """
         signers = tuple(signature.signer for signature in self.quorum.approvals)
-        if self.is_listed_command:
+        if self.is_listed_command and not self.objections:
             names = ", ".join(policy.name for policy in self._policies_listing_commands)
             return Approval(
                 mode=ApprovalMode.AUTOMATIC,

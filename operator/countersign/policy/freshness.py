@@ -17,8 +17,10 @@ _AHEAD = timedelta(days=1)
 REVOKED = "the user has lost the permission to give it"
 _FAILED_CHECKS: dict[CheckResult | None, str] = {
     "Revoked": REVOKED,
-    "Used": "it has already counted for an earlier request of this name, which was deleted. To run "
-    "the action again, give the request a new name",
+    "Used": "it has already counted for an earlier request with this name or generateName. To "
+    "approve another one, add a time to its date, as in 2027-01-31T09:30:00Z",
+    "TooEarly": "its date is before the creation of this namespace, so it may have counted in "
+    "another cluster. To approve the request here, give it today's date",
     "MemoryFull": "too many approvals from Git were used in this namespace within a week",
 }
 
@@ -45,6 +47,14 @@ def why_outdated(entry: Signature, request: ApprovalRequest, now: datetime) -> s
 
 def has_current_date(entry: Signature, now: datetime) -> bool:
     return (given_at := entry.given_at) is not None and now - VALIDITY < given_at <= now + _AHEAD
+
+
+def is_too_early(given_at: datetime, namespace_created: datetime) -> bool:
+    """Whether an approval is older than its namespace, as after the rebuild of a cluster.
+
+    A commit can have both, and be merged on the day after its approval.
+    """
+    return given_at.date() < (namespace_created - timedelta(days=1)).date()
 
 
 def date_changes(request: ApprovalRequest, now: datetime) -> Iterator[datetime]:

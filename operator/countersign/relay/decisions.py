@@ -224,7 +224,7 @@ class DecisionRelay:
             connection, request.permission("approve"), user=user, groups=groups
         ):
             raise _RejectedError(Phrase("You may not approve this risk in this namespace."))
-        if user == request.spec.author and ticket.decision != "Deny":
+        if request.is_authored_by(user) and ticket.decision != "Deny":
             raise _RejectedError(Phrase("You are the author, so another user must approve."))
         if not await is_allowed(connection, request.permission("relay")):
             raise _RejectedError(CLOSED, message)

@@ -247,11 +247,12 @@ async def propose(user: User, namespace: str, name: str, form: Mapping[str, str]
     )
     is_offered = incident.phase is IncidentPhase.OPEN and fits(playbook, incident)
     repairs = repairs_of(playbook, incident, ()) if is_offered else ()
-    if not any((own.step, own.shown) == (chosen.step, form.get("shown")) for own in repairs):
+    offered = (own for own in repairs if (own.step, own.shown) == (chosen.step, form.get("shown")))
+    if (repair := next(offered, None)) is None:
         raise RejectedFormError(
             page_text("Nothing was proposed, because the incident or its playbook has changed.")
         )
-    body = await playbooks.repair_body(client, chosen, {})
+    body = await playbooks.repair_body(client, replace(chosen, alert=repair.alert), {})
     if same := await find_same(client, body):
         return same.key
     return read(await proposals.propose(client, body)).key

@@ -134,11 +134,11 @@ def _unhealthy(request: ApprovalRequest, plan: Plan, language: Language) -> Iter
         return
     untouched = untouched_workloads(plan)
     for workload in workloads[:_NAMED_WORKLOADS]:
-        state = language.translate(f"{workload}.")
+        state = language.translate(f"{workload.described}.")
         text = Phrase("Unhealthy when planned: {state}")
         if workload.name in untouched:
             text = Phrase("Unhealthy when planned: {state} The request does not change its pods.")
-        elif plan.has_careful_rollback and not workload.ready:
+        elif plan.rollback_mode.is_careful and not workload.ready:
             text = Phrase("Unhealthy when planned: {state} Staying down causes no rollback.")
         elif plan.has_rollback:
             text = Phrase("Unhealthy when planned: {state} A rollback would return to that state.")

@@ -127,8 +127,14 @@ class FakeOwnNamespace(FakeAccess):
     def __init__(self, *able: str) -> None:
         super().__init__(*able)
         self.config_maps: dict[str, dict[str, Any]] = {}
+        self.namespace_created = "2000-01-01T00:00:00Z"
+        self.request_names: list[str] = []
 
     async def request(self, call: Call) -> dict[str, Any]:
+        if call.path.endswith("/namespaces"):
+            return {"items": [{"metadata": {"creationTimestamp": self.namespace_created}}]}
+        if call.path.endswith("/approvalrequests"):
+            return {"items": [{"metadata": {"name": name}} for name in self.request_names]}
         if "/configmaps" not in call.path:
             return await super().request(call)
         if self.error is not None:

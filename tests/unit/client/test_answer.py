@@ -29,6 +29,7 @@ from countersign.client.releases.answer import (
 )
 from countersign.client.releases.restarts import Restarts
 from countersign.client.releases.runs import Run
+from countersign.schema.object_key import ObjectKey
 from countersign.timing.stopping import Stop
 from tests.support.cases.objects import apply
 from tests.support.harnesses.reconciler import without_safeguards
@@ -38,7 +39,7 @@ from tests.support.objects.builders import after
 from tests.support.virtual_time import in_virtual_time
 
 pytestmark = pytest.mark.slow
-WEB = ("Deployment shop/web",)
+WEB = (ObjectKey("shop", "Deployment", "web"),)
 FIRST = Files()
 MOUNTED = Files(web_is=Workload(2, change="mounted file"))
 both_forms = pytest.mark.parametrize("has_rollback", [False, True], ids=["default", "rollback"])
@@ -271,7 +272,7 @@ async def test_a_run_is_not_newer_because_its_first_plan_is_late():
         (
             Files(web_is=replace(MOUNTED.web_is, kind="StatefulSet")),
             {},
-            Restarts(left=("StatefulSet shop/web",)),
+            Restarts(left=(ObjectKey("shop", "StatefulSet", "web"),)),
         ),
     ],
 )

@@ -148,7 +148,7 @@ async def test_a_change_that_a_controller_may_revert_is_watched_for_some_seconds
     harness.later(seconds, sets("argocd-controller", replicas=3))
     await harness.reconcile()
     assert (harness.condition("Verified"), harness.clock.now()) == (verified, after(end))
-    assert harness.status_writer.saved[0].phase is Phase.EXECUTING
+    assert Phase.EXECUTING in (status.phase for status in harness.status_writer.saved)
     assert ("changed back by argocd-controller" in harness.message) == (seconds == 10)
 
 

@@ -44,7 +44,7 @@ async def test_a_rollout_is_watched_until_it_is_complete() -> None:
     assert (harness.phase, harness.condition("Verified")) == (Phase.SUCCEEDED, "True/Done")
     assert harness.counts() == ("3/3", None, "5/5")
     neighbors = ["select"] * 3  # Each get is for its own health.
-    assert harness.cluster.calls == [*neighbors, "get", "patch", "watch", "get", *neighbors]
+    assert harness.cluster.calls == ["get", *neighbors, "patch", "watch", "get", *neighbors]
     assert harness.clock.now() == after(1.5)
     await harness.pass_time(60)
     [status] = harness.status_writer.saved  # It ended too soon to report progress.
@@ -396,8 +396,9 @@ async def test_a_new_process_continues_the_verification() -> None:
     await asyncio.sleep(5)
     executing.cancel()
     await asyncio.wait([executing])
-    harness.request = with_status(harness.request, harness.status_writer.saved[0])
-    assert harness.phase is Phase.EXECUTING
+    harness.request = with_status(
+        harness.request, next(s for s in harness.status_writer.saved if s.phase is Phase.EXECUTING)
+    )
     harness.later(5, roll_out)
     await harness.reconcile()
     assert (harness.phase, harness.condition("Verified")) == (Phase.SUCCEEDED, "True/Done")

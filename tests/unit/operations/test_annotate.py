@@ -77,9 +77,9 @@ def test_other_annotations_of_a_secret_are_like_any() -> None:
     assert operation.undo(live) == annotate({NOTE: "old"}, kind="Secret", overwrite=True)
 
 
-def test_there_is_no_undo_of_a_text_that_is_too_long_to_write_down() -> None:
-    assert annotate(None, NOTE).undo(workload(annotations={NOTE: "x" * 4096})) is not None
-    assert annotate(None, NOTE).undo(workload(annotations={NOTE: "x" * 4097})) is None
+def test_an_undo_repeats_only_an_old_value_that_is_plainly_harmless() -> None:
+    assert annotate(None, NOTE).undo(workload(annotations={NOTE: "30s"})) is not None
+    assert annotate(None, NOTE).undo(workload(annotations={NOTE: "call 555 1234"})) is None
 
 
 async def test_the_stamp_stands_beside_the_annotation() -> None:

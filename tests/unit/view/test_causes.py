@@ -9,7 +9,7 @@ import pytest
 from countersign.cli.plugin.output.details import brief, details
 from countersign.i18n.language import ENGLISH
 from countersign.lifecycle.planning import planner
-from countersign.lifecycle.planning.predecessors import changes_since
+from countersign.lifecycle.planning.effects.predecessors import changes_since
 from countersign.operations.model.field_path import FieldPath
 from countersign.view.changes.rows import DELETED_CONTENT, ValueKey
 from countersign.view.dangers import dangers

@@ -367,7 +367,8 @@ spec:
 
   - expression: >-
       !has(object.spec.author) ||
-      dyn(variables).written.all(s, s.signer != object.spec.author || s.decision == 'Deny')
+      dyn(variables).written.all(s,
+        s.signer.lowerAscii() != object.spec.author.lowerAscii() || s.decision == 'Deny')
     reason: Forbidden
     messageExpression: >-
       object.spec.author + ' is the author of this request and cannot approve it. Ask another approver.'

@@ -30,13 +30,19 @@ spec:
     expression: dyn(oldObject.status)
   - name: after
     expression: dyn(object.status)
+  # The message follows the outcome, as after an undo. The first one stays in the result.
+  - name: hasNewOutcome
+    expression: >-
+      has(dyn(variables).before.result) && has(dyn(variables).before.outcome) &&
+      has(dyn(variables).after.outcome) && dyn(variables).before.outcome != dyn(variables).after.outcome
   # Fields that are not listed hold what is learned later. Each field is compared as a whole, without a loop
   # over its items, so that a large plan stays within the cost limit.
   - name: changed
     expression: >-
-      ['plan', 'operation', 'target', 'riskLevel', 'undo', 'undoneOperation', 'policies', 'requiredSignatures',
+      (['plan', 'operation', 'target', 'riskLevel', 'undo', 'undoneOperation', 'policies', 'requiredSignatures',
       'signed', 'approval', 'approvedAt', 'expiresAt', 'attempts', 'progress', 'appliedSteps', 'result',
-      'quorumReachedAt', 'signatureChecks', 'denials', 'message', 'temporary'].filter(f,
+      'quorumReachedAt', 'signatureChecks', 'denials', 'temporary'] +
+      (dyn(variables).hasNewOutcome ? [] : ['message'])).filter(f,
       f in dyn(variables).before
       ? !(f in dyn(variables).after) || dyn(variables).after[f] != dyn(variables).before[f] : f in dyn(variables).after)
   - name: finalConditions

@@ -28,6 +28,7 @@ from countersign.client.releases.runs import (
 )
 from countersign.client.waiting import has_reached, is_unseen
 from countersign.evidence.changes.change_state import change_state_of, step_state_of
+from countersign.evidence.results.readings import readings_of
 from countersign.operations.model.change import REPLICAS, Change, is_hidden
 from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.plan import Plan, PlanStep, PresentHealth
@@ -140,9 +141,9 @@ class MaybeUnread:
 
 @dataclass(frozen=True)
 class NotHealthy:
-    """Fail with what the dry run has seen; None if the operator is too old to report it."""
+    """Fail with what the dry run has seen."""
 
-    seen: PresentHealth | None
+    seen: PresentHealth
 
 
 type Failure = (
@@ -327,9 +328,9 @@ def _about_health(situation: Situation) -> Answer:
         return MaybeUnread(left)
     if request is not None:
         return EndedBadly(request)
-    if goal is Goal.END or (seen is None and situation.own):
+    if goal is Goal.END or seen is None:  # Without objects, nothing has a health.
         return Pass()
-    return Pass(seen) if seen and seen.health == Health.HEALTHY else NotHealthy(seen)
+    return Pass(seen) if seen.health == Health.HEALTHY else NotHealthy(seen)
 
 
 def _bad_result_on(key: Key, situation: Situation, goal: Goal) -> ApprovalRequest | None:
@@ -342,7 +343,9 @@ def _bad_result_on(key: Key, situation: Situation, goal: Goal) -> ApprovalReques
     ):
         is_overwritten = change_state_of(request) not in (ChangeState.APPLIED, ChangeState.NONE)
         is_good = has_reached(request, goal_for(request, goal))
-        if is_good or (request.phase is Phase.SUCCEEDED and is_overwritten):
+        # The dry run has looked at the neighbors again.
+        is_decided_anew = is_overwritten or readings_of(request).doubts_only_neighbors
+        if is_good or (request.phase is Phase.SUCCEEDED and is_decided_anew):
             return None
         if steps := [step for step in request.steps if _has_left(request, step, key)]:
             # No one follows up on a failure, so only the files show that others have replaced it.

@@ -10,7 +10,7 @@ from countersign.client.api import Client, in_phases
 from countersign.client.errors import NotFoundError
 from countersign.client.records import recent
 from countersign.client.releases.bodies import CLEANUP_PREFIX, DRY_RUN_PREFIX
-from countersign.client.releases.runs import RECENT, Run, objects_of, subjects_in
+from countersign.client.releases.runs import Run, objects_of, subjects_in
 from countersign.client.transport import listing
 from countersign.client.transport.decoding import read_or_none
 from countersign.client.transport.gather import gather
@@ -18,6 +18,7 @@ from countersign.cluster.connection import METADATA_ONLY, Call
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import listed, part, strings
 from countersign.errors import ApiError
+from countersign.evidence.results.readings import RECENT
 from countersign.operations.bases.stamp import request_of
 from countersign.operations.model.target import ObjectReference
 from countersign.schema.resources import API_VERSION, PLURAL

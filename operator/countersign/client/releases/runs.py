@@ -6,11 +6,12 @@ requests of its own requester, who may cancel those anyway.
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from typing import NamedTuple
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.client.goal import Goal
+from countersign.evidence.results.readings import RECENT
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.target import Identity
 from countersign.operations.model.workloads import OF_RELEASES
@@ -26,9 +27,6 @@ FILES = f"{GROUP}/run-files"
 """The annotation with a digest of the run's ``-f`` and ``-k`` arguments, if it has any."""
 LEAVING = f"{GROUP}/run-leaves"
 """The annotation with the workloads that keep old settings, because the run then deletes them."""
-RECENT = timedelta(hours=1)
-"""For so long, what a request has left unproven counts. It has seen more than a dry run can."""
-
 type Key = Identity
 """The ``key`` of a step's target."""
 

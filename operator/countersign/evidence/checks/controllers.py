@@ -28,7 +28,7 @@ from countersign.operations.impact.controlled_objects import (
     ROLLOUT,
     needs_report,
 )
-from countersign.operations.model.change import compact
+from countersign.operations.model.change import compact, touches
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.objects import application
@@ -97,7 +97,8 @@ async def _bad_news(api: Api, plan: Plan, step: PlanStep, live: JsonObject) -> P
         may_appear = any(other.changes and other.target.is_custom for other in others)
         message = f"it sends traffic to Service {missing[0]}, which does not exist"
         return Progress("underway" if may_appear else "degraded", message)
-    if kind in ROUTES and (refusal := refusal_by_gateway(live)):
+    has_new_parents = not is_new and touches(step.in_full, "spec.parentRefs")
+    if kind in ROUTES and (refusal := refusal_by_gateway(live, has_new_parents=has_new_parents)):
         return refusal
     is_changed = bool(step.changes) and not is_new
     return failed_phase(live, is_changed=is_changed) or lack_of_readiness(live, is_new=is_new)

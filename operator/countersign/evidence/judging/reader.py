@@ -1,5 +1,6 @@
 """Reads the targets and pods of a request's applied steps, and collects the judgment of each."""
 
+import asyncio
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
@@ -118,10 +119,9 @@ class Evidence:
             is_drained = all(entry.how == "Eviction" for entry in entries)
             is_listed = limit is not None and not is_drained
             try:
-                if is_listed and workload.namespace not in self._neighbors:
-                    namespace = workload.namespace
-                    self._neighbors[namespace] = await list_neighbors(self.api, namespace)
-                record = await self.first_record(plan, workload, entries, now, limit)
+                record = await self.first_record(
+                    plan, workload, entries, now, limit, is_listed=is_listed
+                )
             except ApiError as error:
                 self.errors.append(error)
                 continue
@@ -154,13 +154,17 @@ class Evidence:
         entries: Sequence[Affected],
         now: datetime,
         limit: timedelta | None,
+        *,
+        is_listed: bool = False,
     ) -> WorkloadRecord | None:
         """Return a record whose baseline is a workload's present state; None if it does not exist.
 
         With a ``limit``, it also finds out whether the workload is only the template of a canary.
-        Raises ``ApiError``.
+        If it ``is_listed``, its neighbors are read at the same time. Raises ``ApiError``.
         """
-        if (snapshot := await self.snapshot(workload, entries, now)) is None:
+        listing = self._list_neighbors(workload.namespace) if is_listed else asyncio.sleep(0)
+        snapshot, _ = await asyncio.gather(self.snapshot(workload, entries, now), listing)
+        if snapshot is None:
             return None
         is_required = bool(plan.safeguards.rollback_required)
         baseline = baseline_of(snapshot, limit or DEFAULT_TIMEOUT, is_required=is_required)
@@ -172,6 +176,10 @@ class Evidence:
         if limit and await is_template(self.api, snapshot, neighbors if is_changed else ()):
             baseline = baseline.model_copy(update={"has_canaries": True})
         return WorkloadRecord(**dict(snapshot.state), baseline=baseline)
+
+    async def _list_neighbors(self, namespace: str) -> None:
+        if namespace not in self._neighbors:
+            self._neighbors[namespace] = await list_neighbors(self.api, namespace)
 
     async def workloads_to_evict(self, plan: Plan) -> list[ObjectKey]:
         """Return the workloads with pods on the nodes that a plan drains. Raises ``ApiError``."""

@@ -182,7 +182,7 @@ class SparedSteps:
         """
         comparison = self.evidence.comparisons[change]
         baseline = comparison.record.baseline
-        if not (baseline and self.plan.has_careful_rollback) or comparison.has_serving_old_pods:
+        if not (baseline and self.plan.rollback_mode.is_careful) or comparison.has_serving_old_pods:
             return False
         return not (baseline.ready or baseline.starting or baseline.was_stopped)
 

@@ -13,6 +13,7 @@ from countersign.evidence.changes.drift import drift
 from countersign.evidence.changes.net_change import net_steps
 from countersign.evidence.pods.baseline import Snapshot
 from countersign.evidence.pods.pod_state import is_created_since
+from countersign.operations.bases.dry_run_changes import without_record
 from countersign.operations.impact.affected_workloads import (
     affected_by,
     all_affected,
@@ -55,6 +56,8 @@ class ChangedWorkload:
     """The steps that change an object that its pods use, such as a ConfigMap."""
     templates: Mapping[int, PlanStep] = field(default_factory=dict)
     """The steps that change its pod template, as they were planned."""
+    changes_only_probes: bool = False
+    """Whether the whole request changes nothing but probes."""
 
     def is_only(self, *ways: How) -> bool:
         """Whether the steps affect the workload in no other way than these."""
@@ -198,6 +201,8 @@ def changed_workloads(plan: Plan, applied: Collection[int]) -> list[ChangedWorkl
             entries.pop(step.key, None)
     affected = plan.blast_radius.affected if plan.blast_radius else ()
     outdated = {workload.name for workload in affected if workload.needs_restart}
+    changes = (*without_record(step.in_full) for step in plan.steps)
+    changes_only_probes = all(change.path.local.is_within("*Probe") for change in changes)
 
     def changed(name: ObjectKey, by_step: dict[int, Affected]) -> ChangedWorkload:
         writing = [index for index, entry in by_step.items() if entry.how == "Spec"]
@@ -210,6 +215,7 @@ def changed_workloads(plan: Plan, applied: Collection[int]) -> list[ChangedWorkl
             entries=tuple(by_step.values()),
             configuration=tuple(i for i in by_step if net[i].target.kind in USED_BY_PODS),
             templates={i: plan.steps[i] for i in writing if plan.steps[i].changes_template},
+            changes_only_probes=changes_only_probes,
         )
 
     return [changed(name, by_step) for name, by_step in entries.items()]

@@ -37,6 +37,7 @@ from countersign.evidence.pods.pod_state import (
     is_created_since,
     is_failing,
 )
+from countersign.operations.model.safeguards import RollbackMode
 from countersign.operations.model.workloads import MOUNT_DELAY, NOT_READY
 from countersign.operations.objects.rollout_status import has_only_updated_pods
 
@@ -67,13 +68,15 @@ class Period:
     limit: timedelta
     starts: Mapping[int, datetime] = field(default_factory=dict)
     is_running: bool = False
-    has_rollback: bool = False
-    is_required: bool = False
-    """Whether a policy requires the rollback."""
-    is_careful: bool = False
-    """Whether a new pod that runs gets the whole ``limit``, even during an outage."""
-    is_default: bool = False
-    """Whether neither the request nor a policy has asked for the rollback."""
+    rollback: RollbackMode = RollbackMode.NONE
+
+    @property
+    def has_rollback(self) -> bool:
+        return self.rollback is not RollbackMode.NONE
+
+    @property
+    def is_required(self) -> bool:
+        return self.rollback is RollbackMode.REQUIRED
 
 
 @dataclass(frozen=True)
@@ -273,7 +276,9 @@ class _Count:
             if pod.phase == "Pending":
                 return timedelta() if has_fault else limit
             has_own_data = keeps_files(self.change.workload.kind, pod.spec.to_json())
-            may_be_migrating = period.is_careful and not pod_state.crashes(pod)
+            # New probes alone start no migration, but any other change can, even a ConfigMap's.
+            has_work = not (pod_state.crashes(pod) or self.change.changes_only_probes)
+            may_be_migrating = period.rollback.is_careful and has_work
             if not may_be_migrating:
                 limit = _LOADING if has_own_data else timedelta()
         return max(limit, budget, usual_startup(self.baseline))
@@ -414,7 +419,8 @@ class _Count:
         snapshot = self.snapshot
         is_complete = len(self.changed) == len(snapshot.pods)
         were_ready = all(map(pod_state.has_lost_readiness, self.failing.values()))
-        return self.period.is_default and is_complete and were_ready and not snapshot.crashes
+        is_default = self.period.rollback is RollbackMode.DEFAULT
+        return is_default and is_complete and were_ready and not snapshot.crashes
 
     @cached_property
     def new_pods(self) -> list[Pod]:

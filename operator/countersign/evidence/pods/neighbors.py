@@ -12,6 +12,7 @@ from countersign.api.workloads import IDLE_NEIGHBORS_LIMIT, WorkloadRecord
 from countersign.cluster.interface import Api, ObjectPath
 from countersign.cluster.objects import part
 from countersign.errors import ApiError
+from countersign.operations.objects.fields import owners
 from countersign.operations.objects.rollout_status import wanted_pods
 from countersign.schema.models import format_seconds
 from countersign.schema.object_key import ObjectKey, listing
@@ -24,8 +25,14 @@ class Neighbor(NamedTuple):
     digest: str
     """It stands for the name in a status, whose readers may not be allowed to list workloads."""
     created: str
+    released: str
+    """When the last program that manages its pod template has written it."""
     wants_pods: bool
     has_ready_pods: bool
+
+    @property
+    def is_down(self) -> bool:
+        return self.wants_pods and not self.has_ready_pods
 
 
 async def list_neighbors(api: Api, namespace: str) -> list[Neighbor] | None:
@@ -44,10 +51,13 @@ def idle_neighbors(neighbors: Iterable[Neighbor] | None) -> str | None:
     return digests if len(digests) <= IDLE_NEIGHBORS_LIMIT else None
 
 
-async def lost_neighbors(api: Api, records: Collection[WorkloadRecord]) -> list[ObjectKey]:
+async def lost_neighbors(
+    api: Api, records: Collection[WorkloadRecord], affected: Collection[ObjectKey] = ()
+) -> list[ObjectKey]:
     """Return the other workloads that had a ready pod at the baseline, and have none now.
 
-    Workloads that want no pods are left out. Raises ``ApiError``.
+    Workloads that want no pods are left out. So are those with a release of their own since then,
+    unless the request has ``affected`` them. Raises ``ApiError``.
     """
     lost: list[ObjectKey] = []
     for record in records:
@@ -55,10 +65,17 @@ async def lost_neighbors(api: Api, records: Collection[WorkloadRecord]) -> list[
             continue
         since, were_idle = format_seconds(baseline.at), baseline.idle_neighbors.split()
         for other in await _list(api, record.name.namespace):
-            is_down = other.wants_pods and not other.has_ready_pods
-            if is_down and other.created < since and other.digest not in were_idle:
+            was_up = other.created < since and other.digest not in were_idle
+            has_own_cause = other.released > since and other.workload not in affected
+            if other.is_down and was_up and not has_own_cause:
                 lost.append(other.workload)
     return sorted({*lost} - {record.name for record in records})
+
+
+async def still_down(api: Api, lost: Collection[ObjectKey]) -> list[ObjectKey]:
+    """Return those of some workloads that have no ready pod now. Raises ``ApiError``."""
+    neighbors = [*await _list(api, namespace) for namespace in {key.namespace for key in lost}]
+    return sorted(other.workload for other in neighbors if other.is_down and other.workload in lost)
 
 
 def outage_message(names: Iterable[ObjectKey]) -> str:
@@ -76,6 +93,10 @@ async def _list(api: Api, namespace: str) -> list[Neighbor]:
                 ObjectKey(namespace, kind, metadata["name"]),
                 digest=hashlib.sha256(str(metadata.get("uid")).encode()).hexdigest()[:7],
                 created=metadata.get("creationTimestamp", ""),
+                released=max(
+                    (str(entry.get("time", "")) for entry in owners(live, ("spec", "template"))),
+                    default="",
+                ),
                 wants_pods=bool(wanted_pods(kind, live)),
                 has_ready_pods=bool(status.get("readyReplicas") or status.get("numberReady")),
             )

@@ -6,7 +6,7 @@ The health, and the table and charts of a result come from these readings. They 
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.causes import Cause, Symptom
@@ -14,6 +14,7 @@ from countersign.api.conditions import ConditionType
 from countersign.api.outcome import Health
 from countersign.api.phase import Phase
 from countersign.api.progress import ExecutionProgress
+from countersign.api.tasks import RECOVERY, TaskState
 from countersign.evidence.pods.changed_workloads import changed_workloads, with_arrivals
 from countersign.evidence.results.check_readings import (
     CheckReader,
@@ -42,6 +43,8 @@ __all__ = [
     "readings_at_the_end",
     "readings_of",
 ]
+RECENT = timedelta(hours=1)
+"""For so long, what a request has left unproven counts. It has seen more than a dry run can."""
 
 
 @dataclass(frozen=True)
@@ -67,6 +70,8 @@ class Readings:
     """What has made the request fail, or may still do so."""
     signs_of_harm: tuple[str, ...] = ()
     """What prevents an approver from ending the observation as a success."""
+    doubts_only_neighbors: bool = False
+    """Whether the request would be healthy, had no other workload lost its pods meanwhile."""
 
 
 @once_per_model
@@ -109,22 +114,28 @@ class _Reader:
             symptom=self._symptom(worse),
             signs_of_harm=tuple(self._signs_of_harm(worse)),
         )
-        return replace(readings, health=self._health(readings, checks.unmeasured))
+        found = self._findings(readings, checks.unmeasured)
+        is_neighbor = bool(self.progress.outages) and found == {Health.HEALTHY}
+        health = self._health(readings, found)
+        return replace(readings, health=health, doubts_only_neighbors=is_neighbor)
 
-    def _health(self, readings: Readings, unmeasured: Health) -> Health | None:
-        """Return the health of the worst reading."""
-        if not (readings.controllers or self._has_something_to_measure):
-            return None
+    def _findings(self, readings: Readings, unmeasured: Health) -> set[Health]:
+        """Return the health of each reading, and of what is not measured."""
         found = {workload.health for workload in readings.workloads if workload.health}
         found.update(url.health for url in readings.urls)
         found.update(check.health for check in readings.checks)
         found.update(controller.health for controller in readings.controllers)
         if len(readings.urls) < len(self.plan.safeguards.url_checks):
             found.add(unmeasured)
-        if self._has_blind_spot:
-            found.add(Health.UNKNOWN)
-        if self.progress.outages and self.progress.failure and not self.progress.rolled_back:
-            found.add(Health.FAILING)  # Only the loss of an affected workload fails a request.
+        return found | {Health.UNKNOWN} if self._has_blind_spot else found
+
+    def _health(self, readings: Readings, found: set[Health]) -> Health | None:
+        """Return the health of the worst reading."""
+        if not (readings.controllers or self._has_something_to_measure):
+            return None
+        if self.progress.outages:  # Only the loss of an affected workload fails a request.
+            is_harm = self.progress.failure and not self.progress.rolled_back
+            found = found | {Health.FAILING if is_harm else Health.UNKNOWN}
         if self._is_progressing(found, is_worse=readings.is_worse):
             return Health.PROGRESSING
         if Health.FAILING in found:
@@ -156,8 +167,6 @@ class _Reader:
     def _has_blind_spot(self) -> bool:
         """Whether something that no reading shows can be broken."""
         applied, failure = self.progress.possibly_applied, self.progress.failure
-        if self.progress.outages:
-            return True
         if any(entry.unobserved for index, entry in all_affected(self.plan) if index in applied):
             return True
         if failure is None:
@@ -218,7 +227,7 @@ def _as_stored(request: ApprovalRequest, readings: Readings) -> Readings:
 
 
 def _with_later_news(request: ApprovalRequest, ended: Readings) -> Readings:
-    """Add what has happened since the end. That can only lower the health.
+    """Add what has happened since the end. That can only lower the health, or make it unknown.
 
     It never becomes Healthy, because another repair may have done that.
     """
@@ -228,6 +237,8 @@ def _with_later_news(request: ApprovalRequest, ended: Readings) -> Readings:
     if reverted is not None:
         writes.append(reverted.last_transition_time)
     if ended.health == Health.FAILING:
+        if (recovery := status.tasks.get(RECOVERY)) and recovery.state is TaskState.DONE:
+            return _outdated(ended, Health.UNKNOWN, recovery.since)
         has_news = bool(writes or request.undone_by)
         return replace(ended, has_later_news=has_news, is_superseded=has_news)
     is_unhealthy = helped is not None and helped.answer == "No" and helped.reason == UNHEALTHY

@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.status import ApprovalMode
 from countersign.lifecycle.approval.approvers import ApproverFinder
 from countersign.lifecycle.approval.chat_approvals import RelayedEntries
 from countersign.lifecycle.approval.policy_cache import PolicyCache
@@ -76,13 +77,19 @@ class Decider:
         request: ApprovalRequest,
         function: Callable[[ApprovalRequest, PolicyContext, datetime], T],
     ) -> T:
-        """Call a decision function, and again with the trust score if the result asks for it."""
-        first = function(request, await self.context(request), self._clock.now())
-        plan = request.status.plan
-        needs_trust = isinstance(first, Wait) and first.needs_trust
-        if not (needs_trust and self._trust and plan):
-            return first
-        trust = await self._trust.look_up(request, plan)
-        # Read again, because policies may have changed in the meantime.
-        context = replace(await self.context(request), trust=trust)
+        """Call a decision function, and again with each fact that its result turns out to need."""
+        result = function(request, await self.context(request), self._clock.now())
+        plan, trust = request.status.plan, None
+        if isinstance(result, Wait) and result.needs_trust and self._trust and plan:
+            trust = await self._trust.look_up(request, plan)
+            # Read again, because policies may have changed in the meantime.
+            context = replace(await self.context(request), trust=trust)
+            result = function(request, context, self._clock.now())
+        is_automatic = (
+            isinstance(result, Approve) and result.approval.mode is ApprovalMode.AUTOMATIC
+        )
+        if not (is_automatic and request.metadata.returns_if_deleted):
+            return result
+        use = await self._checker.used.claim_automatic(request, self._clock.now())
+        context = replace(await self.context(request), trust=trust, automatic_use=use)
         return function(request, context, self._clock.now())

@@ -15,9 +15,12 @@ from countersign.evidence.setbacks import (
     shortened,
     values_of,
 )
-from countersign.lifecycle.planning.warning_order import with_notices
+from countersign.lifecycle.approval.carried_approvals import with_carried_approvals
+from countersign.lifecycle.planning.dry_runs.stamped_requests import StampedRequests
+from countersign.lifecycle.planning.warnings.order import with_notices
 from countersign.lifecycle.ports import RequestReader
 from countersign.operations.model.plan import VALUE_LIMIT, Plan, PlanStep
+from countersign.operations.model.risk import Risk
 from countersign.operations.model.setback import OtherRevision, Setback
 from countersign.operations.rollback_rollout import new_image
 from countersign.policy.facts import PastApproval
@@ -68,6 +71,19 @@ class OtherRequests:
         except ApiError:
             return False
         return True
+
+    async def with_carried_approvals(
+        self, request: ApprovalRequest, plan: Plan, risk: Risk
+    ) -> Plan:
+        """Return a new plan, with the approvals of the last one if only a rollback has ended it."""
+        stale, approved_risk = request.status.plan, request.status.risk_level
+        if stale is None or approved_risk is None or risk.rank > approved_risk.rank:
+            return plan
+        stamped = StampedRequests(self._requests, request.metadata.namespace)
+        try:
+            return await with_carried_approvals(plan, stale, stamped)
+        except ApiError:
+            return plan
 
     async def why_stale(
         self, request: ApprovalRequest, plan: Plan, past: Collection[PastApproval], now: datetime

@@ -9,9 +9,11 @@ from datetime import datetime
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.signature import CheckResult, Signature, SignatureCheck
 from countersign.cluster.access import is_allowed
-from countersign.cluster.connection import Connection
+from countersign.cluster.connection import Call, Connection
+from countersign.cluster.interface import ObjectPath
+from countersign.cluster.objects import listed
 from countersign.lifecycle.approval.used_approvals import UsedApprovals
-from countersign.policy.freshness import has_current_date
+from countersign.policy.freshness import has_current_date, is_too_early
 from countersign.schema.resources import OWN_REQUESTS_VERB
 
 
@@ -20,7 +22,7 @@ class SignatureChecker:
 
     def __init__(self, connection: Connection, own_namespace: str) -> None:
         self._connection = connection
-        self._used = UsedApprovals(connection, own_namespace)
+        self.used = UsedApprovals(connection, own_namespace)
 
     async def checked(
         self, request: ApprovalRequest, now: datetime, *, waits: bool
@@ -70,6 +72,17 @@ class SignatureChecker:
         """An approval is used as soon as it counts, because a request can still be denied."""
         earlier = request.check_of(entry)
         is_current = entry.needs_date and has_current_date(entry, now)
-        if earlier in ("Remembered", "Used") or not is_current or entry.given_at is None:
+        is_final = earlier in ("Remembered", "Used", "TooEarly")
+        if is_final or not is_current or entry.given_at is None:
             return earlier
-        return await self._used.claim(request, entry.signer, entry.given_at, now)
+        created = await self._creation_times(request.metadata.namespace)
+        if any(is_too_early(entry.given_at, time) for time in created):
+            return "TooEarly"
+        return await self.used.claim(request, entry.signer, entry.given_at, now)
+
+    async def _creation_times(self, namespace: str) -> list[datetime]:
+        """Return when the namespace was created. The operator may list namespaces, but not get."""
+        query = (("fieldSelector", f"metadata.name={namespace}"),)
+        call = Call("GET", ObjectPath("v1", "namespaces", None).url, query=query)
+        items = listed(await self._connection.request(call), "items")
+        return [datetime.fromisoformat(item["metadata"]["creationTimestamp"]) for item in items]

@@ -18,15 +18,15 @@ from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.approval.decider import Decider
 from countersign.lifecycle.approval.other_requests import OtherRequests
 from countersign.lifecycle.approval.transitions import Transition, event_draft
-from countersign.lifecycle.planning.action_planner import Wanted
-from countersign.lifecycle.planning.actions import parse_operations
-from countersign.lifecycle.planning.missing_permissions import with_advice
-from countersign.lifecycle.planning.planner import Planner
-from countersign.lifecycle.planning.self_protection import (
+from countersign.lifecycle.planning.dry_runs.actions import parse_operations
+from countersign.lifecycle.planning.planner import PlanDraft, Planner
+from countersign.lifecycle.planning.rejections.missing_permissions import with_advice
+from countersign.lifecycle.planning.rejections.self_protection import (
     check_role_bindings,
     namespace_objection,
     remaining_steps,
 )
+from countersign.lifecycle.planning.steps.action_planner import Wanted
 from countersign.lifecycle.ports import Followups
 from countersign.operations.model.no_rollback import DETAIL_LIMIT, NoRollback, Obstacle
 from countersign.operations.model.operation import Operation
@@ -150,6 +150,7 @@ class ApprovalStage:
         except ApiError as error:
             return Transition(transitions.planning_later(request, str(error), RETRY_AFTER, now))
         plan = await self._others.compared(request, plan, context.past, now)
+        plan = await self._others.with_carried_approvals(request, plan, risk)
         self._meter.decided("Planned")
         status = transitions.planned(request, plan, risk, context, now)
         transition = await self._after_plan(request.with_status(status), plan, context, now)
@@ -201,33 +202,38 @@ class ApprovalStage:
     async def _safeguarded_plan(
         self, request: ApprovalRequest, wanted: list[Wanted], revision: int, now: datetime
     ) -> tuple[Plan, Risk, PolicyContext]:
-        """Plan repeatedly until the plan has all safeguards that its policies require.
+        """Add safeguards to a draft until the plan has all that its policies require.
 
         A rollback can raise the risk, and so bring in other policies.
         """
-        safeguards = request.spec.safeguards(self._planner.observe_seconds)
+        planner = self._planner
+        safeguards = request.spec.safeguards(planner.observe_seconds)
+        draft = await planner.draft(request, wanted, revision, now, safeguards)
         while True:
-            plan, risk = await self._planner.plan(request, wanted, revision, now, safeguards)
+            plan, risk = await planner.with_safeguards(draft, safeguards)
             context = await self._decider.context(request, plan)
             found = assess(request, plan, context, now, risk)
             if found.safeguards == plan.safeguards:
                 break
             safeguards = found.safeguards
+            # A policy can turn the verification on, which changes the waits and the impact.
+            if request.spec.verify.under(safeguards).enabled != draft.is_verified:
+                draft = await planner.draft(request, wanted, revision, now, safeguards)
         is_undecided = request.spec.rollback_on_failure is None and not safeguards.rollback
         if is_undecided and plan.no_rollback is None:
-            plan = await self._with_default_rollback(found, wanted)
-        return self._planner.with_observation(request, plan), risk, context
+            plan = await self._with_default_rollback(draft, found)
+        return await planner.finish(draft, plan), risk, context
 
-    async def _with_default_rollback(self, found: Assessment, wanted: list[Wanted]) -> Plan:
-        """Plan again with a rollback, or return the assessed plan with the reason against that.
+    async def _with_default_rollback(self, draft: PlanDraft, found: Assessment) -> Plan:
+        """Return the assessed plan with a rollback, or with the reason against that.
 
         The default must not change whether, or by whom, a request can be approved.
         """
-        request, plain, now = found.request, found.plan, found.now
+        request, plain = found.request, found.plan
         safeguards = plain.safeguards.combined(DEFAULT_ROLLBACK)
         obstacle: NoRollback | None
         try:
-            plan, risk = await self._planner.plan(request, wanted, plain.revision, now, safeguards)
+            plan, risk = await self._planner.with_safeguards(draft, safeguards)
         except (ApiError, RejectedError) as error:
             if is_transient(error):
                 raise

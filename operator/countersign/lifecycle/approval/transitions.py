@@ -166,10 +166,7 @@ def rejected(
     ``operation`` is None if the action could not be parsed, or if there are several.
     """
     draft = StatusDraft(request, now)
-    draft.fields["temporary"] = "DryRun" if request.spec.dry_run else None
-    # A copy from a backup may be the only record of a request that has run.
-    if request.status.plan is None and not request.is_copy and exposed_secret(request):
-        draft.fields["temporary"], message = "Password", f"{message} {_WILL_BE_DELETED}"
+    message = _marked_if_temporary(draft, message)
     if operation is not None:
         draft.fields["operation"] = operation.type
         draft.fields["target"] = _target_column(*operation.all_targets)
@@ -364,8 +361,21 @@ def ended_unapproved(
     draft.set(ConditionType.APPROVED, "False", reason, message)
     draft.add_event("decide", "success", reason, message, **actor)
     draft.fields |= _cleared_approval_fields() | {"undo": None}
+    return draft.done(_marked_if_temporary(draft, message))
+
+
+def _marked_if_temporary(draft: StatusDraft, message: str) -> str:
+    """Mark a request that has run nothing for deletion, if it does harm by staying.
+
+    Returns the message with which it ends.
+    """
+    request = draft.request
+    # A copy from a backup may be the only record of a request that has run.
+    if request.status.plan is None and not request.is_copy and exposed_secret(request):
+        draft.fields["temporary"] = "Password"
+        return f"{message} {_WILL_BE_DELETED}"
     draft.fields["temporary"] = "DryRun" if request.spec.dry_run else None
-    return draft.done(message)
+    return message
 
 
 def stale(request: ApprovalRequest, message: str, now: datetime) -> ApprovalRequestStatus:
@@ -375,7 +385,10 @@ def stale(request: ApprovalRequest, message: str, now: datetime) -> ApprovalRequ
     otherwise cause an endless loop for automatically approved requests.
     """
     draft = StatusDraft(request, now)
-    text = f"{message} Earlier approvals no longer count. The operator tries to plan it again."
+    text = (
+        f"{message} The operator tries to plan it again. That needs new approvals, unless only a "
+        "rollback has changed the target."
+    )
     delay = _plan_delay(request.status.plan)
     if delay:
         text += f" That starts at {format_seconds(now + delay)}."
@@ -444,6 +457,8 @@ def _cleared_approval_fields() -> dict[str, Any]:
         "approvers": None,
         "own_approval": None,
         "approved_at": None,
+        "progress": None,
+        "workloads": (),
         "approval": None,
         "next_attempt_at": None,
     }

@@ -66,7 +66,7 @@ from countersign.lifecycle.execution.steps.old_values import delete_saved_passwo
 from countersign.lifecycle.execution.steps.step_failures import RetryError
 from countersign.lifecycle.execution.steps.step_runner import StepRunner, SuspendedError
 from countersign.lifecycle.execution.steps.waits import run_check, run_wait
-from countersign.lifecycle.planning.other_holds import OtherHolds
+from countersign.lifecycle.planning.holds.other_holds import OtherHolds
 from countersign.lifecycle.ports import Followups
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.operations.model.plan import VALUE_LIMIT

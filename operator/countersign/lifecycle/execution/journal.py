@@ -82,6 +82,9 @@ class Journal:
         self.plan = with_arrivals(plan, (record.name for record in self.workloads))
         self.writes_ahead = plan.is_sequence
         """Whether the start of each step is written before its change is made."""
+        self.began_at = clock.now()
+        self.interrupted = {e.step: e.started_at for e in earlier.steps if e.changed is None}
+        """When earlier attempts started the steps of which it is unknown what they have done."""
         self._own = [request.status.progress]
         """The records that the API server can have without another attempt having written."""
         self._reporting = asyncio.Lock()
@@ -244,11 +247,14 @@ class Journal:
     async def record_start(self, step: PlanStep, message: str) -> None:
         """Record that a step is about to start, unless its stamp will tell a later attempt."""
         if self.writes_ahead or not step.operation.repeatable:
-            await self._write(message, is_start=True)
+            # Until its first write succeeds, the request can still get a new plan.
+            is_first = self.request.phase is Phase.APPROVED and not self.has_begun
+            may_go_back = is_first and step.operation.writes_fields and not self.interrupted
+            await self._write(message, is_start=True, stays_approved=may_go_back)
 
     async def record(self, message: str) -> None:
-        """Write the journal now, because no stamp would tell a later attempt what it has."""
-        await self._write(message)
+        """Write the journal before a step's change, because no stamp would have what it has."""
+        await self._write(message, stays_approved=self.request.phase is Phase.APPROVED)
 
     async def checkpoint(self, message: str) -> None:
         """Write the journal, unless the next report or the final status is early enough."""
@@ -310,7 +316,12 @@ class Journal:
         self._reported = None
 
     async def _write(
-        self, message: str, *, is_report: bool = False, is_start: bool = False
+        self,
+        message: str,
+        *,
+        is_report: bool = False,
+        is_start: bool = False,
+        stays_approved: bool = False,
     ) -> None:
         """Write the journal with a precondition, so that only one attempt can continue.
 
@@ -324,6 +335,8 @@ class Journal:
                 if not is_current:
                     await self._read(is_start=is_start)
                 running = self._running(message, is_report=is_report)
+                if stays_approved:
+                    running = StatusDraft(self.current, self.clock.now()).done(message)
                 self.request = await self._status_writer.save_if_unchanged(self.request, running)
             except ApiError as error:
                 conflicts, is_current = conflicts + error.conflict, False
@@ -362,10 +375,10 @@ class Journal:
 
 
 def awaits_first_record(request: ApprovalRequest) -> bool:
-    """Whether a request will write its journal ahead, but has not done so yet.
+    """Whether a request will write its journal ahead, but has not recorded a change yet.
 
     A write of its status then needs a precondition, because another replica may have started the
     request in the meantime.
     """
     plan = request.status.plan
-    return plan is not None and plan.is_sequence and request.status.progress is None
+    return plan is not None and plan.is_sequence and request.phase is Phase.APPROVED

@@ -16,7 +16,15 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.events import EventDraft, HasMetadata
 from countersign.api.phase import MOVING
-from countersign.api.tasks import KNOWLEDGE, REVERT_CHECK, REVIEW, TaskResult, TaskState, pending
+from countersign.api.tasks import (
+    KNOWLEDGE,
+    RECOVERY,
+    REVERT_CHECK,
+    REVIEW,
+    TaskResult,
+    TaskState,
+    pending,
+)
 from countersign.api.timeline import translated
 from countersign.errors import ApiError, CountersignError
 from countersign.evidence.judging.verdicts import Finding
@@ -31,6 +39,7 @@ from countersign.lifecycle.followups.hold import (
     follow_hold,
     next_hold_check,
 )
+from countersign.lifecycle.followups.recovery import look_for_recovery
 from countersign.lifecycle.followups.review import next_review_check
 from countersign.lifecycle.followups.task_status import with_message, with_results
 from countersign.lifecycle.followups.tasks import TASKS, Task, with_check, with_tasks
@@ -171,10 +180,10 @@ class Outbox:
 
         Most faults appear early, so the intervals start short and grow.
         """
-        plan = request.status.plan
-        if not request.awaits_check or plan is None or not workloads_of(plan):
+        plan, delayed = request.status.plan, [task for task in _pending(request) if task.delayed]
+        if not delayed or plan is None or not workloads_of(plan):
             return None
-        since = request.status.tasks[REVERT_CHECK].since
+        since = request.status.tasks[delayed[0].name].since
         last = self._previewed.get(request.metadata.uid, since)
         at = last + min(max(last - since, _FIRST_PREVIEW), _PREVIEW_INTERVAL)
         is_early = max(at, self._clock.now()) < since + self._revert_check_delay - _TIMER_TOLERANCE
@@ -186,15 +195,21 @@ class Outbox:
         if due is None or due - now > _TIMER_TOLERANCE:
             return request
         self._previewed[request.metadata.uid] = now
-        new = EarlierPreviews(LaterRequests(self._backends.repository))
-        earlier = self._looks.setdefault(request.metadata.uid, new)
         try:
             async with asyncio.timeout(_TASK_TIMEOUT):
-                result = await preview_helped(ExecutedRequest(request, self._backends), earlier)
+                results = await self._early_results(ExecutedRequest(request, self._backends))
         except Exception as error:  # noqa: BLE001 - the check itself is retried
             log.info("failed to look at the workloads", error=_description(error))
             return request
-        return request.with_status(with_results(request, {REVERT_CHECK: result}, now))
+        return request.with_status(with_results(request, results, now))
+
+    async def _early_results(self, executed: ExecutedRequest) -> dict[str, TaskResult]:
+        if not executed.request.awaits_check:
+            recovery = await look_for_recovery(executed)
+            return {RECOVERY: recovery} if recovery.state is TaskState.DONE else {}
+        new = EarlierPreviews(LaterRequests(self._backends.repository))
+        earlier = self._looks.setdefault(executed.request.metadata.uid, new)
+        return {REVERT_CHECK: await preview_helped(executed, earlier)}
 
     def _due(self, task: Task, request: ApprovalRequest) -> datetime | None:
         """Return when to retry a failed task, or to start a delayed one; None if it is due now."""
@@ -398,8 +413,8 @@ class Outbox:
             deleted = Finding("Unknown", "NotChecked", "The request was deleted.")
             results = {REVERT_CHECK: task_result(deleted, self._clock.now(), TaskState.SKIPPED)}
             request = request.with_status(with_results(request, results, self._clock.now()))
-        # No one can review a deleted request.
-        left = [task.name for task in _pending(request) if task.name != REVIEW]
+        # No one can review a deleted request, or read that its workloads have recovered.
+        left = [task.name for task in _pending(request) if task.name not in (REVIEW, RECOVERY)]
         effects = {name: request.status.tasks[name] for name in left}
         status = request.status.model_copy(update={"tasks": effects})
         request = as_deleted(request.with_status(status))

@@ -2,7 +2,7 @@
 
 The condition ``Recorded`` becomes True when no task is Pending. It waits for the check whether the
 request helped only if the plan has warned that a controller may overwrite the change. It does not
-wait for the end of a hold, or for a review.
+wait for the end of a hold, for a review, or for a recovery.
 """
 
 from collections.abc import Mapping
@@ -20,6 +20,7 @@ from countersign.api.tasks import (
     KNOWLEDGE,
     LEARNING,
     MESSAGE,
+    RECOVERY,
     REVERT_CHECK,
     REVIEW,
     TaskResult,
@@ -57,6 +58,8 @@ def with_results(
             _add_review(draft, result.review, result.message)
         if result.helped is not None:
             tasks |= add_answer(draft, result.helped)
+        if name == RECOVERY and result.state is TaskState.DONE:  # The entry states the outcome.
+            tasks[KNOWLEDGE] = TaskStatus(state=TaskState.PENDING, since=now)
     draft.fields["tasks"] = tasks
     _set_recorded(draft)
     return draft.done(request.status.message or "")
@@ -127,7 +130,7 @@ def _set_recorded(draft: StatusDraft) -> None:
     if KNOWLEDGE not in tasks:
         return
     entry: KnowledgeReference | None = draft.fields.get("knowledge", draft.request.status.knowledge)
-    left = tuple(name for name in pending(tasks) if name != REVIEW)
+    left = tuple(name for name in pending(tasks) if name not in (REVIEW, RECOVERY))
     plan = draft.request.status.plan
     if draft.fields.get("hold", draft.request.status.hold) is not None:
         left = tuple(name for name in left if name != HOLD)

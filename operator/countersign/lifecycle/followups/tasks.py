@@ -12,6 +12,7 @@ from countersign.api.tasks import (
     KNOWLEDGE,
     LEARNING,
     PLAYBOOK,
+    RECOVERY,
     REVERT_CHECK,
     REVIEW,
     UNDO,
@@ -31,6 +32,7 @@ from countersign.incidents.status import NO_INCIDENT, incident_name
 from countersign.incidents.withdrawal import is_routine, withdrawn
 from countersign.lifecycle.followups.helped import check_helped
 from countersign.lifecycle.followups.hold import follow_hold, hold_needed
+from countersign.lifecycle.followups.recovery import failing_workloads, look_for_recovery
 from countersign.lifecycle.followups.review import follow_review, review_needed
 from countersign.lifecycle.followups.task_status import with_results
 from countersign.operations.impact.affected_workloads import workloads_of
@@ -66,8 +68,11 @@ def with_check(request: ApprovalRequest, now: datetime) -> ApprovalRequestStatus
     """Return the status with a pending task to check later whether the request helped.
 
     The task is added only for a successful request with a workload, a checked URL or an incident.
+    A failed one gets a later look at its failing workloads instead.
     """
     plan = request.status.plan
+    if failing_workloads(request):
+        return with_results(request, {RECOVERY: _PENDING}, now)
     if not request.successful or plan is None or REVERT_CHECK in request.status.tasks:
         return request.status
     has_subject = workloads_of(plan) or plan.safeguards.url_checks or _has_incident(request)
@@ -145,6 +150,7 @@ async def mark_undone(executed: ExecutedRequest) -> TaskResult:
 TASKS = (
     Task(HOLD, hold_needed, follow_hold),
     Task(REVERT_CHECK, _check_needed, check_helped, delayed=True),
+    Task(RECOVERY, lambda _: None, look_for_recovery, delayed=True),
     Task(KNOWLEDGE, lambda _: _PENDING, save_knowledge),
     Task(INCIDENT, _incident_needed, resolve_incident),
     Task(WITHDRAWAL, lambda _: None, reopen_incident),

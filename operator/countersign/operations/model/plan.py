@@ -26,7 +26,7 @@ from countersign.operations.model.no_rollback import NoRollback
 from countersign.operations.model.operation import OPERATIONS, Draft, Operation
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Risk
-from countersign.operations.model.safeguards import Safeguards
+from countersign.operations.model.safeguards import RollbackMode, Safeguards
 from countersign.operations.model.setback import Setback
 from countersign.operations.model.shown_changes import ShownChanges
 from countersign.operations.model.target import FUTURE_UID, Identity, ObjectReference, Target
@@ -53,6 +53,7 @@ MAX_STEPS = 32
 MAX_NAMES = 32
 MAX_AFFECTED = 2 * MAX_NAMES
 MAX_WARNINGS = 8
+MAX_CARRIED = 4
 VALUE_LIMIT = 1024
 MAX_SERVER_WARNINGS, SERVER_WARNING_LIMIT = 128, 4096
 """More does not fit: the API server sends 4,096 characters of warnings at most."""
@@ -567,6 +568,13 @@ class Plan(Model):
         description="True if its steps are the objects of one action, although it has the default "
         "rollback. Not part of the digest.",
     )
+    approved_as: tuple[str, ...] | None = Field(
+        default=None,
+        description="The digests of the previous plans whose approvals count for this one, because "
+        "only another request's rollback has changed its old values. Not part of the digest.",
+        max_length=MAX_CARRIED,
+        json_schema_extra={"items": {"type": "string", "maxLength": 80}},
+    )
     planned_at: Time = Field(description="When the plan was made. Not part of the digest.")
 
     safeguards: Safeguards = Field(
@@ -692,9 +700,16 @@ class Plan(Model):
         return (self.steps[0].format or 0) >= _CAREFUL_FORMAT and self.has_rollback
 
     @property
-    def has_careful_rollback(self) -> bool:
-        """Whether its rollback waits for slow pods, and spares a workload that was down anyway."""
-        return self.observes_after_cancellation and not self.safeguards.rollback_required
+    def rollback_mode(self) -> RollbackMode:
+        if not self.has_rollback:
+            return RollbackMode.NONE
+        if self.safeguards.rollback_required:
+            return RollbackMode.REQUIRED
+        if self.safeguards.rollback_by_default:
+            return RollbackMode.DEFAULT
+        return (
+            RollbackMode.REQUESTED if self.observes_after_cancellation else RollbackMode.IMPATIENT
+        )
 
     @property
     def replaces_stuck_pods(self) -> bool:

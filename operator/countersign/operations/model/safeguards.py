@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import timedelta
+from enum import Enum, auto
 
 from pydantic import Field
 
@@ -18,6 +19,23 @@ from countersign.schema.models import LeanModel
 OBSERVE_SECONDS = 120
 """The default observation period. A setting changes it for requests, but not for policies."""
 _NAMED = 4
+
+
+class RollbackMode(Enum):
+    """Who has asked for a plan's rollback, which decides how much patience its pods get."""
+
+    NONE = auto()
+    DEFAULT = auto()
+    REQUESTED = auto()
+    IMPATIENT = auto()
+    """It is requested in a plan up to format 8, whose approvers saw that it does not wait."""
+    REQUIRED = auto()
+    """A policy requires it, so nothing that the requester chooses may delay it."""
+
+    @property
+    def is_careful(self) -> bool:
+        """Whether it waits for slow pods, and spares a workload that was down anyway."""
+        return self in (RollbackMode.DEFAULT, RollbackMode.REQUESTED)
 
 
 class Safeguards(LeanModel):

@@ -29,7 +29,11 @@ _REJECTED = re.compile(
 """Other reasons of ``Ready=False`` that no change is meant to cause."""
 _NEGATED = re.compile(r"(?:No|Not|Without|Zero)(?![a-z])|(?:Free|Ready|Available|Healthy|Met)$")
 """Matches names such as NoErrors, which mention an error without reporting one."""
-_OF_SERVED_ROUTE = ("Accepted", "ResolvedRefs")
+_OF_UNSERVED_ROUTE = (
+    ("Accepted", "False"),
+    ("ResolvedRefs", "False"),
+    ("PartiallyInvalid", "True"),
+)
 _STORAGE = "spec.resources.requests.storage"
 
 
@@ -193,15 +197,26 @@ def lack_of_readiness(live: JsonObject, *, is_new: bool) -> Progress | None:
     return Progress("unverified" if was_awaited else "underway", messages[0])
 
 
-def refusal_by_gateway(route: JsonObject) -> Progress | None:
-    """Return the progress of a route that one of its Gateways cannot serve; otherwise None.
+def refusal_by_gateway(route: JsonObject, *, has_new_parents: bool = False) -> Progress | None:
+    """Return the progress of a route that its Gateways may not serve in full; otherwise None.
 
     Another Gateway may serve it, and the fault may be older than the change, so it is no failure.
+    A Gateway that does not exist reports nothing, so silence counts once any has reported.
     """
-    for parent in listed(part(route, "status"), "parents"):
+    status, accepted = part(route, "status"), 0
+    for parent in listed(status, "parents"):
         for condition in _current_conditions(route | {"status": parent}):
-            if condition.get("type") in _OF_SERVED_ROUTE and condition.get("status") == "False":
+            state = (condition.get("type"), condition.get("status"))
+            if state in _OF_UNSERVED_ROUTE:
                 return Progress("unverified", _reported(condition))
+            accepted += state == ("Accepted", "True")
+    if "parents" not in status:
+        return None
+    if not accepted:
+        return Progress("underway", "no Gateway has accepted it")
+    # A cluster can lack one of a file's Gateways on purpose, so only new parents all have to.
+    if has_new_parents and accepted < len(listed(part(route, "spec"), "parentRefs")):
+        return Progress("underway", "not all of its Gateways have accepted it")
     return None
 
 

@@ -1,8 +1,9 @@
 """Turns the differences of an object into the changes of a plan, without what it must not show.
 
 Users who can read a request may not have permission to read its objects. So a plan hides
-passwords, the old data of ConfigMaps and Secrets, and the values of variables and commands that are
-not plainly harmless. It shows what the requester has written, because the request has that anyway.
+passwords, the old data of ConfigMaps and Secrets, and the values of variables, commands,
+annotations and headers that are not plainly harmless. It shows what the requester has written,
+because the request has that anyway.
 """
 
 import re
@@ -12,7 +13,8 @@ from functools import cached_property
 from typing import Any
 
 from countersign.operations.model.change import HIDDEN, Change, compact
-from countersign.operations.model.field_path import Element, Keys
+from countersign.operations.model.field_path import Element, FieldPath, Keys
+from countersign.operations.model.version_marks import is_version_field
 from countersign.operations.objects.differences import (
     ABSENT,
     LAST_APPLIED,
@@ -21,14 +23,14 @@ from countersign.operations.objects.differences import (
     is_data,
     text_of,
 )
+from countersign.operations.objects.fields import is_time
 from countersign.operations.objects.harmless import harmless_words, is_harmless
+from countersign.operations.objects.revisions import TEMPLATE_RECORDS
 from countersign.operations.objects.secrets import contains_secret
 
 # Custom kinds and the values of charts have such fields as extraArgs and envVars.
 COMMAND_FIELD = re.compile(r"args|arguments|cmd|commands?|\w+(?:Args|Arguments|Cmd|Commands?)")
 VARIABLES_FIELD = re.compile(r"(?:env|\w+Env)(?:ironment)?(?:s|Vars|Variables)?")
-_COPY_OF_MANIFEST = re.compile(r'"(?:args|command|env)": ?\[')
-"""Like kubectl, other deployment tools keep the manifest in an annotation."""
 
 
 def differences(
@@ -90,10 +92,11 @@ def settings_in(value: Any, path: Keys = ()) -> Iterator[tuple[str, str]]:
         yield from _settings(leaf.after, leaf.path)
 
 
-def is_copy_of_manifest(key: str, value: Any) -> bool:
-    """Whether an annotation repeats its object, with the values that a plan hides."""
-    is_copy = isinstance(value, str) and _COPY_OF_MANIFEST.search(value)
-    return key == LAST_APPLIED or bool(is_copy)
+def shown_annotation(path: FieldPath, text: str) -> str:
+    """Return the value of an annotation if it is plainly harmless, or only records a release."""
+    is_record = is_version_field(path) or is_time(text) or path[-1] in TEMPLATE_RECORDS
+    # The domain of a key, as in auth.example.com/timeout, says nothing about its value.
+    return text if is_record or is_harmless(path[-1].rpartition("/")[2], text) else HIDDEN
 
 
 def _settings(value: Any, path: Keys) -> list[tuple[str, str]]:
@@ -104,9 +107,10 @@ def _settings(value: Any, path: Keys) -> list[tuple[str, str]]:
     if not isinstance(value, (str, int, float)):
         return []
     text = _word(value)
-    if "annotations" in path[-2:-1] and is_copy_of_manifest("", text):
-        return [(text, HIDDEN)]
-    if (name := variable_name(path)) is None:
+    if "annotations" in path[-2:-1]:
+        return [(text, shown_annotation(FieldPath(path), text))] if path[-1] != LAST_APPLIED else []
+    is_header = FieldPath(path).matches("**.httpHeaders.*.value")
+    if (name := path[-2] if is_header else variable_name(path)) is None:
         return []
     return [(text, text if is_harmless(name, text) else HIDDEN)]
 

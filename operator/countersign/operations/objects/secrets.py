@@ -52,7 +52,7 @@ _NAME = (
     r"|(?:access|account|api|auth|encryption|master|private|secret|shared|signing)[-_]?key(?:_base)?)"
 )
 _GAP = r"[ \t]{0,40}+"  # Configuration files align their values.
-_IS = rf"""(?:\\?["'])?{_GAP}(?:=|:(?!\?|-\}})){_GAP}"""  # Not ${TOKEN:?} or ${TOKEN:-}.
+_IS = rf"""(?:\\?["'])?{_GAP}(?:=>?+|:(?!\?|-\}})){_GAP}"""  # Not ${TOKEN:?} or ${TOKEN:-}.
 _ABOUT = (
     r"alg|annotation|arn|attribute|audience|backend|class|cmd|command|dir|enc(?:od|rypt)|endpoint"
     r"|env|expir|field|file|format|hash(?:er|ing)|header|hint|host|ids?(?![a-z])|issuer|label|length"

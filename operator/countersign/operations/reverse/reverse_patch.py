@@ -116,7 +116,7 @@ def _hides_a_password(
 ) -> bool:
     """Whether a change has a password in a field whose old value is never saved.
 
-    Those of ConfigMaps, Secrets, variables and commands are.
+    Those of ConfigMaps, Secrets, variables, commands, annotations and headers are.
     """
     hiding = Hiding((), written)
     for each in compare(before, after):

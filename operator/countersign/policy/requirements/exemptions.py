@@ -12,6 +12,7 @@ from pydantic import Field
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import Duration
+from countersign.api.signature import CheckResult
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.risk import Risk
 from countersign.policy.facts import PastApproval, RequestFacts, earlier_approvals
@@ -175,6 +176,18 @@ def against_setback(plan: Plan, now: datetime) -> FromHistory | None:
         return FromHistory(plan.setback.summary)
     if plan.is_not_compared:
         return NotCompared("Earlier requests could not be listed.", now + _COMPARE_AGAIN)
+    return None
+
+
+def against_return_from_git(use: CheckResult | None) -> FromHistory | None:
+    """Why a request that a deployment tool has created may not be meant to run again."""
+    if use == "Used":
+        return FromHistory(
+            "An earlier request with this name and these actions was approved automatically, and "
+            "deleted. To run them again, give the request a new name."
+        )
+    if use == "MemoryFull":
+        return FromHistory("Too many requests from Git are remembered in this namespace.")
     return None
 
 

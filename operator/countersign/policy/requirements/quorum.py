@@ -294,7 +294,7 @@ def _why_ignored(
     if (why := signature.why_not_for(plan)) is not None or signature.decision == "Deny":
         # A Deny only has to be for this plan.
         return why
-    if signature.signer == request.spec.author:
+    if request.is_authored_by(signature.signer):
         return "authors cannot approve their own changes"
     reasons = (each.rejects(signature) for each in required)
     return next((why for why in reasons if why is not None), None)

@@ -1,8 +1,10 @@
 """A result as text, for ``status.message`` and for other readers who get no table."""
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.outcome import ChangeState, Health
 from countersign.api.status import ResultNote
+from countersign.evidence.results.outcome import outcome_of
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.schema.notices import CHECK_URL, MAX_ADVICE, NEXT_STEP, Notice
@@ -33,6 +35,19 @@ def running_message(request: ApprovalRequest) -> str | None:
     if facts is None or not facts.has_result_so_far:
         return request.status.message
     return _message(facts, result_from(facts))
+
+
+def with_present_message(
+    request: ApprovalRequest, status: ApprovalRequestStatus
+) -> ApprovalRequestStatus:
+    """Return the next status of a request, with a new message if its final outcome has changed."""
+    if not request.phase.terminal or (stored := request.status.outcome) is None:
+        return status
+    outcome = outcome_of(written := request.with_status(status))
+    is_news = (stored.health, stored.change) != (outcome.health, outcome.change)
+    if not is_news or (facts := facts_of(written, ENGLISH)) is None:
+        return status
+    return status.model_copy(update={"message": _message(facts, result_from(facts))})
 
 
 def stored_result(ended: ApprovalRequest) -> tuple[str, ResultNote]:

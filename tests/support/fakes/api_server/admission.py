@@ -58,7 +58,8 @@ def _admit_request_status(path: ObjectPath, before: JsonObject, live: JsonObject
         gone = f"This status belongs to a deleted object (UID {after['uid']})"
         raise _denied(path, f"{gone}, not to the current object with the same name.")
     for field in _FINAL if old in ENDED else ():
-        if before.get(field) != after.get(field):
+        has_new_outcome = "result" in before and before.get("outcome") != after.get("outcome")
+        if before.get(field) != after.get(field) and not (field == "message" and has_new_outcome):
             raise _denied(path, f"This request has finished, so status.{field} cannot be changed.")
 
 

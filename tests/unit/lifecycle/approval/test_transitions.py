@@ -320,7 +320,7 @@ def test_a_stale_plan_voids_the_approval() -> None:
         assert (status.approved_at, status.attempts, status.next_attempt_at) == (None, (), None)
         assert status.plan == of.status.plan  # Its revision is what the next one counts up from.
         assert last_event(status)[:2] == ("plan", "warning")
-        assert "approvals no longer count" in (status.message or "")
+        assert "needs new approvals" in (status.message or "")
 
 
 @for_each(

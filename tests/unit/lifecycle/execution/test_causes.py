@@ -63,7 +63,7 @@ def test_a_plan_of_an_earlier_release_is_left_by_a_plain_cancellation_as_its_app
         ["leave", "leave", "roll back"],
         ["leave", "roll back", "roll back"],
     ]
-    assert not optional.has_careful_rollback
+    assert not optional.rollback_mode.is_careful
 
 
 def test_the_manual_has_the_table_of_the_code():

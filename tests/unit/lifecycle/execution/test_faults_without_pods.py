@@ -134,24 +134,40 @@ async def test_a_route_that_newly_names_a_missing_service_is_failing(before, fil
     assert ("Service shop/wbe, which does not exist" in harness.message) == is_missing
 
 
+ACCEPTED = {"type": "Accepted", "status": "True"}
+
+
 @pytest.mark.parametrize(
-    ("condition", "health"),
+    ("conditions", "said"),
     [
-        ({"type": "Accepted", "status": "False", "reason": "NoMatchingParent"}, "Unknown"),
-        ({"type": "ResolvedRefs", "status": "False", "reason": "RefNotPermitted"}, "Unknown"),
-        ({"type": "Accepted", "status": "True"}, None),
-        ({"type": "Accepted", "status": "False", "observedGeneration": 0}, None),
+        ([{"type": "Accepted", "status": "False", "reason": "NoMatchingParent"}], "Accepted=False"),
+        ([ACCEPTED, {"type": "ResolvedRefs", "status": "False"}], "ResolvedRefs=False"),
+        ([ACCEPTED, {"type": "PartiallyInvalid", "status": "True"}], "PartiallyInvalid=True"),
+        ([ACCEPTED], None),
+        ([ACCEPTED | {"observedGeneration": 0}], "no Gateway has accepted it"),
+        ([], "no Gateway has accepted it"),
     ],
-    ids=["refused", "a forbidden backend", "accepted", "an earlier spec"],
+    ids=["refused", "a forbidden backend", "a dropped rule", "accepted", "an earlier spec", "none"],
 )
 @in_virtual_time
-async def test_a_route_that_its_gateway_refuses_is_not_taken_for_working(condition, health):
-    live = http_route("web") | {"status": {"parents": [{"conditions": [condition]}]}}
+async def test_a_route_that_no_gateway_serves_in_full_is_not_taken_for_working(conditions, said):
+    parents = [{"conditions": conditions}] if conditions else []
+    live = http_route("web") | {"status": {"parents": parents}}
     live["metadata"]["generation"] = 1
     operation = apply(http_route("web", weight=5), forceConflicts=True)
     harness = harness_with(live, service("web"), operation=operation)
-    assert await health_after(harness) == health
-    assert (f"{condition['type']}=False" in harness.message) == bool(health), harness.message
+    assert await health_after(harness) == ("Unknown" if said else None)
+    assert (said or "") in harness.message
+
+
+@in_virtual_time
+async def test_each_gateway_has_to_accept_a_route_whose_parents_change():
+    live = http_route("web") | {"status": {"parents": [{"conditions": [ACCEPTED]}]}}
+    wanted = http_route("web")
+    wanted["spec"]["parentRefs"] = [{"name": "public"}, {"name": "intrnal"}]
+    harness = harness_with(live, service("web"), operation=apply(wanted, forceConflicts=True))
+    assert await health_after(harness) == "Unknown"
+    assert "not all of its Gateways" in harness.message
 
 
 @in_virtual_time

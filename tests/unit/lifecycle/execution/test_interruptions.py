@@ -352,7 +352,7 @@ async def test_a_permission_lost_after_a_lost_response_leaves_the_change_unknown
     assert step.requeue_at is not None
     await harness.until(step.requeue_at)
     harness.cluster.faults["patch"].append(forbidden())
-    harness.cluster.faults["get"].append(forbidden())
+    harness.cluster.faults["get"].extend([forbidden()] * 9)
     await harness.reconcile()
     assert harness.condition("Executed") == "False/Forbidden"
     assert "unknown whether" in harness.message

@@ -228,7 +228,7 @@ async def test_a_single_action_stores_its_progress_and_writes_its_status_twice_i
         (Phase.SUCCEEDED, (0,)),
     ]
     neighbors = ["select"] * 3
-    assert harness.cluster.calls == [*neighbors, "get", "patch", "watch", *["get"] * 10, *neighbors]
+    assert harness.cluster.calls == ["get", *neighbors, "patch", "watch", *["get"] * 10, *neighbors]
 
 
 @pytest.mark.parametrize(

@@ -440,7 +440,7 @@ async def test_a_steady_url_costs_no_status_write_for_each_round():
     for addition in ({}, {"url": lambda _: 200}):
         _, harness = await result_of(RELEASE.having(observe=600, **addition))
         writes.append(sum(entry.startswith("status") for entry in harness.journal))
-    assert 0 < writes[0] < writes[1] <= writes[0] + 3
+    assert 0 < writes[0] < writes[1] <= writes[0] + 4
 
 
 def test_a_full_record_keeps_the_baseline_the_latest_round_and_the_large_changes():

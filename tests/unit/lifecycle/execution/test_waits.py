@@ -157,7 +157,7 @@ async def test_a_get_that_the_account_cannot_make_is_rejected_only_before_and(mo
     def deny(*_):
         raise forbidden()
 
-    monkeypatch.setattr("countersign.lifecycle.planning.waits.matching", deny)
+    monkeypatch.setattr("countersign.lifecycle.planning.steps.waits.matching", deny)
     assert "grant get on deployments.apps" in (await planned(f"{GET} &&", LABEL)).message
     plan = (await planned(f"{GET};", LABEL)).plan
     assert (plan.has_waits, "does not check that" in plan.warnings[0]) == (False, True)

@@ -92,7 +92,7 @@ async def test_a_request_can_ask_for_a_rollback_or_turn_it_off():
 
 @in_virtual_time
 async def test_the_default_neither_raises_the_risk_nor_rejects_a_plan(monkeypatch):
-    original, problem = Planner.plan, None
+    original, problem = Planner.with_safeguards, None
 
     async def plan(*args, **options):
         made, risk = await original(*args, **options)
@@ -100,7 +100,7 @@ async def test_the_default_neither_raises_the_risk_nor_rejects_a_plan(monkeypatc
             raise problem
         return made, Risk.HIGH if made.has_rollback else risk
 
-    monkeypatch.setattr(Planner, "plan", plan)
+    monkeypatch.setattr(Planner, "with_safeguards", plan)
     request = await planned(IMAGE)
     assert (obstacle(request), request.status.risk_level) == ("HigherRisk", "medium")
     problem = RejectedError("TooLarge", "the plan is too large")

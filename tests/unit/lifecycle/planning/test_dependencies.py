@@ -1,6 +1,6 @@
 """A step that cannot complete before a later one is verified after it."""
 
-from countersign.lifecycle.planning.dependencies import verified_after
+from countersign.lifecycle.planning.dry_runs.dependencies import verified_after
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Draft
 from countersign.operations.model.target import ObjectReference

@@ -12,7 +12,7 @@ from countersign.cluster.interface import ServiceAccount
 from countersign.cluster.kinds import Resource, built_in
 from countersign.cluster.server_warnings import collect_warnings
 from countersign.errors import ApiError
-from countersign.lifecycle.planning.actions import parse_operations
+from countersign.lifecycle.planning.dry_runs.actions import parse_operations
 from countersign.lifecycle.planning.planner import Planner
 from countersign.operations.label import LabelParameters
 from countersign.operations.model.operation import OPERATIONS
@@ -207,7 +207,7 @@ async def test_the_number_of_parallel_measurements_is_limited() -> None:
     planner = Planner(cluster, requests=None)
     of = request(action="kubectl rollout restart deployment/web")
     made = await asyncio.gather(
-        *(planner.plan(of, [(*parse_operations(of), None)], 1, START) for _ in range(8))
+        *(planner.draft(of, [(*parse_operations(of), None)], 1, START) for _ in range(8))
     )
     assert len(made) == 8
     assert cluster.most == 4

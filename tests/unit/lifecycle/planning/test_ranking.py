@@ -1,6 +1,6 @@
 """Warnings are ranked, and those that do not fit are counted."""
 
-from countersign.lifecycle.planning.warning_order import with_notices
+from countersign.lifecycle.planning.warnings.order import with_notices
 from countersign.schema.notices import Notice
 from tests.support.objects.builders import plan
 

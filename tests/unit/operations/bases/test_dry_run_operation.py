@@ -110,7 +110,7 @@ async def test_a_change_of_the_same_field_makes_the_plan_stale(moment: str) -> N
         ("2026-03-01T12:00:00Z", "2026-03-02T09:30:00.123Z", False),
         ("1772366400", "1772452800", False),
         ("2026-03-01T12:00:00Z", "example/web:2", True),
-        ("example/web:1", "example/web:2", True),
+        ("v1", "v2", True),
         ("3", "4", True),
     ],
 )

@@ -193,8 +193,6 @@ def _print_output(request: ApprovalRequest, screen: Screen) -> int:
         elif output.altered:
             screen.info(warning, f"The output was changed to be stored safely. {_UNCHANGED}")
     show = command_on(request, "show")
-    if output is None and request.output:
-        raise UnsuccessfulError(f"This operator is too old to store an exit status. Run: {show}")
     if output is None or output.exit_code is None:
         raise UnsuccessfulError(f"{request.key}: {request.status.message}")
     if output.exit_code:

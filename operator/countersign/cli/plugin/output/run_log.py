@@ -26,7 +26,7 @@ from countersign.client.releases.answer import (
 from countersign.client.releases.bodies import resource_name
 from countersign.client.releases.leftovers import KEEP, Leftover
 from countersign.client.releases.restarts import Restarts
-from countersign.client.releases.runs import RECENT
+from countersign.evidence.results.readings import RECENT
 from countersign.operations.model.plan import PresentHealth
 from countersign.schema.models import format_seconds
 from countersign.schema.object_key import ObjectKey, listing
@@ -42,10 +42,6 @@ _FOR_RECORD = (
     "runs know what it has."
 )
 _FOR_HOOKS = "No other object changes, but the last release had other hooks, or did not end them."
-_TOO_OLD = (
-    "This cluster's Countersign does not report whether unchanged objects work. Ask an "
-    "administrator to upgrade it."
-)
 
 
 @dataclass(frozen=True)
@@ -194,9 +190,7 @@ def _reason(answer: _Explained) -> str:
         case MaybeUnread(workloads):
             return f"{_unread(workloads)}: {_restart_of(workloads)}"
         case NotHealthy(seen):
-            return (
-                f"The health of the release is {seen.health}. {seen.message}" if seen else _TOO_OLD
-            )
+            return f"The health of the release is {seen.health}. {seen.message}"
 
 
 def _unread(workloads: Sequence[ObjectKey]) -> str:

@@ -49,10 +49,7 @@ def period_of(journal: Journal, since: datetime) -> Period:
         journal.clock.now(),
         max(map(verification.timeout_of, plan.steps)),
         {entry.step: entry.started_at for entry in journal.progress.steps},
-        has_rollback=plan.has_rollback,
-        is_required=plan.has_rollback and bool(plan.safeguards.rollback_required),
-        is_careful=plan.has_careful_rollback,
-        is_default=bool(plan.safeguards.rollback_by_default),
+        rollback=plan.rollback_mode,
     )
 
 

@@ -58,7 +58,10 @@ class Observation:
         """Observe, and note the result or the failure in the journal. Raises ``TakenOverError``."""
         execution, journal = self._execution, self._journal
         metric_checks = MetricChecks.of(execution, self._since, self._record)
-        await self._record(observed_since=self._since, checks=metric_checks.measured)
+        journal.update(observed_since=self._since, checks=metric_checks.measured)
+        is_recorded_by_first_poll = self._workloads and not self._plan.safeguards.has_checks
+        if not is_recorded_by_first_poll:
+            await self._record()
         sources = Sources(
             pods=[self._poll_targets()],
             metrics=[metric_checks.run()],

@@ -284,7 +284,7 @@ async def unobserved_outage(execution: Execution) -> Problem | None:
     for pause in (timedelta(), STEADY):  # As for any workload, the loss has to last.
         await asyncio.sleep(pause.total_seconds())
         try:
-            found = await lost_neighbors(api, journal.workloads)
+            found = await lost_neighbors(api, journal.workloads, names)
         except ApiError:
             return None  # The health is unknown anyway, because they are not observed.
         affected = (name for name in found if name in names or not lists_all)

@@ -3,12 +3,16 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from countersign.cluster.interface import Cluster
+from countersign.cluster.interface import FIELD_MANAGER, Cluster
 from countersign.errors import ApiError, RejectedError
+from countersign.evidence.changes.drift import drift
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.journal import Journal
+from countersign.operations.bases.stamp import is_stamped, path_of, stamps_on
 from countersign.operations.model.outcome import Trace
 from countersign.operations.model.plan import PlanStep
+from countersign.operations.objects.fields import owners
+from countersign.schema.models import format_seconds
 
 
 @dataclass(frozen=True)
@@ -57,6 +61,34 @@ class CrashRecovery:
                 self.journal.note(ref, changed=None if trace is None else False)
             break
         return False
+
+    async def may_be_reverted(self, ref: StepRef, step: PlanStep) -> bool:
+        """Whether another writer may have taken back an unrecorded change, with its stamp.
+
+        The values cannot tell, and an autoscaler raises the generation. So this asks who manages
+        the step's own fields, and when that manager last wrote.
+        """
+        journal = self.journal
+        is_unrecorded = not journal.writes_ahead and journal.entry(ref) is None
+        is_first = is_unrecorded and not journal.has_begun
+        since = journal.interrupted.get(ref.index, journal.approved_at if is_first else None)
+        # The API server records whole seconds, so a first attempt rarely has to read anything.
+        times = format_seconds(since or journal.began_at), format_seconds(journal.began_at)
+        if times[0] == times[1] or not (step.operation.writes_fields and step.target.uid):
+            return False
+        api = self.cluster.acting_as(journal.account(ref))
+        try:
+            live = await api.get(await path_of(api, step.target))
+        except ApiError, RejectedError:
+            return False  # The step meets the same error.
+        drifts = drift(step, live)
+        if is_stamped(live, journal.context(ref)) or any(d.how != "reverted" for d in drifts):
+            return False
+        writes = (*owners(live, difference.path) for difference in drifts)
+        others = (entry for entry in writes if entry.get("manager") != FIELD_MANAGER)
+        # A writer that leaves other annotations alone would have left the stamp too.
+        has_stamps = any(stamps_on(live))
+        return not has_stamps and any(times[0] < str(e.get("time")) <= times[1] for e in others)
 
     async def has_changed(self, ref: StepRef, step: PlanStep | None) -> bool | None:
         """Whether a step has changed its target; None if that is unknown."""

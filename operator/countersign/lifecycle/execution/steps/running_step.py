@@ -37,7 +37,9 @@ class RunningStep:
     @property
     def can_return_to_pending(self) -> bool:
         """Whether the request has changed nothing yet, so that it can be planned again."""
-        return self.journal.request.phase is Phase.APPROVED and not self.journal.has_begun
+        journal = self.journal
+        may_have_written = journal.has_begun or (journal.writes_ahead and journal.interrupted)
+        return journal.request.phase is Phase.APPROVED and not may_have_written
 
     @property
     def needs_verification(self) -> bool:

@@ -14,7 +14,13 @@ from countersign.api.command_output import CommandOutput
 from countersign.api.conditions import STOPPED
 from countersign.api.progress import Reversal
 from countersign.cluster.interface import Printed
-from countersign.errors import ApiError, CountersignError, RejectedError, StaleError
+from countersign.errors import (
+    OUTCOME_UNKNOWN,
+    ApiError,
+    CountersignError,
+    RejectedError,
+    StaleError,
+)
 from countersign.evidence.changes.effect import Effect
 from countersign.evidence.changes.step_position import StepPosition, position_of
 from countersign.evidence.judging.diagnosis.failed_job import (
@@ -39,7 +45,11 @@ from countersign.lifecycle.execution.steps.old_values import save_old_values
 from countersign.lifecycle.execution.steps.running_step import RunningStep
 from countersign.lifecycle.execution.steps.step_failures import StepFailures
 from countersign.lifecycle.execution.steps.verification_progress import verify_and_report
-from countersign.lifecycle.planning.reversal import OverwrittenError, plan_restart, plan_rollback
+from countersign.lifecycle.planning.rollback.reversal import (
+    OverwrittenError,
+    plan_restart,
+    plan_rollback,
+)
 from countersign.operations.bases import pod_test
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.impact.affected_workloads import affected_by
@@ -50,6 +60,7 @@ from countersign.text.untrusted import clip
 from countersign.timing.stopping import StoppedError, unless_stopped
 
 log = structlog.get_logger()
+_MAYBE_REVERTED = "was written during an interruption, which may have reverted this change"
 _INTERRUPTED = "the operator was stopped while it ran"
 
 
@@ -89,6 +100,9 @@ class StepRunner:
                 await self._check_policies()
             if self._stop.is_set():
                 return None
+            planned = None if self._ref.is_rollback else self._step.planned
+            if planned and await self._crash_recovery.may_be_reverted(self._ref, planned):
+                raise RejectedError(OUTCOME_UNKNOWN, f"{planned.described} {_MAYBE_REVERTED}")
             has_new_baselines = await self._check_plan_and_record_baselines()
             if self._stop.is_set():
                 return None

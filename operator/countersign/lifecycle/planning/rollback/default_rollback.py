@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.pod_spec import keeps_files, pod_spec_of
-from countersign.lifecycle.planning.dependencies import Drafted
+from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
 from countersign.operations.impact.affected_workloads import (
     all_affected,
     can_fail_after_a_change,

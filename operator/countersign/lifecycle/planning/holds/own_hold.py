@@ -11,7 +11,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Api, JsonObject
 from countersign.cluster.objects import strings
 from countersign.errors import RejectedError
-from countersign.lifecycle.planning.dependencies import Drafted
+from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
 from countersign.operations.bases.hold_marks import can_hold
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.holds import values

@@ -6,14 +6,14 @@ from dataclasses import dataclass, field, replace
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Cluster
 from countersign.errors import ApiError, RejectedError
-from countersign.lifecycle.planning import hooks
-from countersign.lifecycle.planning.actions import in_action, parse_actions
-from countersign.lifecycle.planning.dry_runs import explained, split
-from countersign.lifecycle.planning.needed_restarts import NeededRestarts
-from countersign.lifecycle.planning.new_users import UsersOutsideUndo
-from countersign.lifecycle.planning.plan_builder import PlanBuilder
-from countersign.lifecycle.planning.target_lookup import look_up
-from countersign.lifecycle.planning.waits import WaitPlanner
+from countersign.lifecycle.planning.dry_runs.actions import in_action, parse_actions
+from countersign.lifecycle.planning.dry_runs.dry_run import explained, split
+from countersign.lifecycle.planning.dry_runs.new_users import UsersOutsideUndo
+from countersign.lifecycle.planning.dry_runs.target_lookup import look_up
+from countersign.lifecycle.planning.steps import hooks
+from countersign.lifecycle.planning.steps.needed_restarts import NeededRestarts
+from countersign.lifecycle.planning.steps.plan_builder import PlanBuilder
+from countersign.lifecycle.planning.steps.waits import WaitPlanner
 from countersign.operations.model.hook_phase import HookPhase
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.wait import Wait, awaited

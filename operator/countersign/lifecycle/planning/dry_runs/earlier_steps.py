@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from countersign.cluster.pods import Pod
 from countersign.errors import RejectedError
 from countersign.evidence.pods.pod_state import exits
-from countersign.lifecycle.planning.dependencies import Drafted
+from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
 from countersign.operations.bases.patch_operation import DRY_RUN
 from countersign.operations.bases.simulation import unplannable
 from countersign.operations.delete_resource import signs_version

@@ -10,7 +10,7 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import part
 from countersign.cluster.pod_spec import POD_SPECS, required_keys
 from countersign.errors import ApiError, is_transient
-from countersign.lifecycle.planning.dependencies import Drafted
+from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
 from countersign.operations.model.operation import Draft
 from countersign.operations.model.plan import PlanStep
 from countersign.schema.notices import CONFIG_MAP_UNKNOWN, MISSING_CONFIG_MAP, Notice

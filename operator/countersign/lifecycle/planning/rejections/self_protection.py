@@ -11,7 +11,7 @@ from countersign.cluster.interface import Cluster, JsonObject
 from countersign.cluster.kinds import built_in
 from countersign.cluster.objects import matches, strings
 from countersign.errors import RejectedError
-from countersign.lifecycle.planning.dry_runs import dry_run
+from countersign.lifecycle.planning.dry_runs.dry_run import dry_run
 from countersign.operations.bases.simulation import Simulation
 from countersign.operations.grants.limits import is_own_object
 from countersign.operations.model.plan import PlanStep

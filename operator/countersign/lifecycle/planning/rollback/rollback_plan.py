@@ -14,15 +14,16 @@ from countersign.cluster.objects import part
 from countersign.cluster.pod_spec import pod_spec_of, references
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.pods.blocking_pods import waits_for_ready_pods
-from countersign.lifecycle.planning.dependencies import Drafted
-from countersign.lifecycle.planning.dry_runs import explained
-from countersign.lifecycle.planning.earlier_steps import changing, replaced_pods
+from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
+from countersign.lifecycle.planning.dry_runs.dry_run import explained
+from countersign.lifecycle.planning.dry_runs.earlier_steps import changing, replaced_pods
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.impact.data_loss import with_data_loss
 from countersign.operations.model.change import Change, changes_template, touches
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.parameters import CopyReference
 from countersign.operations.model.plan import PlanStep, restart_of
+from countersign.operations.model.safeguards import Safeguards
 from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.model.template_version import is_unobserved
 from countersign.operations.restart_rollout import RestartRollout
@@ -72,6 +73,13 @@ class RollbackPlanner:
     request: ApprovalRequest
     is_wanted: bool
     is_verified: bool
+
+    @classmethod
+    def of(
+        cls, cluster: Cluster, request: ApprovalRequest, safeguards: Safeguards
+    ) -> RollbackPlanner:
+        is_verified = request.spec.verify.under(safeguards).enabled
+        return cls(cluster, request, bool(safeguards.rollback), is_verified)
 
     async def plan(
         self,

@@ -10,7 +10,7 @@ from countersign.cluster.metadata import key_of
 from countersign.cluster.objects import listed, matches, part, strings
 from countersign.cluster.pod_spec import POD_SPECS
 from countersign.errors import ApiError, is_transient
-from countersign.lifecycle.planning.dependencies import Drafted
+from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
 from countersign.operations.model.operation import Draft
 from countersign.schema.notices import NETWORK_POLICY, Notice
 

@@ -9,7 +9,7 @@ from typing import Any
 from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import part
 from countersign.errors import ApiError, is_denial, is_transient
-from countersign.lifecycle.planning.dependencies import Drafted
+from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
 from countersign.operations.bases.simulation import patched
 from countersign.operations.model.operation import Draft
 from countersign.operations.objects.differences import compare

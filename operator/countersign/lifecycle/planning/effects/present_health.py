@@ -16,9 +16,12 @@ from countersign.cluster.pods import selected_pods
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.checks.controllers import MissingPermissionError, health_of, read_report
 from countersign.evidence.judging.reader import Evidence
+from countersign.evidence.pods.neighbors import still_down
 from countersign.evidence.pods.services import has_selector
+from countersign.evidence.results.readings import RECENT
 from countersign.evidence.results.workload_readings import present_healths
-from countersign.lifecycle.planning.dependencies import Drafted
+from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
+from countersign.lifecycle.planning.dry_runs.stamped_requests import StampedRequests
 from countersign.operations.impact.affected_workloads import workload_of
 from countersign.operations.impact.controlled_objects import (
     is_meant_to_stay,
@@ -42,13 +45,18 @@ _WORST_FIRST = (Health.FAILING, Health.PROGRESSING, Health.UNKNOWN, Health.HEALT
 _Finding = tuple[Health, str]
 
 
-async def with_present_health(plan: Plan, api: Api, drafts: Sequence[Drafted]) -> Plan:
+async def with_present_health(
+    plan: Plan, api: Api, drafts: Sequence[Drafted], earlier: StampedRequests
+) -> Plan:
     """Return the plan with the worst that its pods, Jobs, controllers, Services and URLs show.
 
     Raises ``ApiError`` if a retry may help.
     """
     urls = (notice for notice in plan.notices or () if notice.reason == URL_FAILING)
     findings: list[_Finding] = [(Health.FAILING, notice.text) for notice in urls]
+    for name in await still_down(api, await _lost_neighbors(plan, earlier)):
+        text = f"{name} lost its pods during the last change, and has no ready pod."
+        findings.append((Health.UNKNOWN, text))
     reader = _Reader(plan, Evidence(api), list(_labels_of_templates(drafts)))
     for step, live in _existing_objects(plan, drafts):
         try:
@@ -71,6 +79,14 @@ async def with_present_health(plan: Plan, api: Api, drafts: Sequence[Drafted]) -
     message = " ".join(dict.fromkeys(text for own, text in findings if own is health))
     present = PresentHealth(health=health, message=clip_words(message, VALUE_LIMIT))
     return plan.model_copy(update={"present_health": present})
+
+
+async def _lost_neighbors(plan: Plan, earlier: StampedRequests) -> set[ObjectKey]:
+    """Return the workloads that went down while recent requests were changing these objects."""
+    latest = [await anext(earlier.on(step.target), None) for step in plan.steps]
+    since = plan.planned_at - RECENT
+    recent = (r.progress for r in latest if r and r.ended_at and r.ended_at >= since)
+    return {*(progress.outages or ()) for progress in recent if progress}
 
 
 def _existing_objects(plan: Plan, drafts: Sequence[Drafted]) -> list[tuple[PlanStep, JsonObject]]:

@@ -8,8 +8,8 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Api, JsonObject
 from countersign.cluster.objects import has_condition
 from countersign.errors import ApiError, RejectedError
-from countersign.lifecycle.planning.dry_runs import explained
-from countersign.lifecycle.planning.stamped_requests import StampedRequests
+from countersign.lifecycle.planning.dry_runs.dry_run import explained
+from countersign.lifecycle.planning.dry_runs.stamped_requests import StampedRequests
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.hook_phase import HookPhase
 from countersign.operations.model.operation import OPERATIONS, Operation

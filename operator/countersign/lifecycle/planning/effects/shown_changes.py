@@ -11,9 +11,9 @@ from typing import Any
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import has_condition, listed, part, strings
 from countersign.errors import ApiError, is_transient
-from countersign.lifecycle.planning.dependencies import Drafted
-from countersign.lifecycle.planning.earlier_steps import changing
-from countersign.lifecycle.planning.predecessors import changes_since
+from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
+from countersign.lifecycle.planning.dry_runs.earlier_steps import changing
+from countersign.lifecycle.planning.effects.predecessors import changes_since
 from countersign.operations.impact.dangerous_changes import dangers_of_step
 from countersign.operations.model.change import Change, compact, is_hidden
 from countersign.operations.model.field_path import Element, FieldPath

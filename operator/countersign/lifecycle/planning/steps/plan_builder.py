@@ -12,13 +12,13 @@ from countersign.cluster.interface import Api
 from countersign.cluster.metadata import owner_of
 from countersign.cluster.pods import Pod
 from countersign.errors import RejectedError
-from countersign.lifecycle.planning.dependencies import (
+from countersign.lifecycle.planning.dry_runs.dependencies import (
     Drafted,
     unavailable_workloads,
     verified_after,
 )
-from countersign.lifecycle.planning.dry_runs import dry_run
-from countersign.lifecycle.planning.earlier_steps import (
+from countersign.lifecycle.planning.dry_runs.dry_run import dry_run
+from countersign.lifecycle.planning.dry_runs.earlier_steps import (
     changing,
     check_draft,
     check_operation,
@@ -26,8 +26,8 @@ from countersign.lifecycle.planning.earlier_steps import (
     replica_warnings,
     why_not_validated,
 )
-from countersign.lifecycle.planning.prerequisites import ApiAfterEarlierSteps
-from countersign.lifecycle.planning.rollback_plan import RollbackPlanner, StepRollback
+from countersign.lifecycle.planning.dry_runs.prerequisites import ApiAfterEarlierSteps
+from countersign.lifecycle.planning.rollback.rollback_plan import RollbackPlanner, StepRollback
 from countersign.operations.bases.simulation import Simulation
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.impact.assessment import Assessor
@@ -69,6 +69,7 @@ class _DraftedStep:
     """
 
     operation: Operation
+    dry_run: Draft
     rollback: StepRollback
     undone_operation: str | None = None
     combined: Draft | None = None
@@ -102,12 +103,19 @@ class _DraftedStep:
 class PlanBuilder:
     """Collects the steps of a plan. ``view`` is the cluster as the next step will find it."""
 
-    def __init__(self, api: Api, rollbacks: RollbackPlanner, *, is_sequence: bool) -> None:
+    def __init__(
+        self,
+        api: Api,
+        rollbacks: RollbackPlanner,
+        steps: Sequence[_DraftedStep] = (),
+        *,
+        is_sequence: bool = True,
+    ) -> None:
         self._api = api
         self._rollbacks = rollbacks
         self._api_after_earlier_steps = ApiAfterEarlierSteps(api)
         self._simulation = Simulation(self._api_after_earlier_steps) if is_sequence else None
-        self._steps: list[_DraftedStep] = []
+        self._steps = list(steps)
         self._manifests: list[range] = []
         self.view: Api = self._simulation or self._api_after_earlier_steps
 
@@ -123,7 +131,9 @@ class PlanBuilder:
             draft, assumed = await self._dry_run(request, operation)
             rollback = await self._rollbacks.plan((), operation, draft, None, len(self._steps))
             self._steps.append(
-                _DraftedStep(operation, rollback, undone_operation, None, assumed, bool(assumed))
+                _DraftedStep(
+                    operation, draft, rollback, undone_operation, None, assumed, bool(assumed)
+                )
             )
             return
         if len(self._steps) == MAX_STEPS:
@@ -152,9 +162,21 @@ class PlanBuilder:
         self._simulation.next_step(is_lasting=not operation.is_test)
         self._steps.append(
             _DraftedStep(
-                operation, rollback, undone_operation, combined, not_validated, bool(assumed)
+                operation, draft, rollback, undone_operation, combined, not_validated, bool(assumed)
             )
         )
+
+    async def with_rollbacks(self, rollbacks: RollbackPlanner) -> PlanBuilder:
+        """Return the same dry runs with other rollbacks. Raises as ``add`` does."""
+        if rollbacks.is_wanted == self._rollbacks.is_wanted:
+            return self
+        steps: list[_DraftedStep] = []
+        for index, step in enumerate(self._steps):
+            earlier = [(other.operation, other.draft) for other in steps]
+            workload = _replacing_workload(step.operation, step.dry_run)
+            own = await rollbacks.plan(earlier, step.operation, step.dry_run, workload, index)
+            steps.append(replace(step, rollback=own))
+        return PlanBuilder(self._api, rollbacks, steps)
 
     def mark_as_hook(self, first: int, hook: HookPhase | None) -> None:
         """Record that the steps from index ``first`` on belong to a hook."""
@@ -219,7 +241,7 @@ class PlanBuilder:
 
     @property
     def warnings(self) -> Iterator[Notice]:
-        """The warnings about the steps, such as side effects and incomplete rollbacks."""
+        """The warnings about the steps, such as their side effects."""
         for number, step in enumerate(self._steps, start=1):
             target = step.draft.target.key
             yield from (Notice.of("SideEffect", text, target) for text in step.draft.warnings)
@@ -228,7 +250,6 @@ class PlanBuilder:
                 if step.needs_earlier_step:
                     text += " The API server rejects it now, and may still do so then."
                 yield Notice.of("NotValidated", text, target)
-            yield from step.rollback.warnings
         yield from replica_warnings(self.drafts)
         yield from self._repair_warnings()
 
@@ -273,36 +294,49 @@ class PlanBuilder:
         ]
 
     def plan_steps(self, assessor: Assessor) -> tuple[PlanStep, ...]:
-        """Convert the collected dry runs to the steps that ``status.plan`` stores."""
+        """Convert the collected dry runs to the steps of a plain plan."""
         steps = []
         for step, awaited in zip(self._steps, self._verified_after, strict=True):
-            operation, draft, rollback = step.operation, step.draft, step.rollback
-            has_rollback = self._rollbacks.is_wanted and draft.undo and draft.changes
-            fields: dict[str, object] = {
+            operation, draft = step.operation, step.draft
+            fields = {
                 "verified_after": awaited,
                 "workload": _replacing_workload(operation, draft),
                 "hook": step.hook,
                 "dangers": step.dangers(assessor),
                 "reaches_node": assessor.reaches_node(operation, draft),
-                "removes_password": rollback.removes_password or None,
+                "removes_password": step.rollback.removes_password or None,
                 "needs_earlier_step": step.needs_earlier_step or None,
             }
-            if self._simulation is not None:
-                fields |= {
-                    "format": SEQUENCE_FORMAT,
-                    "risk": assessor.assess(step.assessed).risk,
-                    "pods": replaced_pods(operation, draft),
-                    "rolling_update": is_rolling_update(draft) or None,
-                    "rollback": bool(has_rollback) or None,
-                    "restart_after": rollback.restart_after or None,
-                    "deletes_stuck_pods": rollback.deletes_stuck_pods or None,
-                    "undone_operation": step.undone_operation,
-                }
             planned = PlanStep.of(operation, draft).model_copy(update=fields)
             if (allowed := allowed_seconds(planned, draft)) > DEFAULT_TIMEOUT.total_seconds():
                 planned = planned.model_copy(update={"allowed_seconds": allowed})
             steps.append(planned)
         return tuple(steps)
+
+    def as_sequence(self, steps: Sequence[PlanStep], assessor: Assessor) -> tuple[PlanStep, ...]:
+        """Add to the ``plan_steps`` what a sequence stores, such as their rollbacks."""
+        result = []
+        for planned, step in zip(steps, self._steps, strict=True):
+            draft, rollback = step.draft, step.rollback
+            has_rollback = self._rollbacks.is_wanted and draft.undo and draft.changes
+            fields: dict[str, object] = {
+                "format": SEQUENCE_FORMAT,
+                "risk": assessor.assess(step.assessed).risk,
+                "pods": replaced_pods(step.operation, draft),
+                "rolling_update": is_rolling_update(draft) or None,
+                "rollback": bool(has_rollback) or None,
+                "restart_after": rollback.restart_after or None,
+                "deletes_stuck_pods": rollback.deletes_stuck_pods or None,
+                "removes_password": rollback.removes_password or None,
+                "undone_operation": step.undone_operation,
+            }
+            if draft.undo != planned.undo:  # A removed password is saved only for a rollback.
+                fields |= {
+                    "undo": draft.undo,
+                    "summary": PlanStep.of(step.operation, draft).summary,
+                }
+            result.append(planned.model_copy(update=fields))
+        return tuple(result)
 
     async def add_again(
         self, request: ApprovalRequest, step: PlanStep, *, must_match: bool

@@ -14,7 +14,7 @@ from countersign.cluster.interface import Api, Cluster, JsonObject, ObjectPath
 from countersign.cluster.kinds import BUILT_IN, Resource, resource_name
 from countersign.cluster.objects import allowed_operations, listed
 from countersign.errors import ApiError, NoAccountError, RejectedError, is_transient
-from countersign.lifecycle.planning.action_planner import Wanted
+from countersign.lifecycle.planning.steps.action_planner import Wanted
 from countersign.operations.bases.manifest import read_manifest
 from countersign.operations.grants.grants import Grants, ResourceGrant, is_managed_by_helm
 from countersign.operations.grants.limits import NAMESPACES, ROLES, why_never

@@ -13,9 +13,9 @@ from countersign.cluster.interface import Api
 from countersign.cluster.objects import matches, parse_selector, part, strings
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.pods.waits import matching
-from countersign.lifecycle.planning.dependencies import unavailable_workloads
-from countersign.lifecycle.planning.dry_runs import as_named
-from countersign.lifecycle.planning.plan_builder import PlanBuilder
+from countersign.lifecycle.planning.dry_runs.dependencies import unavailable_workloads
+from countersign.lifecycle.planning.dry_runs.dry_run import as_named
+from countersign.lifecycle.planning.steps.plan_builder import PlanBuilder
 from countersign.operations.model.operation import MAX_TARGETS, Draft
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import Target

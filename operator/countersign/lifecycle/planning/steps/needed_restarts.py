@@ -15,8 +15,8 @@ from countersign.cluster.objects import part
 from countersign.cluster.pods import NOT_ENDED, Pod, list_pods
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.changes.change_state import step_state_of
-from countersign.lifecycle.planning.dependencies import Drafted
-from countersign.lifecycle.planning.stamped_requests import StampedRequests
+from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
+from countersign.lifecycle.planning.dry_runs.stamped_requests import StampedRequests
 from countersign.operations.impact.blast_radius import affected_pods_of
 from countersign.operations.impact.restarts import (
     ChangedKeys,

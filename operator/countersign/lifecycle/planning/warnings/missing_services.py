@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from countersign.cluster.interface import Api
 from countersign.evidence.checks.built_in_reports import missing_backends
-from countersign.lifecycle.planning.dependencies import Drafted
+from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
 from countersign.operations.objects.backends import ROUTES
 from countersign.schema.notices import MISSING_SERVICE, Notice
 

@@ -9,8 +9,8 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Cluster, JsonObject
 from countersign.cluster.objects import listed, part
 from countersign.errors import ApiError, RejectedError
-from countersign.lifecycle.planning.dependencies import Drafted
-from countersign.lifecycle.planning.holds import (
+from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
+from countersign.lifecycle.planning.holds.own_hold import (
     ChangedObject,
     doubt_about,
     field_of,

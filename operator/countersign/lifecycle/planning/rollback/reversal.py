@@ -7,10 +7,10 @@ and it runs only if they restore what the request has changed, and nothing else.
 from collections.abc import Collection, Iterable
 
 from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject
-from countersign.cluster.objects import listed, part
+from countersign.cluster.objects import part
 from countersign.errors import ApiError, RejectedError, StaleError
-from countersign.evidence.changes.drift import drift
-from countersign.lifecycle.planning.new_users import new_user
+from countersign.evidence.changes.drift import UID, drift
+from countersign.lifecycle.planning.dry_runs.new_users import new_user
 from countersign.operations.bases.stamp import is_stamped
 from countersign.operations.impact.data_loss import with_data_loss
 from countersign.operations.model.field_path import FieldPath
@@ -18,7 +18,9 @@ from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.outcome import StepContext
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.risk import Risk
-from countersign.operations.objects.differences import EMPTIED
+from countersign.operations.objects.differences import EMPTIED, compare
+from countersign.operations.objects.fields import managers, value_at
+from countersign.operations.objects.spelling import can_be_respelled, means_the_same
 from countersign.operations.reverse.json_patch import changed_since
 from countersign.operations.reverse.secret_owners import why_secret_could_be_deleted
 
@@ -44,10 +46,9 @@ async def plan_rollback(
         step.planned.check_same_object(live)
     if not draft.changes:
         return None
-    changed: FieldPath | str | None
     if is_deletion:
         is_own = step.target.uid is not None or is_stamped(live, context)
-        changed = _set_by_others(live) if is_own else "metadata.uid"
+        changed = _work_of_others(step, live) if is_own else UID
     else:
         changed = _changed_since(plan, index, left, undo, draft)
     if changed is not None:
@@ -116,15 +117,16 @@ def _changed_since(
     return next((d.path for d in drift(step, draft.live or {}) if d.how != "reverted"), None)
 
 
-def _set_by_others(live: JsonObject) -> str | None:
-    """Return a top-level field of an object that another field manager has set, or None.
+def _work_of_others(step: PlanStep, live: JsonObject) -> FieldPath | None:
+    """Return a field of a new object that another writer has added, or given another meaning.
 
-    The metadata and the status do not count.
+    The metadata and the status do not count. A controller that only respells a value takes it too.
     """
-    fields = (
-        key.removeprefix("f:")
-        for entry in listed(part(live, "metadata"), "managedFields")
-        if entry.get("manager") != FIELD_MANAGER
-        for key in part(entry, "fieldsV1")
-    )
-    return next((name for name in fields if name not in ("metadata", "status")), None)
+    content = {key: value for key, value in live.items() if key not in ("metadata", "status")}
+    for field in compare({}, content):
+        if {*managers(live, field.path)} <= {FIELD_MANAGER}:
+            continue
+        written = value_at(step.operation.written(), field.path)
+        if not (can_be_respelled(live, field.path) and means_the_same(written, field.after)):
+            return field.path
+    return None

@@ -13,9 +13,9 @@ from countersign.errors import ApiError, is_transient
 from countersign.evidence.judging.reader import Evidence
 from countersign.evidence.pods.baseline import Snapshot
 from countersign.evidence.pods.blocking_pods import gets_template, waits_for_ready_pods
-from countersign.lifecycle.planning.affected_services import affected_services
-from countersign.lifecycle.planning.plan_builder import PlanBuilder
-from countersign.lifecycle.planning.rollback_plan import RollbackPlanner
+from countersign.lifecycle.planning.effects.affected_services import affected_services
+from countersign.lifecycle.planning.rollback.rollback_plan import RollbackPlanner
+from countersign.lifecycle.planning.steps.plan_builder import PlanBuilder
 from countersign.operations.impact.affected_workloads import changes_workload, workload_of
 from countersign.operations.impact.blast_radius import FoundPods, Impact
 from countersign.operations.impact.restarts import affected_by

@@ -1,0 +1,1 @@
+"""Measures what the drafted steps affect, and how risky that is."""

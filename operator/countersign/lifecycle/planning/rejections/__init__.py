@@ -1,0 +1,1 @@
+"""Rejects plans that must not be approved, and explains missing permissions."""

@@ -1,0 +1,1 @@
+"""Plans the reverse of each step, and decides whether a plan gets the default rollback."""
